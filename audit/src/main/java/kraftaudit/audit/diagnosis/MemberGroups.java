@@ -5,9 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.MemberSymptoms;
 import kraftaudit.audit.members.Members;
+import kraftaudit.replay.nodes.CauseKind;
 
 /** Lets the diagnosis of a quorum's members take in the groups that only show its symptoms. */
 final class MemberGroups {
@@ -41,13 +43,15 @@ final class MemberGroups {
         return Members.of(cluster.analysis()).keptHistory() == host.keptHistory();
     }
 
-    /** What a start can do to messages is never only a symptom. */
+    /** What a start can do to messages is never only a symptom, and neither is what a restore has undone. */
     private static boolean isSymptom(Members members, Group group) {
         if (Members.of(group.cluster().orElseThrow().analysis()).isForeign()) {
             return true;
         }
         boolean hasTasks = group.actions().stream().anyMatch(action -> !action.tasks().isEmpty());
-        if (hasTasks || !group.lead().partitions().isEmpty()) {
+        boolean lostByRestore = group.lead().urgency() == Urgency.LOST
+            && group.lead().blame().filter(blame -> blame.kind() == CauseKind.DISK_RESTORED).isPresent();
+        if (hasTasks || lostByRestore || !group.lead().partitions().isEmpty()) {
             return false;
         }
         return group.lead().rootCause() == RootCause.Shared.MEMBER_SYMPTOM

@@ -165,6 +165,13 @@ class OnePresentCasesTest {
     }
 
     @Test
+    void aRestoreIsNeitherAFreezeNorASymptomOfALaterFormat() {
+        String report = run("audit", "restore-then-standalone", "--details").flat();
+        assertTrue(report.contains("LOST Committed metadata was lost: at 2027-01-04 18:47:06Z"), report);
+        assertFalse(report.contains("Controller 2 froze"), report);
+    }
+
+    @Test
     void aVerdictMentionsAQuorumThatIsDown() {
         assertTrue(run("check", "dead-majority-passes", "").flat().contains("the quorum has no leader at the end"));
         assertTrue(run("incidents", "dead-majority-passes", "--since 19:48:20").out().contains("The quorum has no leader"));

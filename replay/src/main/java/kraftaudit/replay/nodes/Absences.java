@@ -63,7 +63,7 @@ public final class Absences {
         List<Integer> voters = sightings.keySet().stream().filter(node -> !sightings.get(node).isObserver()).toList();
         stalls = new Stalls(this.terms, logs, contacts, voters, this::whySilent);
         onsets = new Onsets(this.terms, contacts, this.sightings, undone);
-        lostLeads = findLostLeads().stream().flatMap(this::untilOver).toList();
+        lostLeads = findLostLeads(undone).stream().flatMap(this::untilOver).toList();
         restarts = dated().flatMap(this::findRestarts).flatMap(this::untilOver).toList();
         wrongAddresses = List.copyOf(WrongAddress.of(logs, contacts));
     }
@@ -242,12 +242,13 @@ public final class Absences {
         return wrongAddresses;
     }
 
-    private List<Absence> findLostLeads() {
+    /** @param undone a term also seems to break off where a restore has taken back its later records */
+    private List<Absence> findLostLeads(List<Interval> undone) {
         List<Absence> found = new ArrayList<>();
         for (int i = 1; i < terms.all().size(); i++) {
             Term lost = terms.all().get(i - 1);
             Term next = terms.all().get(i);
-            if (lost.brokeOff()) {
+            if (lost.brokeOff() && undone.stream().noneMatch(Interval.at(lost.last() + 1)::overlaps)) {
                 Notice notice = new Notice(lost.leader(), Notice.Type.LOST_LEAD, new Origin(-1, next.epoch(), next.elected(),
                     false), OptionalLong.of(next.elected()));
                 Absence open = Absence.unexplained(notice, Optional.of(lost));
