@@ -12,23 +12,25 @@ import kraftaudit.audit.stalls.StallOutages;
 import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.watermarks.Stall;
 
-/** Makes a diagnosis of each stall that has ended. One that went on as a time without a leader has a diagnosis already. */
+/** Makes a diagnosis of each stall that has ended. */
 final class PastStalls {
     private PastStalls() {
     }
 
     static List<Assessment> of(Analysis analysis) {
         return StallOutages.of(analysis).stream().filter(stall -> !stall.isOngoing())
-            .filter(stall -> analysis.unplanned().stream().noneMatch(incident -> StallOutages.continuesAs(stall, incident)))
+            .filter(stall -> analysis.unplanned().stream()
+                .noneMatch(incident -> incident.lasts() && StallOutages.continuesAs(stall, incident)))
             .map(stall -> assessment(stall, analysis)).toList();
     }
 
-    /** It takes in the faults of the awaited voters and the fenced brokers, so that one event is one diagnosis. */
+    /** It takes in the faults of the awaited voters, the fenced brokers and any time without a leader that followed. */
     private static Assessment assessment(Stall stall, Analysis analysis) {
         Histories histories = Histories.of(analysis);
         Stream<RootCause> incidents = analysis.unplanned().stream()
             .filter(incident -> !incident.lasts())
-            .filter(incident -> StallOutages.waitedFor(stall, incident) || StallOutages.fenced(stall, incident))
+            .filter(incident -> StallOutages.waitedFor(stall, incident) || StallOutages.fenced(stall, incident)
+                || StallOutages.continuesAs(stall, incident))
             .map(RootCause::of);
         Stream<RootCause> faults = histories.chronicle().unrecorded().stream()
             .filter(fault -> !fault.lasts() && stall.waitsFor().contains(fault.node()))

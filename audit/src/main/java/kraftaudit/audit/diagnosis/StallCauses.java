@@ -30,7 +30,7 @@ record StallCauses(List<Stall> stalls) {
         if (stall.isOngoing()) {
             return group.stopsQuorum() || group.incidents().anyMatch(incident -> StallOutages.waitedFor(stall, incident));
         }
-        return group.incidents().anyMatch(incident -> StallOutages.continuesAs(stall, incident));
+        return group.incidents().anyMatch(incident -> incident.lasts() && StallOutages.continuesAs(stall, incident));
     }
 
     /** The other sentences about the cause, followed by one for each stall. */

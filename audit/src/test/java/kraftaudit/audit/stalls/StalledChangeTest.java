@@ -201,7 +201,9 @@ class StalledChangeTest {
     void theRemovalIsPartOfTheCause(String capture, String option) {
         String cause = "The removal of controller 3 at 2027-01-02 21:15:50Z is part of the cause";
         String summary = run(capture, "audit", option).flat();
-        assertTrue(summary.contains(cause), summary);
+        String headline = "OVER The quorum committed nothing for at least 1 min 25 s, starting at 2027-01-02 21:15:50Z: the "
+            + "removal of controller 3 had stalled.";
+        assertTrue(capture.equals("afterwards") ? summary.startsWith(headline) : summary.contains(cause), summary);
         String incidents = run(capture, "incidents", option).flat();
         String expected = capture.equals("afterwards") ? cause : "the removal of controller 3 has stalled";
         assertTrue(incidents.contains(expected), incidents);
