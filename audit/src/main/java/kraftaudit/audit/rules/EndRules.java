@@ -258,7 +258,7 @@ final class EndRules {
         Tale story = Stories.unanswered(silence, nodes.name(ids), nodes::name);
         String found = story.headline() + ": " + story.details().get(0);
         Assessment assessment = Assessment.of(Urgency.DOWN, RootCause.own(EndRules.class, silence), story.summary()).about(ids)
-            .joining(early.stream().map(RootCause::of).toList()).blaming(node.blame()).at(silence.since().millis())
+            .joining(early.stream().map(RootCause::of).toList()).blaming(node.blame()).at(silence.missed())
             .because(story.rest().orElseThrow()).because(AbsenceWords.disk(node, nodes::name).stream().toList())
             .shownBy(List.of(silence.line().toString())).because("See " + silence.line() + ".")
             .needs(AbsenceSteps.askWhetherRunning(ids));

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
@@ -249,7 +250,11 @@ public final class QuorumHealth {
         Origin first = journal.times().isEmpty() ? last(end) : journal.times().get(0);
         Cause began = new Cause(Cause.Type.LAST_RECORD, leaderOf(first.epoch()), first);
         if (history.conflict() && branch.provenEnd() > fork) {
-            add(Episode.Type.SPLIT, journal.count(), began, null);
+            // If that side changed nothing, the split shows in the first election after the fork.
+            Optional<Cause> elected = Stream.concat(branch.state().events().only(Event.LeaderChange.class), leaders.stream())
+                .map(Event::at).filter(at -> at.offset() >= fork && journal.times().isEmpty())
+                .min(Comparator.comparingLong(RecordAt::timestamp)).map(at -> cause(Cause.Type.LAST_RECORD, at));
+            add(Episode.Type.SPLIT, journal.count(), elected.orElse(began), null);
         } else if (journal.count() > 0 && history.status(first.offset(), first.epoch()) == Status.LOST) {
             // The next leader began at or below the first lost offset, so the episode ends with the last lost record.
             Cause ended = leaders.stream().filter(next -> next.at().epoch() > first.epoch()).findFirst()
