@@ -86,7 +86,9 @@ final class CaseSheet {
         status.accept("Writing " + order.folder() + " …");
         work.setOnCancelled(e -> {
             status.accept("The export was cancelled, and nothing was written.");
-            sheets.close();
+            if (progress.getScene() != null) {
+                sheets.close();
+            }
         });
         work.setOnFailed(e -> {
             status.accept("");
@@ -104,6 +106,12 @@ final class CaseSheet {
             sheets.show("case-written", "The case folder was written", text, null);
         });
         sheets.show(progress, progress.lookup("#cancel"));
+        // Escape, or a click beside the sheet, takes the only way to cancel off the screen.
+        progress.sceneProperty().addListener((of, old, now) -> {
+            if (now == null) {
+                work.giveUp();
+            }
+        });
         work.start();
     }
 

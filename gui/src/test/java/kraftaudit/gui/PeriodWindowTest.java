@@ -233,6 +233,18 @@ class PeriodWindowTest {
     }
 
     @Test
+    void closingTheProgressCancelsTheExport() {
+        CaptureView view = opened.open(SAMPLE).view();
+        opened.run(() -> {
+            new CaseSheet(opened.window(), opened.window().tab().orElseThrow(), view).write(
+                new CaseFolder.Order(CaseFolder.Content.CHECK, folder.resolve("case"), Optional.empty(), Optional.empty()));
+            opened.window().sheets().close();
+        });
+        opened.until(() -> Opened.words(opened.window()).contains("The export was cancelled"));
+        assertFalse(Files.exists(folder.resolve("case")));
+    }
+
+    @Test
     void aTimeOfDayMeansTheDayOnScreen() {
         CaptureView view = opened.open(SAMPLE).view();
         Explorer explorer = view.exploration().explorer();
