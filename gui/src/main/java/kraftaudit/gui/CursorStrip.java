@@ -98,7 +98,8 @@ final class CursorStrip extends GridPane {
             say(moment + ", the " + voters(answers, first, AnswerWords.withCertainty(first)));
         } else {
             say(moment + ", there were " + answers.size() + " logs.");
-            answers.forEach(answer -> line("The " + voters(answers, answer, AnswerWords.withReason(answer)), "small"));
+            answers.forEach(answer -> line("The " + voters(answers, answer, AnswerWords.withReason(answer))
+                + AnswerWords.highWatermark(answer).map(range -> " " + range).orElse(""), "small"));
         }
         if (answers.stream().anyMatch(answer -> answer.certainty() == Certainty.SPLIT)) {
             sentence.getStyleClass().add("alarm");
@@ -106,11 +107,11 @@ final class CursorStrip extends GridPane {
         String check = exploration.explorer().quorumAt(first.highWatermark().atMost()).stream()
             .filter(row -> row.clusterIdResult() == first.clusterIdCheck()).findFirst().map(QuorumWords::check)
             .orElse("not examined");
-        Optional<String> provisos = answers.size() == 1 ? AnswerWords.provisos(first) : Optional.empty();
+        Stream<Optional<String>> ofOnlyLog = answers.size() > 1 ? Stream.empty()
+            : Stream.of(AnswerWords.provisos(first), AnswerWords.changeBriefly(first), AnswerWords.highWatermark(first));
         Optional<String> checked = Optional.of("Cluster id check: " + check + ".")
             .filter(any -> exploration.explorer().checksClusterId());
-        String rest = Stream.of(provisos, AnswerWords.changeBriefly(first), AnswerWords.highWatermark(first), checked)
-            .flatMap(Optional::stream).collect(Collectors.joining(" "));
+        String rest = Stream.concat(ofOnlyLog, Stream.of(checked)).flatMap(Optional::stream).collect(Collectors.joining(" "));
         line(rest, first.clusterIdCheck() == ClusterIdCheck.Result.FAIL ? "alarm" : "small");
     }
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
@@ -82,6 +84,22 @@ class OneAnswerInLanesTest {
         assertTrue(results.stream().anyMatch(text -> text.endsWith("stalled, high watermark 56")), results.toString());
         assertFalse(results.stream().anyMatch(text -> text.contains("high watermarks 57") || text.contains("undecided")),
             results.toString());
+    }
+
+    /** With a fetch timeout of 20 s, controller 3 still led when the nodes were copied. */
+    @Test
+    void aLeaderThatWaitsIsStillTheLeaderAtTheEnd() throws Exception {
+        Explorer explorer = explorer("../audit/src/test/voters/long-timeout-stall-unseen");
+        List<Item> bars = Row.of(explorer.timeline()).stream().filter(row -> row.title().equals("leader"))
+            .flatMap(row -> row.lanes().get(0).items().stream()).toList();
+        assertEquals("Leader: controller 3", Collections.max(bars, Comparator.comparingLong(Item::timestampTo)).label());
+    }
+
+    /** Nothing was committed from 21:15:39 to 21:17:01, and the leader resigned in that time. */
+    @Test
+    void theHeadlineOfAStallThatHasEndedNamesIt() throws Exception {
+        String summary = explorer("src/test/resources/removed-and-stopped").diagnoses().get(0).summary();
+        assertTrue(summary.contains("1 min 22 s") && summary.endsWith("had stalled."), summary);
     }
 
     /** On Kafka 3.9.1, controller 2 logged a complete shutdown at 21:16:28, after its removal. */

@@ -23,6 +23,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.controllers.ControllerState.Role;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.members.MemberRows;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
@@ -30,7 +31,9 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.Term;
@@ -120,7 +123,9 @@ final class SideFinder {
 
     /** @param otherSides a clone has the same node ids, but its terms are not those of these controllers */
     private Controllers.Side side(Branch branch, Roles roles, List<Integer> nodes, List<Branch> otherSides) {
-        long end = end();
+        // The copies of a clone end at their own times.
+        long end = otherSides.isEmpty() || endsWithoutLeader() ? end()
+            : leaders.get(branch).stream().mapToLong(Leadership::until).max().orElse(end());
         otherSides.stream().flatMap(other -> leaders.get(other).stream())
             .filter(term -> term.leader().stream().anyMatch(nodes::contains))
             .forEach(term -> terms(term.leader().getAsInt()).compute(term.from(), (from, until) -> leaders.get(branch).stream()
@@ -149,7 +154,9 @@ final class SideFinder {
     }
 
     private boolean endsWithoutLeader() {
-        return !ClusterEnd.of(analysis).mayHaveLeader() || new MemberRows(Members.of(analysis)).isLeaderless();
+        Members members = Members.of(analysis);
+        return members.waitingLeader().isEmpty()
+            && (!ClusterEnd.of(analysis).mayHaveLeader() || new MemberRows(members).isLeaderless());
     }
 
     /** Roles can change after the copied log ends, unless the quorum has no leader. Only then do later lines count. */
@@ -169,6 +176,9 @@ final class SideFinder {
         // Text logs can reach back further than the metadata log, which alone gives the roles.
         roles.put(recorded.getMin(), roles.floorEntry(recorded.getMin()).getValue());
         roles.headMap(recorded.getMin()).replaceAll((time, role) -> Role.UNKNOWN);
+        analysis.lineage().breaks().stream().filter(event -> event.kind().isSuccession()).map(Break::undoneTime)
+            .filter(undone -> Generations.isOfEarlierLog(analysis, undone.last() - 1)
+                || Generations.isUndone(analysis, undone.last() - 1)).forEach(undone -> forget(roles, undone));
         if (copy.isEmpty() && roles.lastEntry().getValue() == Role.OBSERVER) {
             // Nothing records that an observer was switched off.
             long lastSign = alive(node).isEmpty() ? first : alive(node).last();
@@ -176,6 +186,13 @@ final class SideFinder {
                 Optional.empty()));
         }
         return first > end ? List.of() : new StateSweep(node, roles, terms(node)).between(first, end, outages);
+    }
+
+    /** The voters can have changed in a time that a restore took back. */
+    private static void forget(NavigableMap<Long, Role> roles, Interval undone) {
+        roles.put(undone.last(), roles.floorEntry(undone.last()).getValue());
+        roles.subMap(undone.first(), undone.last()).clear();
+        roles.put(undone.first(), Role.UNKNOWN);
     }
 
     /** The first record, or an earlier outage or voter change in the text logs. */

@@ -85,8 +85,10 @@ final class CommittedLane {
             if (from < until && Clock.isUsable(rest.timestampFrom())) {
                 long kept = isRestore ? event.undoneFrom() : (long) clock.offsetAt(from) + 1;
                 long cut = Math.max(rest.offsetFrom(), Math.min(rest.offsetTo(), kept));
+                String label = event.basis() == Break.Basis.EARLIER_COPIES && isRestore
+                    ? "undone; see the earlier log" : "unknown";
                 parts.add(during(rest, cut, rest.timestampFrom(), from));
-                parts.add(new Item(Kind.UNKNOWN, cut, cut, from, until, Optional.empty(), "unknown", Locator.offset("", -1)));
+                parts.add(new Item(Kind.UNKNOWN, cut, cut, from, until, Optional.empty(), label, Locator.offset("", -1)));
                 rest = new Item(rest.kind(), cut, rest.offsetTo(), until, rest.timestampTo(), rest.status(), rest.label(),
                     rest.locator()).with(rest.fact());
             }
