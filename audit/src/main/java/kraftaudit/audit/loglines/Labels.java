@@ -4,8 +4,9 @@ import java.util.regex.Pattern;
 
 /**
  * Finds settings that are printed as {@code key: value}, as JSON, with quotes around the key, or with an arrow. Sentences have
- * colons too, so a key has to have dots, the name of a secret, or a place in a JSON object of settings. What follows such a key
- * only stays if it is known to be harmless, because a password can consist of ordinary words.
+ * colons too, so in Kafka's entries a key has to have dots, the name of a secret, or a place in a JSON object of settings. In
+ * those of a plug-in, any word is one. What follows a key only stays if it is known to be harmless, because a password can
+ * consist of ordinary words.
  */
 final class Labels {
     private static final int LONGEST_GAP = 8;
@@ -23,9 +24,15 @@ final class Labels {
     private static final Pattern CLASS = Pattern.compile("\\.[A-Z][A-Za-z0-9]*+$");
     private static final Pattern JSON_OF_SETTINGS =
         Pattern.compile("(?i)(?:config\\w{0,9}+|prop(?:ertie)?s|settings|overrides)[\\\\\"' :=]{1,5}+\\{");
+    /** What follows a colon in an address: a port, or the rest of a scheme. */
+    private static final Pattern IN_ADDRESS = Pattern.compile("[0-9]{1,5}+(?![\\w-])|[a-z0-9]{1,20}+://");
+    private static final Pattern BEFORE_MESSAGE = Pattern.compile("\\s*+(?:Caused by|(?:Caused by: |Suppressed: )?"
+        + "(?:[a-z]\\w*+\\.){2,12}+[A-Z][\\w$]*+)");
+    private static final Pattern EXCEPTION = Pattern.compile("\\.[\\w$]+(?:Exception|Error)$");
 
     private final String text;
     private final int from;
+    private final Author author;
 
     /** @param quote the one that opens the value, before {@code from}; may be empty */
     record Label(String key, int from, String quote) {
@@ -35,14 +42,15 @@ final class Labels {
     private record Key(String name, int start, boolean isQuoted) {
     }
 
-    private Labels(String text, int from) {
+    private Labels(String text, int from, Author author) {
+        this.author = author;
         this.text = text;
         this.from = from;
     }
 
     /** The first one from a position on; null if there is none. */
-    static Label find(String text, int from) {
-        Labels labels = new Labels(text, from);
+    static Label find(String text, int from, Author author) {
+        Labels labels = new Labels(text, from, author);
         for (int at = from + 1; at < text.length(); at++) {
             char next = text.charAt(at);
             Label label = next == ':' || next == '=' || next == '>' ? labels.at(at) : null;
@@ -69,7 +77,8 @@ final class Labels {
             value++;
         }
         String quote = quoteAt(value);
-        return isSetting(key, sign, value) ? new Label(key.name(), value + quote.length(), quote) : null;
+        boolean isSetting = isSetting(key, sign, value) || author == Author.PLUGIN && isSettingOfPlugin(key, sign, value);
+        return isSetting ? new Label(key.name(), value + quote.length(), quote) : null;
     }
 
     /** {@link PrintedSettings} finds those, together with the list that they are in. */
@@ -102,6 +111,25 @@ final class Labels {
             return !(isAt(SENTENCE, value) && follows(key, BEFORE_SUBJECT)) && !PrintedSettings.isObject(text, value);
         }
         return key.isQuoted() ? isQuotedSetting(key, value) : isDottedSetting(key, sign, value);
+    }
+
+    private boolean isSettingOfPlugin(Key key, int sign, int value) {
+        if (value == text.length() || SettingValues.isHarmless(key.name()) || isAt(HARMLESS, value)) {
+            return false;
+        }
+        if (key.isQuoted() || text.charAt(sign) != ':') {
+            return true;
+        }
+        return value == sign + 1 ? !isInTimeOrAddress(key, value) : !isClassOfException(key, sign);
+    }
+
+    private boolean isInTimeOrAddress(Key key, int value) {
+        boolean isTime = Character.isDigit(key.name().charAt(0)) && Character.isDigit(text.charAt(value));
+        return isTime || isAt(IN_ADDRESS, value) || follows(key, BEFORE_HOST) || key.name().equals("User");
+    }
+
+    private boolean isClassOfException(Key key, int sign) {
+        return BEFORE_MESSAGE.matcher(text).region(0, sign).matches() || EXCEPTION.matcher(key.name()).find();
     }
 
     /** Whether the key is the name of a topic, a listener or a host. In "listener password", the second word is none. */

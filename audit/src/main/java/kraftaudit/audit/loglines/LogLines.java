@@ -182,7 +182,7 @@ public final class LogLines {
         String wanted = filter.text().toLowerCase(Locale.ROOT);
         Predicate<String> has = text -> text.toLowerCase(Locale.ROOT).contains(wanted);
         return found -> level(found.entry()).compareTo(filter.level()) >= 0 && (wanted.isEmpty()
-            || texts(found.entry()).stream().anyMatch(has) && masker.masked(lines(found.entry())).stream().anyMatch(has));
+            || texts(found.entry()).stream().anyMatch(has) && maskedLines(found.entry(), masker).stream().anyMatch(has));
     }
 
     private static LogLevel level(Entry entry) {
@@ -207,9 +207,13 @@ public final class LogLines {
         return lines.isEmpty() ? List.of("") : lines;
     }
 
+    private static List<String> maskedLines(Entry entry, Masker masker) {
+        return masker.masked(lines(entry), Author.of(entry.origin(), entry.level(), entry.logger(), entry.message()));
+    }
+
     private static MaskedLine masked(Block.Found found, Masker masker) {
         Entry entry = found.entry();
-        List<String> lines = masker.masked(lines(entry));
+        List<String> lines = maskedLines(entry, masker);
         return new MaskedLine(found.position().line(), found.source().writerOf(entry), found.time(), level(entry), lines.get(0),
             masker.masked(entry.logger()), lines.subList(1, lines.size()));
     }

@@ -137,16 +137,19 @@ public final class Masker {
     }
 
     public String masked(String line) {
-        return masked(List.of(line)).get(0);
+        return masked(List.of(line), Author.KAFKA).get(0);
     }
 
     /** The lines of one entry. A value or a private key can go on over several, until the stack trace begins. */
-    List<String> masked(List<String> lines) {
+    List<String> masked(List<String> lines, Author author) {
         PrintedSettings settings = new PrintedSettings(new Hiding());
         List<String> masked = new ArrayList<>();
         boolean inKey = false;
         for (String line : lines) {
             boolean endsValue = masked.isEmpty() || AFTER_MESSAGE.matcher(line).matches() || Thrown.parse(line).isPresent();
+            if (endsValue) {
+                settings.writtenBy(author.ofException(line));
+            }
             String text = endsValue ? settings.first(line, lines.size() == 1) : settings.next(line, false);
             masked.add(inKey ? MASK : secrets.replaceAll(text, secret -> MASK));
             inKey = Lookalikes.isInKeyAfter(line, inKey);

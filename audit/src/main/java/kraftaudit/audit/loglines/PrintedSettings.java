@@ -41,6 +41,7 @@ public final class PrintedSettings {
     private final Set<String> harmlessLines = new HashSet<>();
     /** The setting whose value may go on in the next line; otherwise null. */
     private Setting open;
+    private Author author = Author.KAFKA;
 
     /** Gives the text that stands for a value. */
     public interface Hider extends Lookalikes.Hider {
@@ -107,6 +108,15 @@ public final class PrintedSettings {
     /** Whether the next line may be the rest of a value. */
     public boolean isInValue() {
         return open != null;
+    }
+
+    /** Applies to the lines from now on. */
+    public void writtenBy(Author next) {
+        author = next;
+    }
+
+    public Author author() {
+        return author;
     }
 
     /**
@@ -193,7 +203,7 @@ public final class PrintedSettings {
     }
 
     /** The first setting from a position on; null if there is none. */
-    private static Setting find(String text, int from) {
+    private Setting find(String text, int from) {
         Setting label = labelled(text, from);
         // Fast path: any other form has to begin before it.
         String head = text.substring(from, label == null ? text.length() : label.from());
@@ -214,8 +224,8 @@ public final class PrintedSettings {
         return first;
     }
 
-    private static Setting labelled(String text, int from) {
-        Labels.Label label = Labels.find(text, from);
+    private Setting labelled(String text, int from) {
+        Labels.Label label = Labels.find(text, from, author);
         if (label == null) {
             return null;
         }
@@ -243,7 +253,7 @@ public final class PrintedSettings {
     }
 
     /** Outside a list, most words before an equals sign are fields of Kafka's objects. A setting has dots, or a telling name. */
-    private static Setting inSentence(String text, int from) {
+    private Setting inSentence(String text, int from) {
         for (int equals = text.indexOf('=', from); equals >= 0; equals = text.indexOf('=', equals + 1)) {
             int end = equals > 0 && text.charAt(equals - 1) == ' ' ? equals - 1 : equals;
             int start = startOfKey(text, from, end);
@@ -267,7 +277,10 @@ public final class PrintedSettings {
             && (!isConnection || OF_CONNECTION.matcher(text).region(key - 1, text.length()).lookingAt());
     }
 
-    private static boolean mayBeSecret(String key, String text, int value) {
+    private boolean mayBeSecret(String key, String text, int value) {
+        if (author == Author.PLUGIN) {
+            return !key.isEmpty() && !SettingValues.isHarmless(key);
+        }
         if (Masker.namesSecret(key, text, value)) {
             return !SettingValues.isHarmless(key) && !isObject(text, value);
         }

@@ -5,9 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import kraftaudit.audit.loglines.Author;
 import kraftaudit.audit.loglines.Lookalikes;
 import kraftaudit.audit.loglines.PrintedSettings;
 import kraftaudit.audit.redact.PlainEntries.Plain;
+import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Level;
 import kraftaudit.reader.text.LogRewriter;
 import kraftaudit.replay.catalogue.Catalogue;
@@ -30,6 +32,7 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
     private final PlainEntries plainEntries;
     private final PrintedSettings settings = new PrintedSettings(this);
     private State state = State.OUTSIDE;
+    private Author author = Author.KAFKA;
     private long number;
     private boolean isInKey;
 
@@ -51,12 +54,13 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
     }
 
     @Override
-    public String entry(long line, Level level, String logger, String message, boolean isWhole) {
+    public String entry(long line, Entry.Origin origin, Level level, String logger, String message, boolean isWhole) {
         number = line;
         isInKey = Lookalikes.isInKeyAfter(message, false);
         boolean isRequest = message.startsWith(REQUEST);
         if (isRequest || !level.isAtLeast(Level.INFO) && !KnownEntries.isKnown(message, level)) {
             state = State.LEFT_OUT;
+            begin(Author.KAFKA);
             kinds.leftOut(LineKinds.DETAILS, file, line);
             Optional<Catalogue.Match> request = isRequest ? KnownEntries.match(message, level) : Optional.empty();
             return request.map(match -> request(match.fields()))
@@ -66,16 +70,23 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
         long fingerprint = PlainEntries.fingerprint(level, logger, message);
         Plain plain = settings.isInValue() || !isWhole ? null : plainEntries.get(fingerprint);
         if (plain != null) {
+            begin(plain.author());
             plain.kind().count++;
             return withZeros(message, plain.lengths());
         }
+        begin(Author.of(origin, level, logger, message));
         String masked = noted(message, settings.first(message, isWhole));
         LineKinds.Kind kind = kinds.kept(level, logger, masked, file, line);
         List<MatchResult> lengths = lengthsIn(masked, logger);
         if (isWhole && masked.equals(message) && message.length() < LONGEST_REMEMBERED) {
-            plainEntries.add(new Plain(fingerprint, kind, lengths));
+            plainEntries.add(new Plain(fingerprint, author, kind, lengths));
         }
         return withZeros(masked, lengths);
+    }
+
+    private void begin(Author ofEntry) {
+        author = ofEntry;
+        settings.writtenBy(ofEntry);
     }
 
     private String noted(String original, String masked) {
@@ -93,6 +104,7 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
     public String exception(long line, String text) {
         number = line;
         isInKey = Lookalikes.isInKeyAfter(text, false);
+        settings.writtenBy(author.ofException(text));
         return keepsFrame() ? withoutLengths(noted(text, settings.first(text, false))) : null;
     }
 
@@ -125,8 +137,10 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
 
     @Override
     public String value(String key, String value, boolean isInDump) {
-        return removals.placeholderInLog(value)
-            .orElseGet(() -> removals.removeFromLog(key, value, isInDump, file + ":" + number));
+        boolean isOfPlugin = settings.author() == Author.PLUGIN && !isInDump;
+        return removals.placeholderInLog(value).orElseGet(() -> isOfPlugin
+            ? removals.removeFromPlugin(key, value, file + ":" + number)
+            : removals.removeFromLog(key, value, isInDump, file + ":" + number));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.MatchResult;
+import kraftaudit.audit.loglines.Author;
 import kraftaudit.reader.text.Level;
 
 /**
@@ -19,7 +20,7 @@ final class PlainEntries {
     private final Plain[] slots = new Plain[SLOTS];
 
     /** @param lengths where it has numbers that become 0 */
-    record Plain(long fingerprint, LineKinds.Kind kind, List<MatchResult> lengths) {
+    record Plain(long fingerprint, Author author, LineKinds.Kind kind, List<MatchResult> lengths) {
     }
 
     /** The same for two entries that differ only in their digits. */

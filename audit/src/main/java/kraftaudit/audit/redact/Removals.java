@@ -20,6 +20,7 @@ import kraftaudit.audit.loglines.SettingValues;
 import kraftaudit.audit.loglines.ValueFinder;
 import kraftaudit.reader.Hashes;
 import kraftaudit.reader.settings.SettingKeys;
+import kraftaudit.reader.text.LogRewriter;
 
 /**
  * What one run has removed. Values are numbered in the order in which they are first met, so a placeholder says which values are
@@ -123,6 +124,26 @@ final class Removals {
         Kind kind = kindOf(key, value);
         boolean isSearched = !isOrdinary(value.strip()) && (kind.isSecret() || !isInDump);
         return removeFromLog(value, new Subject(kind, KEY.matcher(key).matches() ? key : "a setting"), place, isSearched);
+    }
+
+    /**
+     * Most values in the entries of a plug-in are words, names and ids that Kafka's entries have too. So under a key that is
+     * only a word, just the unusual parts are searched for, and they are no reason to refuse the run.
+     */
+    String removeFromPlugin(String key, String value, String place) {
+        Kind kind = kindOf(key, value);
+        boolean isSetting = kind == Kind.PASSWORD || key.contains(".");
+        List<String> unusual = ValueParts.words(value).stream().filter(word -> !isLikeName(word) && isUnusual(word)).toList();
+        if (!isSetting && unusual.isEmpty()) {
+            return LogRewriter.MARKER;
+        }
+        String name = KEY.matcher(key).matches() ? key : "a setting";
+        boolean isFirst = unusual.isEmpty() || value.indexOf(unusual.get(0)) <= 1;
+        Subject subject = new Subject(Kind.POSSIBLE, isFirst ? name : "the text after " + name);
+        String placeholder = isSetting ? removeFromLog(key, value, false, place)
+            : remove(value.getBytes(StandardCharsets.UTF_8), subject, place, false);
+        unusual.forEach(word -> add(asBytes(word), new Removed(subject, place, placeholder, false)));
+        return placeholder;
     }
 
     String removeLookalike(Lookalikes.Kind kind, String secret, String place) {

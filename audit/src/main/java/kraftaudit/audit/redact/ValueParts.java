@@ -14,6 +14,8 @@ final class ValueParts {
     private static final Pattern INSIDE_PUNCTUATION =
         Pattern.compile("[\\\\\"'(\\[{<]{0,4}+(.+?)[\\\\\"')\\]}>,;.]{0,6}", Pattern.DOTALL);
     private static final Pattern COOKIE = Pattern.compile("(?:^|; ?)[\\w-]{1,40}+=([^\\s;=][^\\s;]*+)");
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s,;:=(){}\\[\\]<>\"'\\\\]++|\\.(?!\\S)");
+    private static final Pattern TIME = Pattern.compile("[0-9.+-]++[TZ][0-9]{0,2}+");
 
     private ValueParts() {
     }
@@ -36,6 +38,11 @@ final class ValueParts {
             return "";
         });
         return parts;
+    }
+
+    /** A value that reaches to the end of its line can have further settings in it. */
+    static List<String> words(String value) {
+        return BETWEEN_WORDS.splitAsStream(value).filter(word -> !TIME.matcher(word).matches()).toList();
     }
 
     static String withoutPunctuation(String word) {

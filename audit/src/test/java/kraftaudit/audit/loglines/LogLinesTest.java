@@ -84,6 +84,15 @@ class LogLinesTest {
     }
 
     @Test
+    void anyKeyOfAPluginHidesItsValue() throws Exception {
+        write("server.log", entry(1, START, 0, "INFO", "epoch=3")
+            + "[2026-12-01 02:00:01,000] INFO Using licence=horse (com.acme.Reporter)\n");
+
+        assertEquals(List.of("1] epoch=3", "Using licence=(hidden)"),
+            texts(lines().around(second(0), LineFilter.ALL, 5, Progress.NONE)));
+    }
+
+    @Test
     void rotatedAndCompressedFilesOfSeveralNodesAreMerged() throws Exception {
         write("n1/server.log.2026-12-01-02.gz", log(1, 0, 10));
         write("n1/server.log", log(1, 10, 20));

@@ -112,27 +112,29 @@ class MaskerTest {
     @Test
     void aValueIsMaskedOverSeveralLinesAndTheNextSettingStays() {
         assertEquals(List.of("configProps {pin=(hidden)", Masker.MASK, "(hidden), log.dirs=/x} failed"),
-            masker.masked(List.of("configProps {pin={", SECRET, SECRET + "}, log.dirs=/x} failed")));
+            masker.masked(List.of("configProps {pin={", SECRET, SECRET + "}, log.dirs=/x} failed"), Author.KAFKA));
     }
 
     @Test
     void theWindowShowsTheOtherLinesOfAnEntry() {
         List<String> lines = List.of("Config values: ", "\tnode.id = 1", " (kafka.server.KafkaConfig)", "  some other text");
 
-        assertEquals(lines, masker.masked(lines));
+        assertEquals(lines, masker.masked(lines, Author.KAFKA));
     }
 
     @Test
     void aPrivateKeyIsMaskedToItsEnd() {
         assertEquals(List.of("-----BEGIN RSA PRIVATE KEY-----", Masker.MASK, Masker.MASK, "next"),
-            masker.masked(List.of("-----BEGIN RSA PRIVATE KEY-----", SECRET, "-----END RSA PRIVATE KEY-----", "next")));
+            masker.masked(List.of("-----BEGIN RSA PRIVATE KEY-----", SECRET, "-----END RSA PRIVATE KEY-----", "next"),
+                Author.KAFKA));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "'", "Invalid value ", "://", "user_", "--", "eyJ", "\\\"",
-        "\"a.b\":\"c\",", ":", "password ", "<token>", "a.b=", "config {", "name='", ", a.b=c"})
+        "\"a.b\":\"c\",", ":", "password ", "<token>", "a.b=", "config {", "name='", ", a.b=c", "a:1 ", "a.b.CError: "})
     void theLongestLineTakesLittleTime(String piece) {
         String line = piece.repeat(EntryReader.LONGEST_LINE / piece.length());
         assertTimeoutPreemptively(Duration.ofSeconds(5), () -> masker.masked(line));
+        assertTimeoutPreemptively(Duration.ofSeconds(5), () -> masker.masked(List.of(line), Author.PLUGIN));
     }
 }

@@ -47,7 +47,7 @@ public final class LogRewriter {
          *
          * @param isWhole whether the message is known to have no further line
          */
-        String entry(long line, Level level, String logger, String message, boolean isWhole);
+        String entry(long line, Entry.Origin origin, Level level, String logger, String message, boolean isWhole);
 
         /** The first line of an exception. */
         String exception(long line, String text);
@@ -204,11 +204,11 @@ public final class LogRewriter {
         }
         int from = head.origin() == Entry.Origin.LOGGER && head.rest().isEmpty() ? text.lastIndexOf(head.text()) : -1;
         if (from < 0) {
-            return current.editor().entry(number, head.level(), head.logger(), text, false);
+            return current.editor().entry(number, head.origin(), head.level(), head.logger(), text, false);
         }
         int end = from + head.text().length();
         boolean isWhole = !head.logger().isEmpty() && text.indexOf(head.logger(), end) >= 0;
-        String message = current.editor().entry(number, head.level(), head.logger(), head.text(), isWhole);
+        String message = current.editor().entry(number, head.origin(), head.level(), head.logger(), head.text(), isWhole);
         return message.equals(head.text()) ? text : text.substring(0, from) + message + text.substring(end);
     }
 
@@ -230,8 +230,8 @@ public final class LogRewriter {
             json.put("@timestamp", TIME.format(LocalDateTime.ofInstant(Instant.ofEpochMilli(stamp.written()), ZoneOffset.UTC))
                 + zone);
         }
-        StringBuilder message = new StringBuilder(current.editor().entry(number, head.level(), head.logger(), head.text(),
-            head.rest().isEmpty()));
+        StringBuilder message = new StringBuilder(current.editor().entry(number, head.origin(), head.level(), head.logger(),
+            head.text(), head.rest().isEmpty()));
         head.rest().forEach(further -> message.append('\n').append(continued(further)));
         return json.put("level", head.level().name()).put("logger", head.logger()).put("message", message.toString()).toString();
     }
