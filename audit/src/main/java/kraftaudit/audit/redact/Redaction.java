@@ -99,8 +99,10 @@ public final class Redaction {
         // Each is read, and its copy is read back.
         progress.total(2 * all(kind -> Reader.SCANNED.contains(kind) || kind == FileKind.TEXT_LOG && withTextLogs).stream()
             .mapToLong(CapturedFile::length).sum());
-        // If the run is killed, what it leaves behind must not pass for the original.
-        mark(RedactionMarks.FIRST_WORDS + "unfinished");
+        // If the run is killed, what it leaves behind must pass neither for the original nor for a whole copy.
+        marks.add(RedactionMarks.SUMMARY);
+        copy.addAtTop(RedactionMarks.SUMMARY, Summary.head(RedactionMarks.BEING_WRITTEN));
+        mark(RedactionMarks.BEING_WRITTEN);
         beginIfNeeded(guard);
         copyMetadataLogs();
         new SettingsCopies(copy, removals).copyAll(capture, files, clusterIds);
@@ -246,12 +248,13 @@ public final class Redaction {
         return RedactionMarks.FIRST_WORDS + Hashes.sha256(places.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
     }
 
-    /** Writes the note of each log directory, and the beginning of the summary. */
+    /** Writes the note of each log directory. */
     private void mark(String firstLine) throws OutputRefused, IOException {
-        marks.add(RedactionMarks.SUMMARY);
-        capture.directories().stream().flatMap(directory -> directory.files().stream()).filter(file -> file.kind().used())
-            .forEach(file -> marks.add(copy.inFolder(parent(file) + RedactionMarks.NOTE)));
-        for (String name : marks) {
+        List<String> notes = capture.directories().stream().flatMap(directory -> directory.files().stream())
+            .filter(file -> file.kind().used()).map(file -> copy.inFolder(parent(file) + RedactionMarks.NOTE)).distinct()
+            .toList();
+        marks.addAll(notes);
+        for (String name : notes) {
             copy.addAtTop(name, Summary.head(firstLine));
         }
     }

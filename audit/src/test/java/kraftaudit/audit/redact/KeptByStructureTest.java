@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptByStructureTest {
     private static final String SECRET = "ZqMadeUp01x";
     private static final String START = PlantedNode.line("[BrokerServer id=1] Starting broker");
+    private static final String UNFINISHED = "kraft-audit redact 1 unfinished 1\n";
 
     @TempDir
     private Path folder;
@@ -226,6 +227,24 @@ class KeptByStructureTest {
                 entry = tar.getNextEntry();
             }
             assertEquals(time, entry.getLastModifiedTime());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnfinishedCopyIsRefused(boolean hasLogDirectory) throws IOException {
+        Path original = folder.resolve("original");
+        if (hasLogDirectory) {
+            PlantedNode.empty().segment(0, PlantedNode.noOp(0)).write(original);
+        }
+        Files.writeString(Files.createDirectories(original.resolve(".kraft-audit-7-0")).resolve("REDACTED.txt"), UNFINISHED);
+        copyOf(Map.of("server.log", START));
+        Files.writeString(folder.resolve("copy/REDACTED.txt"), UNFINISHED);
+
+        for (String command : hasLogDirectory ? List.of("check", "audit", "voters", "dump") : List.of("audit", "logs")) {
+            Run run = Run.of(command, folder.resolve("copy"));
+            assertEquals(3, run.code(), command);
+            assertTrue(run.err().contains("unfinished redacted copy"), run.err());
         }
     }
 

@@ -131,7 +131,7 @@ public final class CaptureFinder {
         }
         unpacked.forEach(this::dropIfRepeated);
         List<LogDirectory> labelled = distinctLabels();
-        Optional<String> conflict = RedactionRuns.conflict(labelled);
+        Optional<String> conflict = RedactionRuns.conflict(labelled).or(() -> RedactionRuns.unfinished(labelled, others));
         if (conflict.isPresent()) {
             throw new NothingFound(List.of(conflict.get()));
         }

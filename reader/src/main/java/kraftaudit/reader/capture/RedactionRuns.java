@@ -2,6 +2,7 @@ package kraftaudit.reader.capture;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.reader.stored.RedactionMarks;
 
 /** A redacted log has other bytes than its original, or than a copy from another run. Together they would look like a split. */
@@ -24,6 +25,20 @@ final class RedactionRuns {
             }
         }
         return Optional.empty();
+    }
+
+    /** Refuses what a killed run has left. It can lack files, and the results that only the original shows. */
+    static Optional<String> unfinished(List<LogDirectory> directories, List<CapturedFile> others) {
+        Optional<String> ofNote = directories.stream().findFirst().flatMap(RedactionRuns::runOf);
+        if (!directories.isEmpty() && ofNote.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> ofSummary = (directories.isEmpty() ? others : directories.get(0).files()).stream()
+            .filter(file -> !file.isUnfinishedOutput()).findFirst().flatMap(file -> RedactionMarks.summaryAbove(file.path()))
+            .map(RedactionMarks::firstLine);
+        return Stream.concat(ofNote.stream(), ofSummary.stream()).filter(RedactionMarks::isUnfinished).findFirst()
+            .map(line -> "these files are an unfinished redacted copy, which can lack evidence and have secrets; delete them, "
+                + "and run redact again");
     }
 
     private static String mixed(String redacted, String original) {

@@ -2,9 +2,7 @@ package kraftaudit.reader.collect;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.LogDirectory;
@@ -36,7 +34,7 @@ public final class RedactedCopy {
 
     /** Whether a folder is a redacted copy, or a part of one. */
     public static boolean is(Path folder) {
-        return summaryAbove(folder).isPresent();
+        return RedactionMarks.summaryAbove(folder).isPresent();
     }
 
     /** The sentences about what kept the original from passing, and is not visible in the copy. */
@@ -48,20 +46,15 @@ public final class RedactedCopy {
     /** The summary of the run that wrote these files. It is also found if only a part of the copy was given. */
     public static Optional<Path> summary(Capture capture) {
         if (capture.directories().isEmpty()) {
-            return capture.others().stream().findFirst().flatMap(file -> summaryAbove(file.path()));
+            return capture.others().stream().filter(file -> !file.isUnfinishedOutput()).findFirst()
+                .flatMap(file -> RedactionMarks.summaryAbove(file.path()));
         }
         LogDirectory first = capture.directories().get(0);
-        return run(first).flatMap(run -> summaryAbove(first.files().get(0).path())
+        return run(first).flatMap(run -> RedactionMarks.summaryAbove(first.files().get(0).path())
             .filter(summary -> RedactionMarks.firstLine(summary).equals(run)));
     }
 
     private static Optional<String> run(LogDirectory directory) {
         return RedactionMarks.runOf(directory.files().stream().filter(file -> file.kind().used()).map(CapturedFile::path));
-    }
-
-    private static Optional<Path> summaryAbove(Path inside) {
-        return Stream.iterate(inside.toAbsolutePath(), Objects::nonNull, Path::getParent)
-            .map(folder -> folder.resolve(RedactionMarks.SUMMARY))
-            .filter(summary -> RedactionMarks.firstLine(summary).startsWith(RedactionMarks.FIRST_WORDS)).findFirst();
     }
 }

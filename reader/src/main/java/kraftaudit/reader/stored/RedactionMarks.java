@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,6 +31,9 @@ public final class RedactionMarks {
     public static final String NO_SETTINGS = SETTINGS + "not copied: ";
     /** Begins a line about a fault of the original settings. The key, what was expected and what was found follow, with tabs. */
     public static final String FAULT = SETTINGS + "fault:\t";
+    private static final String UNFINISHED = FIRST_WORDS + "unfinished";
+    /** The first line until the copy is complete. Only the process that writes the copy may read it before that. */
+    public static final String BEING_WRITTEN = UNFINISHED + " " + System.nanoTime();
     private static final int LONGEST = 1 << 20;
 
     private RedactionMarks() {
@@ -39,6 +43,17 @@ public final class RedactionMarks {
     public static Optional<String> runOf(Stream<Path> files) {
         return files.map(file -> file.resolveSibling(NOTE)).distinct().filter(Files::isRegularFile).findFirst()
             .map(RedactionMarks::firstLine);
+    }
+
+    /** The summary of the copy that a file or folder belongs to. */
+    public static Optional<Path> summaryAbove(Path inside) {
+        return Stream.iterate(inside.toAbsolutePath(), Objects::nonNull, Path::getParent).map(folder -> folder.resolve(SUMMARY))
+            .filter(summary -> firstLine(summary).startsWith(FIRST_WORDS)).findFirst();
+    }
+
+    /** Whether a note or a summary with this first line is from another run that has not finished. */
+    public static boolean isUnfinished(String firstLine) {
+        return firstLine.startsWith(UNFINISHED) && !firstLine.equals(BEING_WRITTEN);
     }
 
     public static String firstLine(Path file) {
