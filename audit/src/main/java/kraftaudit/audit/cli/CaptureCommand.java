@@ -124,15 +124,20 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     }
 
     String json(Object document) {
-        return Json.write(WithNotice.of(document, isOfRedactedCopy()));
+        return Json.write(isOfRedactedCopy() ? new WithNotice(document, String.join(" ", noticeOfRedaction())) : document);
     }
 
-    /** A table without rows has no room for the notice, so unless the answer is a text, it also goes to stderr. */
-    private void tellOfRedaction() {
+    private List<String> noticeOfRedaction() {
         List<String> sentences = new ArrayList<>(List.of(RedactedCopy.NOTICE));
         if (!tellsUnread()) {
             ofOriginal.results().forEach(result -> sentences.add(result.sentence()));
         }
+        return sentences;
+    }
+
+    /** A table without rows has no room for the notice, so unless the answer is a text, it also goes to stderr. */
+    private void tellOfRedaction() {
+        List<String> sentences = noticeOfRedaction();
         if (option("--format").map(format -> format.toString().equalsIgnoreCase("text")).orElse(true)) {
             Page page = new Page(output.style());
             sentences.forEach(sentence -> page.line(0, 2, sentence));

@@ -23,7 +23,6 @@ import kraftaudit.reader.collect.Inventory;
 import kraftaudit.reader.collect.NewestRecord;
 import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.reader.collect.Seal;
-import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
@@ -56,10 +55,6 @@ final class CollectedEvidence {
 
     List<Ruling> objections(Extents log) throws IOException {
         List<Ruling> objections = new ArrayList<>();
-        for (String sentence : RedactedCopy.notShown(capture)) {
-            objections.add(Judgement.incomplete("This redacted copy lacks evidence. " + sentence,
-                NextStep.of("Run the check on the original.")).shownBy(RedactionMarks.SUMMARY).during(Extent.ALWAYS));
-        }
         for (Inventory.Fault fault : inventory.faults()) {
             Extent from = fault.span().first() == Long.MIN_VALUE ? Extent.ALWAYS : log.at(fault.span().first());
             Extent until = fault.span().last() == Long.MAX_VALUE ? Extent.ALWAYS : log.at(fault.span().last());

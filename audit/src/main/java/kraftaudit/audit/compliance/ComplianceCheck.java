@@ -45,6 +45,7 @@ public final class ComplianceCheck {
     private final Majorities majorities;
     private final ChangesCompleted changes;
     private final FilesIntact intact;
+    private final OriginalControls ofOriginal;
     private final Map<Control, PeriodControl> controls = new EnumMap<>(Control.class);
     private final Map<Control, List<Ruling>> objections = new EnumMap<>(Control.class);
     /** What rules out an answer for expected-voters if it lasts until the end of the period. */
@@ -67,16 +68,18 @@ public final class ComplianceCheck {
         controls.put(Control.CLUSTER_ID_RECORDED, new ClusterIdRecorded(whole));
         controls.put(Control.CLUSTER_ID_SAME, new ClusterIdSame(report, files));
         controls.put(Control.FILES_INTACT, intact);
+        ofOriginal = new OriginalControls(report.capture());
         Map<Control, List<Ruling>> own = new EnumMap<>(Control.class);
         for (Control control : controls.keySet()) {
             own.put(control, controls.get(control).objections());
             // Files that are all empty show a failed copy, and nothing about the cluster.
             List<Ruling> ofRules = MissingEvidence.areAllFilesEmpty(cluster) ? List.of()
                 : RuleControls.objections(control, report, whole.cluster(), new FindingExtents(cluster, files), collected);
-            objections.put(control, Stream.concat(own.get(control).stream(), ofRules.stream()).toList());
+            objections.put(control, Stream.of(ofOriginal.doubts(control, controls.keySet()), own.get(control), ofRules)
+                .flatMap(List::stream).toList());
         }
         doubts = Stream.concat(own.get(Control.VOTERS_KNOWN).stream(), changes.open().stream()).toList();
-        damage = own.get(Control.FILES_INTACT);
+        damage = Stream.concat(ofOriginal.doubts().stream(), own.get(Control.FILES_INTACT).stream()).toList();
     }
 
     /** Applies the rules that the controls need. A full audit of the whole history includes them. */
@@ -113,6 +116,9 @@ public final class ComplianceCheck {
         List<Break> breaks = analysis.lineage().breaks().stream().filter(event -> event.isIn(period.time())).toList();
         Rulings rulings = BreakRulings.addedTo(Rulings.joined(parts, breaks), period.time());
         ComplianceCheck check = checks.get(checks.size() - 1);
+        if (request.since().isEmpty() && request.until().isEmpty() && report.clusters().size() == 1) {
+            rulings = check.ofOriginal.withFailures(rulings);
+        }
         boolean mayPassInPart = rulings.verdict() == Result.INCOMPLETE && report.clusters().size() == 1
             && analysis.lineage().parts().size() == 1;
         List<NextStep> periods = mayPassInPart ? new PassingPeriods(check, check.log, request).within(rulings) : List.of();

@@ -97,7 +97,7 @@ public final class Summary {
     }
 
     private static String result(Compliance.Control control) {
-        return "For the original, the control " + control.id() + " was " + control.result() + ".";
+        return RedactedCopy.wasOf(control.id()) + control.result() + ".";
     }
 
     private void write(Page page, int most) {

@@ -71,6 +71,7 @@ final class VerdictGuard implements AutoCloseable {
                 .flatMap(other -> other.controls().stream()).filter(VerdictGuard::objects).toList();
             for (Compliance.Control control : cluster.controls()) {
                 if (objects(control) && ofCopy.stream().noneMatch(other -> other.id().equals(control.id())
+                        && (other.result() == control.result() || other.result() == Compliance.Result.FAIL)
                         && (!lacksTextLogs || other.details().equals(control.details())))) {
                     controls.add(control);
                 }

@@ -44,6 +44,7 @@ class NeverMoreReassuringTest {
 
     static void assertLaw(Path original, Path folder, List<String> commands) throws IOException {
         Run before = Run.of("audit", "--format", "json", original);
+        List<String> controls = controls(original);
         Map<String, Integer> codes = new HashMap<>();
         commands.forEach(command -> codes.put(command, code(command, original)));
         for (String option : List.of("--quiet", "--without-text-logs")) {
@@ -55,6 +56,7 @@ class NeverMoreReassuringTest {
             assertTrue(after.code() < 70, after.err());
             assertTrue(urgencies(after).containsAll(urgencies(before)), option + urgencies(before) + urgencies(after));
             codes.forEach((command, code) -> assertTrue(code == 0 || code(command, copy) != 0, command + " " + option));
+            assertTrue(controls(copy).containsAll(controls), option + controls + controls(copy));
             if (!hadTextLogs) {
                 break;
             }
@@ -63,6 +65,24 @@ class NeverMoreReassuringTest {
 
     private static int code(String command, Path capture) {
         return Run.of(Stream.concat(Stream.of(command.split(" ")), Stream.of(capture)).toArray()).code();
+    }
+
+    /** Those that do not pass. A FAIL is listed twice, because it is also no better than INCOMPLETE. */
+    private static List<String> controls(Path capture) throws IOException {
+        List<String> controls = new ArrayList<>();
+        for (JsonNode document : Run.of("check", "--format", "json", capture).json()) {
+            List<JsonNode> clusters = document.findValues("controls");
+            for (JsonNode control : clusters.stream().flatMap(all -> all.findParents("result").stream()).toList()) {
+                String result = control.get("result").asText();
+                if (result.equals("FAIL") || result.equals("INCOMPLETE")) {
+                    controls.add(control.get("control").asText());
+                }
+                if (result.equals("FAIL") && clusters.size() == 1) {
+                    controls.add(control.get("control").asText() + " FAIL");
+                }
+            }
+        }
+        return controls;
     }
 
     private static List<String> urgencies(Run audit) throws IOException {
@@ -97,6 +117,8 @@ class NeverMoreReassuringTest {
         for (String command : List.of("audit", "plan", "voters", "incidents", "describe")) {
             assertTrue(Run.of(command, copy).words().contains(summary), command);
         }
+        assertTrue(Run.of("voters", "--changes", "--format", "json", copy).json().get(0).get("redactionNotice").asText()
+            .contains(summary));
         for (String format : List.of("csv", "json", "sarif")) {
             Run audit = Run.of("audit", "--format", format, copy);
             assertEquals(1, audit.code());

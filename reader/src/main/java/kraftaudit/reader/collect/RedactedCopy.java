@@ -37,6 +37,11 @@ public final class RedactedCopy {
         return RedactionMarks.summaryAbove(folder).isPresent();
     }
 
+    /** How a sentence of {@link #notShown} begins. The result follows. */
+    public static String wasOf(String control) {
+        return "For the original, the control " + control + " was ";
+    }
+
     /** The sentences about what kept the original from passing, and is not visible in the copy. */
     public static List<String> notShown(Capture capture) {
         return summary(capture).map(RedactionMarks::lines).orElse(List.of()).stream().filter(line -> line.startsWith(NOT_SHOWN))
