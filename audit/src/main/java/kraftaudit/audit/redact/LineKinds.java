@@ -4,19 +4,20 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.loglines.Author;
 import kraftaudit.reader.text.Level;
 import kraftaudit.replay.lives.KnownEntries;
 
 /** Groups the lines of text logs that kraft-audit does not know, so that a person has to read only one of each kind. */
 final class LineKinds {
-    static final String DETAILS = "requests, and entries at DEBUG and TRACE";
-    static final String OTHER_TEXT = "text that is neither an entry of Kafka nor a stack trace";
-
+    private static final String DETAILS = "requests, and entries at DEBUG and TRACE";
+    private static final String OTHER_TEXT = "text that is neither an entry of Kafka nor a stack trace";
     private static final int MOST = 2_000;
     private static final int LONGEST_WORD = 15;
     private static final int LONGEST_WORDING = 1_000;
@@ -24,7 +25,6 @@ final class LineKinds {
     private static final int WORDS_IN_NAME = 6;
     /** A plain word, or a key that may have quotes or brackets around it. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z]++[:,]?$|\\p{Punct}{0,3}[A-Za-z][A-Za-z._-]*+[\"']?[:=>]");
-    private static final Pattern OF_KAFKA = Pattern.compile("(?:org\\.apache\\.)?kafka\\.|state\\.change\\.logger");
     private static final Pattern NUMBER = Pattern.compile("\\b[0-9]++\\b");
     /** Anything between spaces and punctuation that is neither a plain word nor a number. */
     private static final Pattern VARIABLE =
@@ -34,8 +34,12 @@ final class LineKinds {
     boolean hasMasked;
 
     private final Map<Key, Kind> kept = new HashMap<>();
-    private final Map<String, Kind> leftOut = new HashMap<>();
+    private final Map<Key, Kind> ofKafka = new HashMap<>();
+    /** By the name of the file. */
+    private final Map<String, Kind> otherText = new TreeMap<>();
     private final Kind known = new Kind("", "");
+    /** Null while there are none. */
+    private Kind details;
 
     private record Key(Level level, String logger, String words) {
     }
@@ -60,22 +64,24 @@ final class LineKinds {
     }
 
     /**
-     * Counts an entry, and returns its kind. That depends on its level, its logger and its first word. A plug-in can print
-     * anything, so its entries are only alike if they have the same words and punctuation.
+     * Counts an entry, and returns its kind. For Kafka's own, that depends on the level and the logger. A plug-in can print
+     * anything, so its entries are only alike if they also have the same words and punctuation.
      */
-    Kind kept(Level level, String logger, String message, String file, long line) {
+    Kind kept(Author author, Level level, String logger, String message, String file, long line) {
         if (KnownEntries.isKnown(message, level)) {
             return known;
         }
-        boolean isOfKafka = OF_KAFKA.matcher(logger).lookingAt() || !KnownEntries.contextOfNode(message).isEmpty();
-        Key key = new Key(level, logger, isOfKafka ? firstWord(message) : wording(message));
-        Kind kind = kept.get(key);
-        if (kind == null) {
-            boolean hasRoom = kept.size() < MOST;
+        boolean isOfKafka = author == Author.KAFKA;
+        Map<Key, Kind> kinds = isOfKafka ? ofKafka : kept;
+        Key key = new Key(level, logger, isOfKafka ? "" : wording(message));
+        Kind kind = kinds.get(key);
+        if (kind == null && kinds.size() >= MOST) {
+            kind = kinds.computeIfAbsent(new Key(Level.TRACE, "", ""), any -> new Kind("further kinds", file + ":" + line));
+        } else if (kind == null) {
             String source = logger.endsWith(".logger") ? logger : logger.substring(logger.lastIndexOf('.') + 1);
-            String name = hasRoom ? level + " " + source + ": " + (isOfKafka ? key.words() + " ..." : "") : "further kinds";
-            kind = kept.computeIfAbsent(hasRoom ? key : new Key(Level.TRACE, "", ""), any -> new Kind(name, file + ":" + line));
-            kind.sample = hasRoom && !isOfKafka ? message.substring(0, Math.min(LONGEST_SAMPLE, message.length())) : "";
+            kind = new Kind((level + " " + source).strip() + (isOfKafka ? "" : ": "), file + ":" + line);
+            kind.sample = isOfKafka ? "" : message.substring(0, Math.min(LONGEST_SAMPLE, message.length()));
+            kinds.put(key, kind);
         }
         kind.count++;
         return kind;
@@ -99,28 +105,36 @@ final class LineKinds {
         return plain.end() == word.length() ? word : plain.group() + "...";
     }
 
-    /** Empty unless it is a plain word. */
-    private static String firstWord(String message) {
-        int from = KnownEntries.textStart(message);
-        int end = from;
-        while (end < message.length() && Character.isLetter(message.charAt(end))) {
-            end++;
+    void leftOutDetails(String file, long line) {
+        if (details == null) {
+            details = new Kind(DETAILS, file + ":" + line);
         }
-        boolean isWord = end - from <= LONGEST_WORD && (end == message.length() || message.charAt(end) == ' ');
-        return isWord ? message.substring(from, end) : "";
+        details.count++;
     }
 
-    void leftOut(String what, String file, long line) {
-        leftOut.computeIfAbsent(what, any -> new Kind(what, file + ":" + line)).count++;
+    void leftOutText(String file, long line) {
+        otherText.computeIfAbsent(file, any -> new Kind(OTHER_TEXT, file + ":" + line)).count++;
     }
 
-    /** The rarest first. */
+    /** Those that are not Kafka's own. */
     List<Kind> kept() {
-        return kept.values().stream().sorted(Comparator.comparingLong((Kind kind) -> kind.count).thenComparing(kind -> kind.name)
+        return rarestFirst(kept);
+    }
+
+    List<Kind> keptOfKafka() {
+        return rarestFirst(ofKafka);
+    }
+
+    private static List<Kind> rarestFirst(Map<Key, Kind> kinds) {
+        return kinds.values().stream().sorted(Comparator.comparingLong((Kind kind) -> kind.count).thenComparing(kind -> kind.name)
             .thenComparing(kind -> kind.place)).toList();
     }
 
     List<Kind> leftOut() {
-        return leftOut.values().stream().sorted(Comparator.comparing(kind -> kind.name)).toList();
+        return Stream.concat(Stream.ofNullable(details), otherText.values().stream()).toList();
+    }
+
+    List<String> filesWithOtherText() {
+        return List.copyOf(otherText.keySet());
     }
 }

@@ -61,7 +61,7 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
         if (isRequest || !level.isAtLeast(Level.INFO) && !KnownEntries.isKnown(message, level)) {
             state = State.LEFT_OUT;
             begin(Author.KAFKA);
-            kinds.leftOut(LineKinds.DETAILS, file, line);
+            kinds.leftOutDetails(file, line);
             Optional<Catalogue.Match> request = isRequest ? KnownEntries.match(message, level) : Optional.empty();
             return request.map(match -> request(match.fields()))
                 .orElseGet(() -> settings.first(KnownEntries.contextOfNode(message), true) + LogRewriter.MARKER);
@@ -76,7 +76,7 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
         }
         begin(Author.of(origin, level, logger, message));
         String masked = noted(message, settings.first(message, isWhole));
-        LineKinds.Kind kind = kinds.kept(level, logger, masked, file, line);
+        LineKinds.Kind kind = kinds.kept(author, level, logger, masked, file, line);
         List<MatchResult> lengths = lengthsIn(masked, logger);
         if (isWhole && masked.equals(message) && message.length() < LONGEST_REMEMBERED) {
             plainEntries.add(new Plain(fingerprint, author, kind, lengths));
@@ -124,7 +124,7 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
         if (state == State.OUTSIDE || !continues) {
             state = State.OUTSIDE;
             if (!text.isBlank()) {
-                kinds.leftOut(LineKinds.OTHER_TEXT, file, line);
+                kinds.leftOutText(file, line);
             }
             return text.isBlank() ? text : null;
         }

@@ -36,6 +36,9 @@ final class Removals {
     private static final Pattern PART_OF_NAME =
         Pattern.compile("[0-9]*|(?:[a-z]{1,13}|[A-Z]{1,10}s?|TLSv)[0-9]{0,3}|[a-z]{0,13}(?:[A-Z]{1,4}[a-z]{2,13}){1,9}");
     private static final Pattern NO_WORD = Pattern.compile("[^A-Za-z0-9]+");
+    /** The sizes and switches of a JVM. */
+    private static final Pattern JVM_OPTIONS =
+        Pattern.compile("[\"']?+(?:(?:-X(?:m[nsx]|ss|X:\\w++=)[0-9.]++[kKmMgG]?+|-XX:[+-]\\w++|-server)\\s*+)++[\"']?");
     private static final Pattern KEY = Pattern.compile("[\\w.-]{1,120}");
     /** Beyond this, a value in a text log is only hidden. A plug-in can print a new one in each line. */
     private static final int MOST_VALUES = 200_000;
@@ -215,7 +218,7 @@ final class Removals {
     }
 
     private boolean isLikeName(String value) {
-        return clusterIds.contains(value) || hasOnlyWords(value);
+        return clusterIds.contains(value) || hasOnlyWords(value) || JVM_OPTIONS.matcher(value).matches();
     }
 
     private static boolean hasOnlyWords(String value) {

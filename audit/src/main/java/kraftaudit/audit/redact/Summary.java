@@ -56,7 +56,7 @@ public final class Summary {
         write(page, ON_SCREEN);
         if (!copiedLogs.isEmpty()) {
             page.line(2, 2, Names.count(copiedLogs.size(), "text log") + ". " + RedactionMarks.SUMMARY + " lists the kinds "
-                + "of line that kraft-audit does not know. Read one of each, or use --without-text-logs.");
+                + "of line that are not Kafka's own. Read one of each, or use --without-text-logs.");
         }
         if (!notShown.controls().isEmpty()) {
             page.blank().line(0, 2, "The copy cannot show why the original does not pass `check`, so it will not pass either.");
@@ -76,10 +76,12 @@ public final class Summary {
         Page page = new Page(Style.PLAIN);
         write(page, Integer.MAX_VALUE);
         if (!copiedLogs.isEmpty()) {
+            kinds(page, "Kinds of line that are not Kafka's own, and were kept; read one of each", lines.kept(),
+                search::asInLogs);
             page.heading("Files that were taken as text logs");
             copiedLogs.forEach(name -> page.line(2, 6, name));
             kinds(page, "Lines that were left out", lines.leftOut(), UnaryOperator.identity());
-            kinds(page, "Kinds of line that kraft-audit does not know, and kept; read one of each", lines.kept(),
+            kinds(page, "Kafka's own lines that kraft-audit does not know, and kept, by logger", lines.keptOfKafka(),
                 search::asInLogs);
         }
         StringBuilder note = new StringBuilder(head(firstLine));
@@ -112,6 +114,10 @@ public final class Summary {
         if (secrets.size() > most) {
             page.line(2, 2, RedactionMarks.SUMMARY + " lists all " + secrets.size() + ".");
         }
+        List<String> notSearched = new ArrayList<>();
+        addList(notSearched, "Text that is not a log entry was left out unread, so look for further secrets in the original of",
+            lines.filesWithOtherText(), most);
+        notSearched.forEach(sentence -> page.line(2, 6, sentence));
         List<String> omissions = omissions(most);
         if (!omissions.isEmpty()) {
             page.heading("Left out");

@@ -150,14 +150,26 @@ class KeptByStructureTest {
 
     @Test
     void theSummaryListsSecretsApartFromOtherValuesAndGroupsUnknownLines() throws IOException {
-        String summary = copyOf(Map.of("server.log", START + PlantedNode.line("Greeting one") + PlantedNode.line("Greeting two"),
+        String summary = copyOf(Map.of("server.log", START + PlantedNode.line("Greeting one") + PlantedNode.line("Farewell two"),
             "kafka.env", "KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker\nKAFKA_SSL_KEYSTORE_TYPE=PKCS12\n"
+                + "KAFKA_HEAP_OPTS=\"-Xmx256m -XX:+UseG1GC\"\n"
                 + "KAFKA_PLUGIN_HOST=kafka-1:9092\nKAFKA_PLUGIN_PIN=" + SECRET + "\n")).get("REDACTED.txt");
 
         String toRotate = summary.substring(summary.indexOf("Secrets to rotate"), summary.indexOf("Left out"));
         assertTrue(toRotate.contains("plugin.pin") && !toRotate.contains("plugin.host"), summary);
+        assertFalse(toRotate.contains("heap"), summary);
         assertFalse(summary.contains("keystore"), summary);
-        assertTrue(summary.contains("2 x INFO BrokerServer: Greeting ... (server.log:2)"), summary);
+        assertTrue(summary.contains("3 x INFO BrokerServer (server.log:1)"), summary);
+    }
+
+    @Test
+    void theSummaryNamesFilesWithUnreadTextAndHasTheLinesOfPluginsFirst() throws IOException {
+        String script = "+ curl -u deploy:" + SECRET + "\n" + START;
+        String summary = copyOf(Map.of("a.log", script, "b.log", script, "server.log", START + PlantedNode.line("Greeting")
+            + "[2026-12-30 07:28:55,001] INFO Ready (com.acme.Plugin)\n".repeat(2))).get("REDACTED.txt").replaceAll("\\s+", " ");
+
+        assertTrue(summary.contains("look for further secrets in the original of: a.log, b.log Still"), summary);
+        assertTrue(summary.matches(".*2 x INFO Plugin: Ready.*4 x INFO BrokerServer.*"), summary);
     }
 
     @Test
