@@ -15,7 +15,8 @@ final class ValueParts {
         Pattern.compile("[\\\\\"'(\\[{<]{0,4}+(.+?)[\\\\\"')\\]}>,;.]{0,6}", Pattern.DOTALL);
     private static final Pattern COOKIE = Pattern.compile("(?:^|; ?)[\\w-]{1,40}+=([^\\s;=][^\\s;]*+)");
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s,;:=(){}\\[\\]<>\"'\\\\]++|\\.(?!\\S)");
-    private static final Pattern TIME = Pattern.compile("[0-9.+-]++[TZ][0-9]{0,2}+");
+    /** A part of a time, or an id as Kafka prints it for a topic or a directory. */
+    private static final Pattern TIME_OR_ID = Pattern.compile("[0-9.+-]++[TZ][0-9]{0,2}+|[\\w-]{21}[AQgw]");
 
     private ValueParts() {
     }
@@ -42,7 +43,7 @@ final class ValueParts {
 
     /** A value that reaches to the end of its line can have further settings in it. */
     static List<String> words(String value) {
-        return BETWEEN_WORDS.splitAsStream(value).filter(word -> !TIME.matcher(word).matches()).toList();
+        return BETWEEN_WORDS.splitAsStream(value).filter(word -> !TIME_OR_ID.matcher(word).matches()).toList();
     }
 
     static String withoutPunctuation(String word) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Slow
 class PluginLinesTest {
     private static final String SECRET = "ZqMadeUp01x";
+    private static final String TOPIC_ID = "VG5lEsC52nx4_pX68Ms5pQ";
     private static final String START = PlantedNode.line("[BrokerServer id=1] Starting broker");
     private static final List<String> FORMS = List.of("{handle=%s, region=eu-west-1}", "{region=eu-west-1, handle=%s}",
         "licence=%s", "licence: %s", "licence:%s", "licence = %s", "{\"licence\":\"%s\"}", "{\"x\": 1, \"licence\": \"%s\"}",
@@ -78,10 +79,12 @@ class PluginLinesTest {
 
     @Test
     void theWordsOfAPluginStayInTheEntriesOfKafka() throws IOException {
-        String ofKafka = PlantedNode.line("Now FollowerState(epoch=3, leader=1) on kafka-1.example.com");
-        Map<String, String> copy = copyOf(ofPlugin("state=FollowerState") + ofPlugin("host: kafka-1.example.com") + ofKafka);
+        String ofKafka = PlantedNode.line("Now FollowerState(epoch=3, leader=1) on kafka-1.example.com for " + TOPIC_ID);
+        Map<String, String> copy = copyOf(ofPlugin("state=FollowerState") + ofPlugin("host: kafka-1.example.com") + ofKafka
+            + ofPlugin("topicId=" + TOPIC_ID));
 
-        assertEquals(START + ofPlugin("state=(left out)") + ofPlugin("host: (left out)") + ofKafka, copy.get("server.log"));
+        assertEquals(START + ofPlugin("state=(left out)") + ofPlugin("host: (left out)") + ofKafka
+            + ofPlugin("topicId=(left out)"), copy.get("server.log"));
         assertTrue(copy.get("REDACTED.txt").contains("No secret was found"));
     }
 }
