@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.lineage.SecondLogs;
-import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
 
@@ -58,7 +58,8 @@ record Rivals(Analysis kept, List<Analysis> foreign) {
             .filter(other -> haveOtherIds(other, history) && Collections.disjoint(ids(other), ids(history))
                 && !Collections.disjoint(called(other), called(history)) && withOneId(other).kept() == other)).toList();
         // Unrelated clusters can have the same addresses, but each of them then names only controllers that it has.
-        long controllers = history.settings().values().stream().filter(ServerSettings::isController).count();
+        long controllers = history.settings().entrySet().stream()
+            .filter(node -> node.getValue().isController() && !hasLeft(history, node.getKey())).count();
         boolean callsStrangers = called(history).stream().distinct().count() > controllers;
         if (all.size() == 1 || ids(history).isEmpty() || !callsStrangers) {
             return history;
@@ -67,6 +68,12 @@ record Rivals(Analysis kept, List<Analysis> foreign) {
             .min(Comparator.comparing((Analysis one) -> isUnused(one, all))
                 .thenComparingInt(one -> -QuorumSigns.atEnd(one).voters().size()).thenComparingLong(Rivals::birth)
                 .thenComparing(one -> ids(one).toString())).orElse(history);
+    }
+
+    /** Whether only a text log shows a node in this history, and that log goes on under another cluster id. */
+    private static boolean hasLeft(Analysis history, int node) {
+        return !ids(history).contains(node)
+            && history.textLogs().ofNode(node).stream().map(NodeLog::continuedIn).anyMatch(Optional::isPresent);
     }
 
     /** Whether it has records and one of its voters, and the other histories have not taken a majority of those. */
