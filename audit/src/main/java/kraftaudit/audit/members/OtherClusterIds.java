@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
@@ -65,12 +66,12 @@ public final class OtherClusterIds {
 
     /** Whether a node has another id, and a record or a partition. Its id must not be edited. */
     boolean hasData(int node) {
-        return includes(node) && machines.of(node).filter(own -> own.hasRecords() || own.copy().hasFolders()).isPresent();
+        return hasPartitions(node) || includes(node) && machines.of(node).orElseThrow().hasRecords();
     }
 
     /** Whether a node has another id, and the copies have partitions of it. */
     public boolean hasPartitions(int node) {
-        return includes(node) && machines.of(node).orElseThrow().copy().hasFolders();
+        return includes(node) && BrokerCopy.hasPartitions(machines.of(node).orElseThrow().copy());
     }
 
     /** Such as {@code a metadata log that ends at offset 30 and 1 partition (orders-0)}. */

@@ -63,6 +63,15 @@ public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadat
         return node.disks().stream().allMatch(disk -> disk.scan().isEmpty() && disk.files().isEmpty());
     }
 
+    /** Whether partitions were copied or listed. The archive of {@code collect} has a listing even if there are none. */
+    public static boolean hasPartitions(Disk disk) {
+        return disk.hasFolders() && (disk.hadPartitions() || !disk.contents().folders().isEmpty());
+    }
+
+    public static boolean hasPartitions(NodeCopy node) {
+        return node.disks().stream().anyMatch(BrokerCopy::hasPartitions);
+    }
+
     /** The node's own metadata log. */
     public static Optional<CopyHistory> history(NodeCopy node, CaptureHistory cluster) {
         return node.disks().get(0).scan().flatMap(scan -> cluster.copies().stream().filter(copy -> copy.scan() == scan)

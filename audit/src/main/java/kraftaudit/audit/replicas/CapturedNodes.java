@@ -106,7 +106,7 @@ public final class CapturedNodes {
     /** Where no node has a record or a partition, any id will do. That of most controllers needs the fewest changes. */
     private Comparator<CaptureHistory> byClaimToId() {
         return Comparator.comparing((CaptureHistory one) -> !hasRecords(one))
-            .thenComparing(one -> all(one).stream().noneMatch(NodeCopy::hasFolders))
+            .thenComparing(one -> all(one).stream().noneMatch(BrokerCopy::hasPartitions))
             .thenComparingLong(one -> -all(one).stream()
                 .filter(node -> node.settings().map(ServerSettings::isController).orElse(true)).count())
             .thenComparingInt(one -> all(one).stream().mapToInt(NodeCopy::id).min().orElse(Integer.MAX_VALUE));
@@ -141,8 +141,8 @@ public final class CapturedNodes {
             Set<Integer> listed = listedVoters(guest);
             return listedVoters(host).contains(node.id()) && (listed.isEmpty() || !Collections.disjoint(listed, taken));
         };
-        return !all(guest).isEmpty()
-            && all(guest).stream().allMatch(node -> !taken.contains(node.id()) && !node.hasFolders() && belongs.test(node));
+        return !all(guest).isEmpty() && all(guest).stream()
+            .allMatch(node -> !taken.contains(node.id()) && !BrokerCopy.hasPartitions(node) && belongs.test(node));
     }
 
     private static List<CaptureHistory> withAllDisks(List<CaptureHistory> clusters, List<CapturedFile> others) {

@@ -168,9 +168,10 @@ final class IdentityChecks {
         if (disks.get(0).clusterId().equals(Optional.of(id)) && (isRegistered(disk) || hasOnlyKnownTopics(disk))) {
             return rewrite(disk, true, "The metadata shows that this disk belongs to cluster " + id);
         }
-        if (disk.hasFolders() || disk.hasMetadataLog() && node.metadataEnd() > 0) {
+        boolean hasPartitions = BrokerCopy.hasPartitions(disk);
+        if (hasPartitions || disk.hasMetadataLog() && node.metadataEnd() > 0) {
             String warning = "Do not edit the id, because " + disk.label() + " holds "
-                + (disk.hasFolders() ? Names.count(disk.contents().folders().size(), "partition") : "metadata records") + ". ";
+                + (hasPartitions ? Names.count(disk.contents().folders().size(), "partition") : "metadata records") + ". ";
             return disk == disks.get(0) ? Action.of(Type.HOLD, warning + "Repeat the audit with the log directory and "
                 + "server.properties of this node and of the controllers that it is meant to join.")
                 : format(warning + "Move them to a folder outside the log directories, together with meta.properties. ");

@@ -108,10 +108,17 @@ public final class Disk {
         return byKind.containsKey(FileKind.BROKER_CHECKPOINT) || byKind.containsKey(FileKind.TOPIC_DIRECTORY);
     }
 
-    /** A broker creates its offset checkpoints empty, and first writes them once it has a partition. */
+    /**
+     * A broker creates its offset checkpoints empty, and first writes that of the high watermarks once it has a partition. It
+     * writes the others at every shutdown, if need be without any entry.
+     */
     public boolean hadPartitions() {
         return byKind.containsKey(FileKind.TOPIC_DIRECTORY)
-            || all(FileKind.BROKER_CHECKPOINT).stream().anyMatch(file -> file.length() != 0);
+            || all(FileKind.BROKER_CHECKPOINT).stream().anyMatch(file -> file.length() != 0 && !isWrittenWithoutPartition(file));
+    }
+
+    private static boolean isWrittenWithoutPartition(CapturedFile checkpoint) {
+        return checkpoint.length() == "0\n0\n".length() && !checkpoint.ownName().equals("replication-offset-checkpoint");
     }
 
     /** Whether partition folders were copied or listed. */
