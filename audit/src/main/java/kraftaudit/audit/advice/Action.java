@@ -175,6 +175,11 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
         return new Action(type, purpose, nodes, text, commands, tasks, true);
     }
 
+    /** Whether it shuts down nodes, and only such as are among these. */
+    public boolean isStopOf(List<Integer> others) {
+        return type == Type.SHUT_DOWN && !nodes.isEmpty() && others.containsAll(nodes);
+    }
+
     /** Whether it neither runs a task nor starts a node. */
     public boolean isOnlyWords() {
         return tasks.isEmpty() && type.precondition() != Precondition.MAY_START;

@@ -91,7 +91,9 @@ final class Planner {
         }
         plan.sort(Comparator.comparing(Action::type));
         List<Integer> restarted = withPendingSettings(plan);
-        return new SettingsRestart(nodes, restarted).into(plan, sorted -> route.into(sorted, held));
+        List<Integer> stopped = nodesOf(Type.STOP).toList();
+        plan.removeIf(action -> action.isStopOf(stopped));
+        return new SettingsRestart(nodes, restarted).into(plan, sorted -> route.into(sorted, held, stopped));
     }
 
     private static boolean holdsAllNodes(Action action) {

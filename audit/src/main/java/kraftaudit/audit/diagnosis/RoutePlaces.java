@@ -81,8 +81,12 @@ final class RoutePlaces {
         return !in(Type.ADMINISTER).isEmpty();
     }
 
-    /** If another diagnosis holds a node of the route, or turns to a recovery, only what averts a danger is left. */
-    List<Action> into(List<Action> sorted, Set<Integer> held) {
+    /**
+     * If another diagnosis holds a node of the route, or turns to a recovery, only what averts a danger is left.
+     *
+     * @param stopped the nodes that the plan stops first, and leaves to the next plan
+     */
+    List<Action> into(List<Action> sorted, Set<Integer> held, List<Integer> stopped) {
         boolean recovers = sorted.stream().anyMatch(action -> action.type() == Type.RECOVER_QUORUM);
         boolean isOverruled = recovers
             || elects() && route.stream().anyMatch(action -> !Collections.disjoint(action.nodes(), held));
@@ -91,10 +95,10 @@ final class RoutePlaces {
             plan.addAll(before(Type.ADMINISTER, sorted), in(Type.ADMINISTER));
             plan.addAll(before(Type.RECOVER_QUORUM, sorted), in(Type.RECOVER_QUORUM));
         } else if (!recovers) {
-            plan.addAll(before(Type.CHECK, sorted), preparations(held));
+            plan.addAll(before(Type.CHECK, sorted), preparations(held, stopped));
         }
-        plan.addAll(before(Type.CHECK, sorted),
-            in(Type.CHECK).stream().filter(action -> !isOverruled || action.type() != Type.CHECK).toList());
+        plan.addAll(before(Type.CHECK, sorted), in(Type.CHECK).stream()
+            .filter(action -> !isOverruled || action.type() != Type.CHECK && !action.isStopOf(stopped)).toList());
         return plan;
     }
 
@@ -102,8 +106,8 @@ final class RoutePlaces {
      * What the route does to the held nodes that it stops first, short of starting them. The partitions of a node can only be
      * examined once a foreign metadata log is out of the way, so the hold would never end without this.
      */
-    private List<Action> preparations(Set<Integer> held) {
-        return in(Type.CHECK).stream().filter(action -> action.type() == Type.SHUT_DOWN)
+    private List<Action> preparations(Set<Integer> held, List<Integer> stopped) {
+        return in(Type.CHECK).stream().filter(action -> action.type() == Type.SHUT_DOWN && !action.isStopOf(stopped))
             .flatMap(action -> action.nodes().stream())
             .distinct().filter(held::contains).flatMap(node -> route.stream().filter(action -> action.nodes().contains(node))
                 .takeWhile(action -> !action.starts())

@@ -28,6 +28,7 @@ import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairPlanner;
+import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
@@ -58,7 +59,7 @@ public final class RepairActions {
     public static List<Action> of(Analysis analysis, RestartModel model, Repair repair, Function<List<Integer>, String> names,
         List<Action> others) {
         RepairActions made = new RepairActions(analysis, model, names);
-        repair.hold().ifPresent(made::hold);
+        repair.hold().ifPresent(hold -> made.hold(hold, others));
         made.askAboutPower(repair, others);
         made.actions.addAll(ChoiceWords.of(repair.choices(), analysis.recovery().isPresent()));
         RepairSteps steps = new RepairSteps(model.cluster(), repair, new RepairTasks(analysis, model));
@@ -109,7 +110,7 @@ public final class RepairActions {
                 .with(new Task(calls)));
     }
 
-    private void hold(Repair.Hold hold) {
+    private void hold(Repair.Hold hold, List<Action> others) {
         String who = hold.nodes().isEmpty() ? "the controllers" : names.apply(hold.nodes());
         switch (hold.obstacle()) {
             case LOGS_UNKNOWN -> {
@@ -117,10 +118,10 @@ public final class RepairActions {
                 askForLogs(hold.nodes());
                 offerToGiveUp(hold.nodes());
             }
-            case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka. A later step plans a repair that will edit the metadata log. "
-                + serviceWithout(hold.nodes()));
-            case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as the quorum has a "
-                + "leader, a replica that lacks messages can be elected.");
+            case CONTROLLERS_RUN -> stopAndCopy(hold, others, "Stop Kafka. A later step plans a repair that will edit the "
+                + "metadata log. " + serviceWithout(hold.nodes()));
+            case NODES_WAIT -> stopAndCopy(hold, others, "Stop Kafka, which is waiting for a quorum. As soon as the quorum has "
+                + "a leader, a replica that lacks messages can be elected.");
             case NO_MAJORITY -> noMajority(hold, who);
             case METADATA_BEHIND -> {
                 keepStopped(hold, "the quorum is recovered: " + who + Names.verb(hold.nodes().size(), "has", "have")
@@ -207,9 +208,17 @@ public final class RepairActions {
         return missing.atEnd() && (copy.scan().segments().isEmpty() || endsBeforeCheckpoint);
     }
 
-    private void stopAndCopy(Repair.Hold hold, String stop) {
+    /** A node that serves nobody counts as down, but another diagnosis can know that its process may still run. */
+    private void stopAndCopy(Repair.Hold hold, List<Action> others, String stop) {
+        List<Integer> mayRun = others.stream().filter(action -> action.type() == Type.SHUT_DOWN)
+            .flatMap(action -> action.nodes().stream()).filter(id -> hold.held().contains(id) && !hold.nodes().contains(id))
+            .toList();
+        if (!mayRun.isEmpty()) {
+            actions.add(Action.of(Type.STOP, mayRun, "Stop Kafka if it is running, and leave it stopped. The repair plan says "
+                + "what to change before the next start."));
+        }
         actions.add(Action.of(Type.STOP, hold.nodes(), stop));
-        keepStopped(hold, "the repair is done.");
+        keepStopped(new Repair.Hold(hold.obstacle(), hold.nodes(), Ids.minus(hold.held(), mayRun)), "the repair is done.");
         String stopped = Stream.concat(cluster.down().stream(), hold.nodes().stream()).distinct().sorted().map(String::valueOf)
             .collect(Collectors.joining(","));
         actions.add(Action.of(Type.CHECK, "Copy the files of all nodes again. Then run this command on the new copies (change "
