@@ -295,6 +295,9 @@ final class LoggedTrouble {
             assessment = assessment.noting(List.of("Other files show the node running, so it may have been started again."));
         } else if (trouble.kind() == Kind.SURVIVED && urgency == Urgency.UNCERTAIN && !trouble.lasts()) {
             assessment = assessment.noting(List.of("Nothing later in the log shows that this has ended."));
+        } else if (sameEvent.failedOnFormerClusterId(trouble)) {
+            return assessment.noting(List.of("The node's meta.properties now has the quorum's cluster id."))
+                .needs(Action.start(assessment.nodes()));
         } else if (sameEvent.isNotInFiles(trouble)) {
             assessment = assessment.noting(List.of("The node's files no longer show this problem, so if you have fixed it, "
                 + "you only have to start the node."));
@@ -383,7 +386,8 @@ final class LoggedTrouble {
         Optional<LogLine> earlier = trouble.endings().stream().findFirst().flatMap(Ending::cause)
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
         List<String> why = new ArrayList<>(LogWords.meaning(cause)
-            .filter(any -> !sameEvent.isExplainedByFiles(trouble) && !isOutweighed(trouble)).stream().toList());
+            .filter(any -> !sameEvent.isExplainedByFiles(trouble) && !isOutweighed(trouble))
+            .filter(any -> !sameEvent.failedOnFormerClusterId(trouble)).stream().toList());
         // Details continue the headline, so they come before what the error means, unless they tell of later starts.
         boolean past = trouble.kind() == Kind.FAILED_EARLIER;
         boolean detailsFirst = !details.isEmpty() && trouble.endings().isEmpty();

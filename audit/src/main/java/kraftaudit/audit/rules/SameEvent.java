@@ -32,6 +32,7 @@ import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Episode;
@@ -122,13 +123,29 @@ final class SameEvent {
             && problems(trouble).isEmpty() && !NodeFacts.failsSinceChange(analysis, trouble.node().nodeId().getAsInt());
     }
 
-    /** Both sides log that their cluster ids differ. Whether the files show that only other nodes have the wrong one. */
+    /** Both sides log that their cluster ids differ. Whether the files show that only other nodes have or had the wrong one. */
     boolean isFaultOfPeer(LogTrouble trouble) {
         if (trouble.cause().filter(cause -> cause.is("CLUSTER_ID_REJECTED")).isEmpty() || trouble.node().nodeId().isEmpty()) {
             return false;
         }
-        List<Integer> strangers = Members.of(analysis).otherIds().nodes();
+        Stream<Integer> corrected = analysis.textLogs().nodes().stream().flatMap(log -> log.continuedIn().stream())
+            .filter(this::hasCorrectedClusterId).flatMap(log -> log.nodeId().stream().boxed());
+        List<Integer> strangers = Stream.concat(Members.of(analysis).otherIds().nodes().stream(), corrected).toList();
         return !strangers.isEmpty() && !strangers.contains(trouble.node().nodeId().getAsInt());
+    }
+
+    /** Whether a node gave up because of a cluster id that it no longer has. */
+    boolean failedOnFormerClusterId(LogTrouble trouble) {
+        return trouble.kind() == LogTrouble.Kind.DOWN && hasCorrectedClusterId(trouble.node())
+            && trouble.cause().filter(cause -> cause.is("CLUSTER_ID_REJECTED")).isPresent();
+    }
+
+    /** Whether a log names another cluster id, and the directories of its node have the quorum's by now. */
+    private boolean hasCorrectedClusterId(NodeLog log) {
+        Optional<String> ofQuorum = Members.of(analysis).otherIds().ofQuorum();
+        return ofQuorum.isPresent() && log.clusterId().isPresent() && !log.clusterId().equals(ofQuorum)
+            && analysis.replicas().node(log.nodeId().orElse(-1))
+                .filter(copy -> copy.node().disks().stream().allMatch(disk -> disk.clusterId().equals(ofQuorum))).isPresent();
     }
 
     /** Whether a voter only logs that it waits for a leader, while the files show that it fails to fetch from one. */
