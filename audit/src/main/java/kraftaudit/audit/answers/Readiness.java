@@ -89,7 +89,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
             case RECORDED -> report.cluster().clusterIds().isEmpty() ? reason
                 : "the cluster id is recorded as KIP-1262 requires" + ClusterIdWords.ifCommitted(CheckedLog.undated(report));
             case BROKEN -> ClusterIdWords.whereItFails(CheckedLog.undated(report)).orElse(reason);
-            case UNKNOWN -> reason;
+            case UNKNOWN -> reason + ClusterIdWords.disagreement(report.analysis()).map(nodes -> "; " + nodes).orElse("");
         });
     }
 

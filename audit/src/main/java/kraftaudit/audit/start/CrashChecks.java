@@ -19,6 +19,8 @@ import kraftaudit.audit.advice.FirstSentences;
 import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.members.Members;
+import kraftaudit.audit.members.OtherClusterIds;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.BestLog;
 import kraftaudit.audit.repair.OffsetWords;
@@ -137,7 +139,11 @@ final class CrashChecks {
                 : "This plan assumes that they are all down. If they are all running, skip the plan. If "
                     + "only some are down, repeat the audit and list the stopped nodes with --stopped=IDS.";
         }
-        return Assessment.of(Urgency.ACT_NOW, Shared.NODES_DOWN, order + ": " + danger).about(down).affecting(partitions(losses))
+        OtherClusterIds ids = Members.of(analysis).otherIds();
+        String refusal = Collections.disjoint(ids.nodes(), down) ? "" : " "
+            + IncidentWords.sentence(nodes.name(ids.nodes()) + " cannot join, because the cluster ids differ: " + ids.all());
+        return Assessment.of(Urgency.ACT_NOW, Shared.NODES_DOWN, order + ": " + danger + refusal).about(down)
+            .affecting(partitions(losses))
             .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
             .needs(Action.of(Type.KEEP_DOWN, down, condition));
     }

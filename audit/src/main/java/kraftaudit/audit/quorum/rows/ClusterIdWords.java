@@ -69,20 +69,27 @@ public final class ClusterIdWords {
         if (named == 0) {
             return "no node shows its id";
         }
-        // A node that was formatted with another id never joins, and so can count as a cluster of its own.
-        Stream<CopyId> beside = analysis.neighbours().stream().flatMap(other -> directories(other.cluster()))
-            .filter(copy -> own.stream().noneMatch(ours -> ours.nodeId().equals(copy.nodeId())));
-        List<Integer> strangers = Stream.concat(own.stream(), beside)
-            .filter(copy -> copy.clusterId().filter(id -> !analysis.cluster().clusterIds().contains(id)).isPresent())
-            .flatMapToInt(copy -> copy.nodeId().stream()).distinct().sorted().boxed().toList();
-        if (!strangers.isEmpty()) {
-            return Names.nodes("node", strangers) + Names.verb(strangers.size(), "has", "have") + " another id";
+        Optional<String> disagreement = disagreement(analysis);
+        if (disagreement.isPresent()) {
+            return disagreement.get();
         } else if (named == 1) {
             return "only one node's id was examined";
         } else if (named < all) {
             return named + " nodes have the same id, and " + (all - named) + Names.verb(all - named, "shows", "show") + " none";
         }
         return (all == 2 ? "both" : "all " + all) + " nodes have the same id";
+    }
+
+    /** Names the nodes with another id. Such a node never joins, and so can count as a cluster of its own. */
+    public static Optional<String> disagreement(Analysis analysis) {
+        List<CopyId> own = directories(analysis.cluster()).toList();
+        Stream<CopyId> beside = analysis.neighbours().stream().flatMap(other -> directories(other.cluster()))
+            .filter(copy -> own.stream().noneMatch(ours -> ours.nodeId().equals(copy.nodeId())));
+        List<Integer> strangers = Stream.concat(own.stream(), beside)
+            .filter(copy -> copy.clusterId().filter(id -> !analysis.cluster().clusterIds().contains(id)).isPresent())
+            .flatMapToInt(copy -> copy.nodeId().stream()).distinct().sorted().boxed().toList();
+        return strangers.isEmpty() ? Optional.empty()
+            : Optional.of(Names.nodes("node", strangers) + Names.verb(strangers.size(), "has", "have") + " another id");
     }
 
     public static Stream<CopyId> directories(CaptureHistory cluster) {
