@@ -58,7 +58,8 @@ public record UnreadLog(TextLogs.FileRead file) {
     /** A sentence. */
     public String remedy() {
         return file.failure().isPresent() || lacksOnlyRecord(file) ? copyAgain(file.name())
-            : "Replace " + file.name() + " with a log that has the time, the level and the whole message on each line.";
+            : "Replace " + file.name() + " with a log that has the time, the level and the whole message on each line. The "
+                + "message has to begin as Kafka wrote it, for example with [RaftManager id=1].";
     }
 
     public static String copyAgain(String file) {
