@@ -51,6 +51,7 @@ final class ChangesCompleted implements PeriodControl {
             unrepaired(whole.changes().get(i)).ifPresent(judgement -> objections.add(judgement.during(place)));
         }
         objections.addAll(UnreadableText.in(whole.cluster().textLogs(), analysis, log));
+        objections.addAll(UnreadableText.tooQuiet(elections, analysis));
         if (request.strict()) {
             elections.forEach(election -> objections.add(Judgement.incomplete("No text log covers the election"
                 + When.text(" at ", election.at().timestamp()) + ", so a change that was lost then may not show.",

@@ -11,7 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
+import kraftaudit.audit.PackedCaptures;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,5 +107,42 @@ class UnusableTextTest {
             text -> text.replaceAll("(?m)^.*\\] INFO .*\\(org\\.apache\\.kafka\\.raft\\..*\n", ""));
 
         assertTrue(quiet.run("logs").contains("The INFO lines of the logger org.apache.kafka.raft are missing"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(?m)^.*\\(org\\.apache\\.kafka\\.raft\\..*\n", "(?m)^.*\\] INFO .*\n"})
+    void aQuietLoggerPreventsAPassOfADynamicQuorum(String dropped, @TempDir Path folder) throws IOException {
+        String verdict = OWN.with(folder.resolve("copies"), text -> text.replaceAll(dropped, "")).run("check");
+
+        assertTrue(verdict.matches("INCOMPLETE [^.]*pod\\.log lacks the INFO lines of the logger org.apache.kafka.*"), verdict);
+        assertTrue(verdict.contains("to INFO for future checks"), verdict);
+    }
+
+    /** The lines of the other loggers span the second election, in which a change was lost. */
+    @Test
+    void aQuietLogCoversNoLaterElection(@TempDir Path folder) throws IOException {
+        LoggedCapture quiet = new LoggedCapture(PackedCaptures.ofScreens("two-new-cluster-ids").resolve("running"))
+            .with(folder.resolve("copies"), text -> text.replaceAll("(?m)^.*\\(org\\.apache\\.kafka\\.raft\\..*\n", ""));
+        String verdict = quiet.run("check", "--since", "2027-01-04T18:50:22Z", "--until", "2027-01-04T18:51:10Z");
+
+        assertTrue(verdict.contains("INCOMPLETE No voter change was left unfinished A lost change may not show"), verdict);
+    }
+
+    @Test
+    void aStaticQuorumPassesWithAQuietLogger(@TempDir Path folder) throws IOException {
+        LoggedCapture quiet = LoggedCapture.of("logs/reproduced/old-client", "")
+            .with(folder.resolve("copies"), text -> text.replaceAll("(?m)^.*\\(org\\.apache\\.kafka\\.raft\\..*\n", ""));
+
+        assertTrue(quiet.run("logs").contains("The INFO lines of the logger org.apache.kafka.raft are missing"));
+        assertTrue(quiet.run("check").startsWith("PASS"));
+    }
+
+    @Test
+    void messagesInAnotherFormPreventAPass(@TempDir Path folder) throws IOException {
+        Pattern message = Pattern.compile("(?m)(?<=\\] (INFO|WARN) ).*(?= \\([\\w.$]+\\)$)");
+        String verdict = OWN.with(folder.resolve("copies"), text -> message.matcher(text)
+            .replaceAll(found -> Matcher.quoteReplacement(found.group().toLowerCase(Locale.ROOT)))).run("check");
+
+        assertTrue(verdict.startsWith("INCOMPLETE A lost change may not show"), verdict);
     }
 }

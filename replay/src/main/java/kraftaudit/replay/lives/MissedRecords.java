@@ -162,8 +162,10 @@ final class MissedRecords {
         boolean saysNothing = runs.stream().anyMatch(run -> run.loggers.hasRaftInfo()) && runs.stream()
             .allMatch(run -> run.raft.messages().findAny().isEmpty()
                 && run.bursts.stream().allMatch(burst -> burst.key().message().isEmpty()));
+        boolean hidesTransitions = runs.stream().anyMatch(run -> run.loggers.hasStateLogger())
+            && runs.stream().allMatch(run -> run.lastTransition == null && run.raft.messages().findAny().isEmpty());
         return runs.stream().mapToInt(run -> run.serverEntries).sum() >= MANY_ENTRIES
-            && (saysNothing || runs.stream().noneMatch(run -> run.hasContext));
+            && (saysNothing || hidesTransitions || runs.stream().noneMatch(run -> run.hasContext));
     }
 
     /** The first record that a file should show, and that none of its node's files does. */

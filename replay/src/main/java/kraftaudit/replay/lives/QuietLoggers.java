@@ -38,6 +38,11 @@ final class QuietLoggers {
         return hasRaftInfo;
     }
 
+    /** Whether an entry names the logger of the Raft client's transitions. */
+    boolean hasStateLogger() {
+        return hasStateLogger;
+    }
+
     /** Whether an entry is the last one of a shutdown whose signal and end are not logged. */
     static boolean endsShutdown(Run run, String text, int from) {
         return text.startsWith(STOPPING, from) && !run.loggers.hasRaftInfo && run.fatalBursts == 0

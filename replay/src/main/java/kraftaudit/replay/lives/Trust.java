@@ -17,6 +17,7 @@ import kraftaudit.replay.cluster.TextLogs;
 final class Trust {
     private final MissedRecords missed;
     private final Map<String, String> quietLoggers = new HashMap<>();
+    private final Set<Run> quietRuns = new HashSet<>();
     private final Set<String> misread = new HashSet<>();
 
     Trust(RecordedTimes records) {
@@ -25,7 +26,12 @@ final class Trust {
 
     /** @param runs all of one node */
     void add(List<Run> runs, NodeClock clock) {
-        runs.forEach(run -> QuietLoggers.in(run, runs).ifPresent(logger -> quietLoggers.put(run.line.file(), logger)));
+        for (Run run : runs) {
+            QuietLoggers.in(run, runs).ifPresent(logger -> {
+                quietLoggers.put(run.line.file(), logger);
+                quietRuns.add(run);
+            });
+        }
         missed.add(runs, clock);
     }
 
@@ -43,8 +49,9 @@ final class Trust {
             read.failure(), read.unreadOfQuorum(), quiet, record);
     }
 
+    /** Whether its lines about the quorum count. Those of a quiet run would seem to cover its time. */
     boolean accepts(Run run) {
-        return !misread.contains(run.line.file());
+        return !misread.contains(run.line.file()) && !quietRuns.contains(run);
     }
 
     /** A process seems to vanish whenever the lines of its shutdown are not understood. */
