@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -105,6 +106,19 @@ class NeverMoreReassuringTest {
                 assertEquals(code(command, original), code(command, copy), command);
             }
         }
+    }
+
+    @Test
+    void aRecordedFailureIsPutOnItsOwnControl() throws IOException {
+        Path copy = folder.resolve("copy");
+        Run.redact(Captures.unpacked(Path.of(ONLY_IN_TEXT_LOGS)), copy);
+        assertEquals(List.of(), controls(copy));
+        Files.writeString(copy.resolve(RedactionMarks.SUMMARY),
+            "Not shown by this copy: For the original, the control changes-completed was FAIL.\n", StandardOpenOption.APPEND);
+
+        assertEquals(List.of("changes-completed", "changes-completed FAIL"), controls(copy));
+        assertTrue(Run.of("check", "--format", "csv", copy).out().contains("left unfinished,FAIL,"));
+        assertTrue(Run.of("check", "--since", "2020-01-01", copy).words().contains("the control changes-completed was FAIL"));
     }
 
     @Test
