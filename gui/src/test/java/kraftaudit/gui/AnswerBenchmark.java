@@ -3,6 +3,7 @@ package kraftaudit.gui;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -19,8 +20,11 @@ import javafx.scene.Scene;
 import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.explore.ChangeEntry;
+import kraftaudit.audit.explore.ChosenPeriod;
 import kraftaudit.audit.explore.Directory;
+import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.PartitionEntry;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
@@ -148,9 +152,31 @@ public final class AnswerBenchmark {
             time("filter rows by text", () -> filter.setText("fenced"));
             time("filter rows by text", filter::clear);
         }
+        choosePeriods();
         times.forEach((what, all) -> System.out.printf(Locale.ROOT, "%-22s %s; processor time %s%n", what, figures(all),
-            figures(work.get(what))));
+            work.containsKey(what) ? figures(work.get(what)) : "not measured"));
         return times.values().stream().flatMap(List::stream).allMatch(time -> time < LIMIT_MS);
+    }
+
+    /** The verdict may take longer than the limit, so this measures the longest time for which the window does not react. */
+    private void choosePeriods() throws Exception {
+        Verdicts verdicts = view.exploration().verdicts();
+        Timeline whole = view.model().whole();
+        for (ChosenPeriod period : ChosenPeriod.presets(whole, ZoneOffset.UTC).values()) {
+            ComplianceRequest request = period.in(ComplianceRequest.DEFAULT, ZoneOffset.UTC, Explorer.latestDate(whole));
+            AtomicBoolean isShown = new AtomicBoolean();
+            long start = System.nanoTime();
+            Platform.runLater(() -> verdicts.ask(request, () -> isShown.set(true), refused -> isShown.set(true)));
+            double longest = 0;
+            do {
+                long asked = System.nanoTime();
+                Benchmark.pulse(view);
+                longest = Math.max(longest, (System.nanoTime() - asked) / 1e6);
+            } while (!isShown.get());
+            System.out.printf(Locale.ROOT, "the verdict for %s took %.0f ms%n", period.words(),
+                (System.nanoTime() - start) / 1e6);
+            times.computeIfAbsent("choose a period", any -> new ArrayList<>()).add(longest);
+        }
     }
 
     private static String figures(List<Double> all) {
