@@ -26,7 +26,7 @@ import kraftaudit.reader.batch.Sorted;
  * a checkpoint, a later write, a later change       at least H by T                                 PROOF
  * a line that names it                              at least H by that line                         TEXT_LOG
  * a majority holds a later batch of the same leader at least the earlier batch, by their next fetch ACKNOWLEDGEMENTS
- * the only voter wrote a batch                      at least its end, once it was flushed           ACKNOWLEDGEMENTS
+ * the only voter wrote a batch, and then another    at least the first, once it was flushed         ACKNOWLEDGEMENTS
  * the leader still wrote at T                       at least what it wrote 3 fetch timeouts earlier FETCH_TIMEOUT
  * the log ended at H at T                           at most H at T                                  Raft
  * the leader logged that it waited at H             at most H until that line                       a text log
@@ -247,7 +247,10 @@ public final class Bounds {
             return Optional.empty();
         }
         Term term = last.getValue();
-        long end = Math.min(logEnd.applyAsLong(term.committedWritesUntil(time)), Math.min(term.heldEnd(), limit));
+        // A leader can freeze before it has flushed or sent its latest record, and then writes no further one.
+        long followed = logEnd.applyAsLong(time) - 1;
+        long old = logEnd.applyAsLong(term.committedWritesUntil(time));
+        long end = Math.min(Math.min(old, followed), Math.min(term.heldEnd(), limit));
         // A leader commits nothing until it has committed a record of its own.
         return end > term.firstOffset() ? Optional.of(new Trailing(end, time, term)) : Optional.empty();
     }

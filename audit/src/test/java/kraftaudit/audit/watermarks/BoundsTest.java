@@ -30,6 +30,15 @@ class BoundsTest {
     private static final Map<String, Basis> BASES = Map.of("proof", Basis.PROOF, "line", Basis.TEXT_LOG,
         "ack", Basis.ACKNOWLEDGEMENTS, "timeout", Basis.FETCH_TIMEOUT);
 
+    /** The leader wrote offset 30 at second 30, and then froze until second 90. */
+    @ParameterizedTest
+    @CsvSource({"term 0 99 0", "term 0 99 2"})
+    void aRecordDoesNotCountBeforeItsLeaderHasWrittenAnother(String evidence) {
+        Bounds.Range range = bounds(evidence).at(millis("80"), millis("80"), time -> Math.min(31, logEnd(time)));
+
+        assertEquals(30, range.atLeast());
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         only the log end is known                    |                                  | 50  | 0..51
