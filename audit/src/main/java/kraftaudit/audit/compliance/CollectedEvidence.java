@@ -5,11 +5,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.Witnessed;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -40,16 +44,29 @@ final class CollectedEvidence {
     private final Inventory inventory;
     private final Capture capture;
 
-    CollectedEvidence(AuditReport report, CaptureHistory cluster, FileExtents files) throws IOException {
-        this.cluster = cluster;
+    /** The inventories of a cluster, by the files that were seen. The window asks again for each period. */
+    private record Inventories(Map<Witnessed, Inventory> byFiles) {
+    }
+
+    CollectedEvidence(AuditReport report, Analysis analysis, FileExtents files) throws IOException {
+        cluster = analysis.cluster();
         this.files = files;
         capture = report.capture();
+        Map<Witnessed, Inventory> known = analysis.derived(Inventories.class,
+            any -> new Inventories(Collections.synchronizedMap(new IdentityHashMap<>()))).byFiles();
+        if (!known.containsKey(report.files())) {
+            known.put(report.files(), takeInventory(report, cluster));
+        }
+        inventory = known.get(report.files());
+    }
+
+    private static Inventory takeInventory(AuditReport report, CaptureHistory cluster) throws IOException {
         Map<Path, String> hashes = new HashMap<>();
         for (int i = 0; i < report.files().files().size(); i++) {
             Path file = report.files().files().get(i).path();
             report.files().before().get(i).sha256().ifPresent(hash -> hashes.put(file, hash));
         }
-        inventory = new Inventory(report.capture(), cluster.copies().stream().map(CopyHistory::scan).toList(),
+        return new Inventory(report.capture(), cluster.copies().stream().map(CopyHistory::scan).toList(),
             hashes.isEmpty() ? Optional.empty() : Optional.of(hashes));
     }
 

@@ -60,7 +60,7 @@ public final class ComplianceCheck {
         log = new Extents(cluster);
         majorities = new Majorities(whole);
         changes = new ChangesCompleted(whole, request, log);
-        CollectedEvidence collected = new CollectedEvidence(report, cluster, files);
+        CollectedEvidence collected = new CollectedEvidence(report, whole.cluster().analysis(), files);
         intact = new FilesIntact(cluster, files, log, collected);
         controls.put(Control.ONE_HISTORY, new OneHistory(whole, majorities, log));
         controls.put(Control.VOTERS_KNOWN, new VotersKnown(whole));
