@@ -73,4 +73,8 @@ public sealed interface Purpose {
     /** Giving the broker in a log directory an id of its own. Its files and its text log both ask for this step. */
     record OwnId(String directory) implements Purpose {
     }
+
+    /** The offer to plan a lost voter change again, towards these voters. */
+    record Repetition(List<Integer> voters) implements Purpose {
+    }
 }

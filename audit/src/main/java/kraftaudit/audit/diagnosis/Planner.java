@@ -83,6 +83,10 @@ final class Planner {
             // The recovery sets the voters itself.
             plan.removeIf(action -> action.purpose() == Purpose.Simple.REFERRAL && action.nodes().isEmpty());
         }
+        if (has(Type.REPAIR_METADATA)) {
+            // These copies only get a refusal. The audit of new ones, after the repair, makes the offer again.
+            plan.removeIf(action -> action.purpose() instanceof Purpose.Repetition);
+        }
         verification.ifPresent(plan::add);
         List<Integer> scripted = plan.stream().filter(action -> !action.tasks().isEmpty())
             .flatMap(action -> action.nodes().stream()).toList();

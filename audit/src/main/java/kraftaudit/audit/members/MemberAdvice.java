@@ -177,8 +177,8 @@ public final class MemberAdvice {
     public static Action repeat(Analysis analysis, List<Integer> added, List<Integer> removed) {
         List<Integer> voters = Ids.union(Ids.minus(QuorumSigns.atEnd(analysis).voters(), removed), added);
         return Action.of(Action.Type.ADMINISTER, "If you still want that voter change, run this command. It plans a quorum of "
-            + Names.nodes("controller", voters) + ".").tool("plan",
-            "--voters " + new Purpose.Recovery(voters).ids());
+            + Names.nodes("controller", voters) + ".").about(new Purpose.Repetition(voters))
+            .tool("plan", "--voters " + new Purpose.Recovery(voters).ids());
     }
 
     /** Whether voters are away, and nothing else is wrong. Why they are away is then the diagnosis, if the files show it. */
