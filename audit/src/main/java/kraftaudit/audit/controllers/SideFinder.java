@@ -191,8 +191,12 @@ final class SideFinder {
     /** The voters can have changed in a time that a restore took back. */
     private static void forget(NavigableMap<Long, Role> roles, Interval undone) {
         roles.put(undone.last(), roles.floorEntry(undone.last()).getValue());
-        roles.subMap(undone.first(), undone.last()).clear();
-        roles.put(undone.first(), Role.UNKNOWN);
+        // The last record that was kept still belongs to the common past.
+        long from = undone.first() + 1;
+        if (from < undone.last()) {
+            roles.subMap(from, undone.last()).clear();
+            roles.put(from, Role.UNKNOWN);
+        }
     }
 
     /** The first record, or an earlier outage or voter change in the text logs. */
