@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.original.OriginalControl;
 import kraftaudit.audit.redact.Removals.Subject;
 import kraftaudit.audit.redact.Removals.Tally;
 import kraftaudit.audit.report.Page;
@@ -85,8 +86,9 @@ public final class Summary {
                 search::asInLogs);
         }
         StringBuilder note = new StringBuilder(head(firstLine));
-        // The details can have a length or a checksum of the original.
-        notShown.controls().forEach(control -> note.append(RedactedCopy.NOT_SHOWN).append(result(control)).append('\n'));
+        for (Compliance.Control control : notShown.controls()) {
+            note.append(OriginalControl.line(control.id(), control.result() == Compliance.Result.FAIL)).append('\n');
+        }
         return note + "\n" + search.withoutValues(page.toString().stripLeading());
     }
 
@@ -96,10 +98,6 @@ public final class Summary {
             kinds.forEach(kind -> page.line(2, 6, Names.number(kind.count) + " x " + kind.name(shown)
                 + " (" + kind.place + ")"));
         }
-    }
-
-    private static String result(Compliance.Control control) {
-        return RedactedCopy.wasOf(control.id()) + control.result() + ".";
     }
 
     private void write(Page page, int most) {

@@ -1,7 +1,6 @@
 package kraftaudit.reader.collect;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
@@ -17,8 +16,6 @@ public final class RedactedCopy {
     public static final String IN_ROW = "redacted copy";
     public static final String REFUSAL = "these files are a redacted copy, which has placeholders instead of credentials; a "
         + "recovery or a repair needs the original";
-    /** Begins each line of the summary that keeps the copy from passing. */
-    public static final String NOT_SHOWN = "Not shown by this copy: ";
 
     private RedactedCopy() {
     }
@@ -35,17 +32,6 @@ public final class RedactedCopy {
     /** Whether a folder is a redacted copy, or a part of one. */
     public static boolean is(Path folder) {
         return RedactionMarks.summaryAbove(folder).isPresent();
-    }
-
-    /** How a sentence of {@link #notShown} begins. The result follows. */
-    public static String wasOf(String control) {
-        return "For the original, the control " + control + " was ";
-    }
-
-    /** The sentences about what kept the original from passing, and is not visible in the copy. */
-    public static List<String> notShown(Capture capture) {
-        return summary(capture).map(RedactionMarks::lines).orElse(List.of()).stream().filter(line -> line.startsWith(NOT_SHOWN))
-            .map(line -> line.substring(NOT_SHOWN.length())).toList();
     }
 
     /** The summary of the run that wrote these files. It is also found if only a part of the copy was given. */
