@@ -104,8 +104,7 @@ final class CaseFolder extends Reading<String> {
         }
         Compliance.Result verdict = Compliance.Result.verdictOf(
             verdicts.stream().map(one -> one.compliance().verdict()).toList());
-        int code = verdict == Compliance.Result.PASS ? ExitCode.NOTHING : ExitCode.FINDINGS;
-        return CompliancePackage.writeVerdicts(verdicts, writing, "", capture, false, code, facts);
+        return CompliancePackage.writeVerdicts(verdicts, writing, "", capture, false, ExitCode.of(verdict, capture), facts);
     }
 
     private String writeAudit(OutputFolder writing, CaptureInput capture, RunFacts facts) throws IOException, OutputRefused {

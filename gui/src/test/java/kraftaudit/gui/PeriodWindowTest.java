@@ -208,6 +208,29 @@ class PeriodWindowTest {
             "--since", "10", "--until", "30");
     }
 
+    /** `check` exits with 3 if the copies have lost their records. */
+    @Test
+    void theManifestHasTheExitCodeOfTheCommand() throws Exception {
+        Path emptied = folder.resolve("emptied");
+        Path sample = Samples.folder(SAMPLE);
+        try (Stream<Path> files = Files.walk(sample)) {
+            for (Path file : files.toList()) {
+                Path copy = Files.copy(file, emptied.resolve(sample.relativize(file)));
+                if (copy.toString().endsWith(".log")) {
+                    Files.write(copy, new byte[0]);
+                }
+            }
+        }
+        opened.open(SAMPLE);
+        Path written = folder.resolve("case");
+        CaseFolder.Order order = new CaseFolder.Order(CaseFolder.Content.CHECK, written, Optional.empty(), Optional.empty());
+
+        opened.get(() -> new CaseFolder(order, List.of(emptied), opened.window().tab().orElseThrow().services(),
+            opened.view().exploration().verdicts().shown().get())).run();
+
+        assertTrue(Files.readString(written.resolve("manifest.json")).contains("\"exitCode\" : 3,"));
+    }
+
     @Test
     void aCancelledExportLeavesNothing() throws Exception {
         opened.open(SAMPLE);

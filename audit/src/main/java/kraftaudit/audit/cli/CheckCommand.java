@@ -15,7 +15,6 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.check.CheckDocument;
@@ -192,7 +191,7 @@ final class CheckCommand extends CaptureCommand {
         List<ClusterVerdict> verdicts = ClusterVerdict.counting(ComplianceCheck.all(findings, request()));
         List<Checked> clusters = Checked.all(findings, verdicts);
         if (folder.isPresent() && !verdicts.isEmpty()) {
-            int code = lacksEveryLog(capture.clusters()) ? ExitCode.INPUT : exitCode(clusters);
+            int code = ExitCode.of(Checked.verdictOf(clusters), capture);
             manifests.put(prefix + "manifest.json", CompliancePackage.writeVerdicts(verdicts, folder.get(), prefix, capture,
                 output().csvRaw(), code, facts.orElseThrow()));
         }
@@ -215,11 +214,7 @@ final class CheckCommand extends CaptureCommand {
         if (format.format() != FormatOption.Format.TEXT) {
             tellOfMissing(written);
         }
-        return exitCode(clusters);
-    }
-
-    private static int exitCode(List<Checked> clusters) {
-        return Checked.verdictOf(clusters) == Result.PASS ? ExitCode.NOTHING : ExitCode.FINDINGS;
+        return ExitCode.of(Checked.verdictOf(clusters));
     }
 
     /** Returns sentences about what was written. */

@@ -1,6 +1,8 @@
 package kraftaudit.audit.cli;
 
 import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.answers.Compliance;
 
 /** Exit codes of every command. */
 public final class ExitCode {
@@ -21,5 +23,14 @@ public final class ExitCode {
     /** The exit code of {@code audit} without {@code --fail-on}. */
     public static int of(AuditReport report) {
         return AuditCommand.exitCode(report, AuditThreshold.IRREGULAR);
+    }
+
+    /** The exit code of {@code check} for one capture. */
+    public static int of(Compliance.Result verdict, CaptureInput capture) {
+        return CaptureCommand.lacksEveryLog(capture.clusters()) ? INPUT : of(verdict);
+    }
+
+    static int of(Compliance.Result verdict) {
+        return verdict == Compliance.Result.PASS ? NOTHING : FINDINGS;
     }
 }
