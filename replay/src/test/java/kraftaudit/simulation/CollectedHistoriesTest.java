@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The real collector follows the controllers of simulated histories, at random intervals and with restarts. Its folder must have
- * every batch that it could see, mix no two logs, and give no false proof.
+ * every batch that it could see, mix no two logs, and give no false proof. Files do not change during a round.
  */
 @Slow
 class CollectedHistoriesTest {

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The {@link VerdictLaws} on the packed captures and on simulated ones. A campaign prints how often each law was tried. */
+/**
+ * The {@link VerdictLaws} on the packed captures and on simulated ones. A campaign prints how often each law was tried. One
+ * limit is known: a further copy that may show a split can take a PASS away.
+ */
 class VerdictLawsTest {
     private static final boolean IS_CAMPAIGN = Long.getLong("histories") != null;
 

@@ -24,7 +24,7 @@ class GlossaryTest {
     private static final List<Elsewhere> ELSEWHERE = List.of(
         new Elsewhere("[Concepts](concepts.md)", List.of("record", "high watermark", "committed", "committed voters", "final",
             "proof", "PROVEN", "UNPROVEN", "if it was reached", "aborted", "stalled", "copy", "capture", "break", "generation",
-            "branch", "tail", "CONFLICT")),
+            "branch", "tail", "CONFLICT", "sign")),
         new Elsewhere("[Compliance reports](compliance.md)", List.of("control", "verdict", "accept", "PASS", "FAIL",
             "case folder")),
         new Elsewhere("[Voters and the cluster id](proofs.md)", List.of("cluster id check", "cluster id record", "changing",
@@ -32,7 +32,9 @@ class GlossaryTest {
         new Elsewhere("[Evidence](evidence.md)", List.of("STATIC", "by the settings", "stated by the operator",
             "by the text logs")),
         new Elsewhere("[Collecting a quarter](collecting.md)", List.of("seal")),
-        new Elsewhere("[Reading a report](diagnoses.md)", List.of("urgency", "plan", "changes", "examined", "incident")),
+        new Elsewhere("[Reading a report](diagnoses.md)", List.of("urgency", "plan", "changes", "examined", "incident",
+            "worth a look")),
+        new Elsewhere("[Handing over a copy](redact.md)", List.of("redacted copy")),
         new Elsewhere("[Security](../SECURITY.md)", List.of("hidden")),
         new Elsewhere("[The repair](repair.md)", List.of("OLD", "short replica")),
         new Elsewhere("[Text logs](text-logs.md)", List.of("text log")),
@@ -44,6 +46,10 @@ class GlossaryTest {
         "heartbeat", "controlled shutdown", "retention", "compaction", "ACL", "principal", "SCRAM", "quorum", "voter", "observer",
         "static quorum", "dynamic quorum", "auto-join", "metadata log", "end offset", "epoch", "cluster id", "directory id",
         "formatted", "metadata.version", "kraft.version", "ELR", "unclean election", "offline", "fenced", "unfenced");
+    /** Labels and words whose entries say little more than the name. */
+    private static final List<String> PLAIN = List.of("Why", "recover from", "partition leaders", "next start", "disk",
+        "voter changes", "size", "history", "to learn more", "ONGOING", "not applicable", "settings", "in other sets", "lane",
+        "partition folder", "BROKER_ADDED", "BROKER_REMOVED", "ROLLING_RESTART", "REASSIGNMENT", "UNKNOWN", "truncate");
     /** Words in capitals, the labels on the left of the first screen, and Kafka's jargon. */
     private static final Pattern TERM = Pattern.compile("ACT NOW|AT RISK|\\b[A-Z][A-Z_]{2,}\\b"
         + "|(?m:(?<=^  )[A-Z][a-z]+(?: [a-z]+)*(?=  ))|min ISR|high watermark|unclean(?: leader)? election"
@@ -96,8 +102,8 @@ class GlossaryTest {
 
             `kraft-audit explain ISR` prints one of these entries.
             """);
-        List<String> onlyNamed = Stream.concat(OF_KAFKA.stream(), ELSEWHERE.stream().flatMap(place -> place.terms().stream()))
-            .toList();
+        List<String> onlyNamed = Stream.concat(Stream.of(OF_KAFKA, PLAIN), ELSEWHERE.stream().map(Elsewhere::terms))
+            .flatMap(List::stream).toList();
         assertTrue(Glossary.words().containsAll(onlyNamed), onlyNamed::toString);
         String section = "";
         for (Glossary.Term term : Glossary.terms()) {
@@ -111,7 +117,8 @@ class GlossaryTest {
             page.append("| ").append(String.join(", ", term.names())).append(" | ").append(GeneratedPage.cell(term.meaning()))
                 .append(" |\n");
         }
-        page.append("\n## Explained elsewhere\n\n`explain` also knows Kafka's own terms, and these:\n\n"
+        page.append("\n## Explained elsewhere\n\n`explain` also knows Kafka's own terms, the other labels of a report, "
+            + "and these:\n\n"
             + "| terms | see |\n|---|---|\n");
         ELSEWHERE.forEach(place -> page.append("| %s | %s |\n".formatted(String.join(", ", place.terms()), place.page())));
         GeneratedPage.check("glossary.md", page.toString());
