@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
@@ -32,6 +33,7 @@ public final class Recompiler {
     private static final List<String> OPTIONS = List.of("-g", "-proc:none", "-implicit:none", "-encoding", "UTF-8", "-Werror",
         "-XDstringConcat=inline", "-Xlint:all,-classfile,-exports,-path");
     private static final Pattern LOCAL_CLASS = Pattern.compile("\\$\\d");
+    private static final Pattern WORD = Pattern.compile("\\w+");
     private static final Pattern DESCRIBED = Pattern.compile("L([a-z]\\w*/[\\w/$]+)[;<]");
 
     private final Path output;
@@ -135,9 +137,10 @@ public final class Recompiler {
             }
         }
         List<Path> replaced = files(set.classes()).stream().filter(file -> due.contains(set.sourceOf(file))).toList();
-        Set<String> changed = changedTypes(signatures(set.classes(), replaced), signatures(fresh, files(fresh)));
+        Map<String, String> before = signatures(set.classes(), replaced);
+        Map<String, String> after = signatures(fresh, files(fresh));
         // The users are marked first, so that an interrupted run leaves nothing stale.
-        outdateUsersOf(changed);
+        outdateUsersOf(changedTypes(before, after), !constants(before).equals(constants(after)));
         due.forEach(source -> current.put(source, "due"));
         save();
         for (Path old : replaced) {
@@ -194,8 +197,13 @@ public final class Recompiler {
             .filter(type -> !before.getOrDefault(type, "").equals(after.get(type))).collect(Collectors.toSet());
     }
 
-    /** A class file names every class that it uses, including those whose constants it has inlined. */
-    private void outdateUsersOf(Set<String> changed) throws IOException {
+    private static Set<String> constants(Map<String, String> signatures) {
+        return signatures.entrySet().stream().flatMap(type -> type.getValue().lines().filter(line -> line.contains(" = "))
+            .map(line -> type.getKey() + line)).collect(Collectors.toSet());
+    }
+
+    /** A class file names the classes that it uses, except for constants in annotations and in the labels of a switch. */
+    private void outdateUsersOf(Set<String> changed, boolean haveConstantsChanged) throws IOException {
         if (changed.isEmpty()) {
             return;
         }
@@ -220,6 +228,20 @@ public final class Recompiler {
         for (Compiled one : all) {
             if (one.named().stream().anyMatch(type -> affected.contains(type) || hiding.contains(simpleName(type)))) {
                 current.computeIfPresent(one.source(), (source, checksum) -> "due");
+            }
+        }
+        if (haveConstantsChanged) {
+            outdateSourcesThatName(affected, all.stream().map(Compiled::source).collect(Collectors.toSet()));
+        }
+    }
+
+    /** To use a constant, a source has to name its class or a subtype, if only in an import, unless it is a subtype itself. */
+    private void outdateSourcesThatName(Set<String> types, Set<Path> sources) throws IOException {
+        Set<String> names = types.stream().map(Recompiler::simpleName).collect(Collectors.toSet());
+        for (Path source : sources) {
+            if (Files.exists(source) && WORD.matcher(Files.readString(source)).results().map(MatchResult::group)
+                .anyMatch(names::contains)) {
+                current.computeIfPresent(source, (file, checksum) -> "due");
             }
         }
     }

@@ -55,6 +55,20 @@ class RecompilerTest {
         assertEquals("7 2 object", answer());
     }
 
+    /** The class file of such a user does not name the class of the constant. */
+    @Test
+    void aConstantInTheLabelOfASwitchReachesItsUsers() throws Exception {
+        write("user/src/test/java/user/User.java", "package user; public class User { public static String all() { "
+            + "switch (7) { case lib.Limits.MOST: return \"seven\"; default: return \"other\"; } } }");
+        assertEquals("other", answer());
+
+        library("Limits", "public class Limits { public static final int MOST = 7; }");
+        assertEquals("seven", answer());
+
+        Files.delete(root.resolve("lib/src/main/java/lib/Limits.java"));
+        assertFalse(update());
+    }
+
     @Test
     void anInheritedOverloadReachesTheUsersOfASubclass() throws Exception {
         library("Base", "public class Base { public String of(Object any) { return \"object\"; } "
