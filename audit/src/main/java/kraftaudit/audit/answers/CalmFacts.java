@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -17,6 +18,9 @@ import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Lag;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.stalls.Stalls;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Broker;
@@ -34,17 +38,28 @@ final class CalmFacts {
 
     /** The latest first. Updates of a voter's supported versions are routine. */
     static Optional<NodeAnswer> voterChanges(Analysis analysis) {
-        List<String> changes = new ArrayList<>();
-        for (Reconfiguration change : Reconfigurations.of(analysis).all()) {
-            if (change.kind() != Reconfiguration.Kind.NEW_VERSIONS) {
-                boolean isCommitted = change.outcome() == Reconfiguration.Outcome.COMMITTED;
-                String time = change.timestamp().stream().filter(TimeWords::isTime)
-                    .mapToObj(at -> " at " + TimeWords.second(at, analysis.last().timestamp())).findFirst().orElse("");
-                changes.add(0, change.summary() + time
-                    + (isCommitted ? "" : " (" + change.outcome().name().toLowerCase(Locale.ROOT) + ")"));
-            }
+        List<Reconfiguration> changes = Reconfigurations.of(analysis).all().stream()
+            .filter(change -> change.kind() != Reconfiguration.Kind.NEW_VERSIONS).toList();
+        List<String> words = new ArrayList<>();
+        for (int i = changes.size() - 1; i >= 0; i--) {
+            // The others are only counted.
+            words.add(words.size() < MOST ? dated(changes.get(i), analysis) : "");
         }
-        return row("Voter changes", changes, MOST, rest -> rest + " earlier, see `kraft-audit voters --changes`");
+        return row("Voter changes", words, MOST, rest -> rest + " earlier, see `kraft-audit voters --changes`");
+    }
+
+    /** New voters have the time by which they had taken effect, as in the table of {@code voters}. */
+    private static String dated(Reconfiguration change, Analysis analysis) {
+        OptionalLong effective = change.before().equals(change.after()) ? OptionalLong.empty()
+            : Reconfigurations.effectOf(change, analysis).map(TookEffect::until).orElse(OptionalLong.empty());
+        String preposition = effective.isPresent() ? " by " : " at ";
+        String time = (effective.isPresent() ? effective : change.timestamp()).stream().filter(TimeWords::isTime)
+            .mapToObj(at -> preposition + TimeWords.second(at, analysis.last().timestamp())).findFirst().orElse("");
+        if (change.outcome() == Reconfiguration.Outcome.COMMITTED) {
+            return change.summary() + time;
+        }
+        boolean hasStalled = Stalls.of(analysis).of(change.offset(), change.epoch()).filter(Stall::isOngoing).isPresent();
+        return change.summary() + time + " (" + (hasStalled ? "stalled" : change.outcome().name().toLowerCase(Locale.ROOT)) + ")";
     }
 
     static Optional<NodeAnswer> behind(Analysis analysis) {

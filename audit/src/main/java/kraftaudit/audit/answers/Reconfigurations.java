@@ -27,6 +27,10 @@ import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.moment.DiscardedChange;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.reconfiguration.BlindSpot;
+import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.timing.Skew;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.timing.WrittenChange;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -139,6 +143,26 @@ public final class Reconfigurations {
     public Optional<Transition> lastRecord() {
         return all.stream().flatMap(change -> recordOf(change).stream())
             .max(Comparator.comparingInt((Transition record) -> record.appended().epoch()).thenComparingLong(Transition::offset));
+    }
+
+    /** When a change took effect; empty unless it was committed. */
+    @SuppressWarnings("exports")
+    public static Optional<TookEffect> effectOf(Reconfiguration change, Analysis analysis) {
+        if (change.outcome() != Reconfiguration.Outcome.COMMITTED) {
+            return Optional.empty();
+        }
+        WrittenChange written = new WrittenChange(change.offset().orElseThrow(), change.epoch(), change.timestamp(),
+            change.after());
+        boolean isUndone = change.source() == Reconfiguration.Source.TEXT_LOG
+            && undoing(change, analysis).isPresent();
+        if (isUndone) {
+            // The log has other records at its offset now, and their commits say nothing about it.
+            return Optional.of(new TookEffect(change.timestamp(), Optional.empty(), false, Skew.NONE));
+        }
+        Branch branch = analysis.cluster().branches().stream()
+            .filter(one -> one.held().epochAt(written.offset()).equals(change.epoch())).findFirst()
+            .or(analysis.cluster()::main).orElseThrow();
+        return Optional.of(CommitTimes.of(analysis, branch).intervalOf(written));
     }
 
     /** A logged change without a time is of the lost log if the later one has committed another record in its place. */

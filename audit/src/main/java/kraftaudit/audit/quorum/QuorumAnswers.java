@@ -3,14 +3,11 @@ package kraftaudit.audit.quorum;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.QuorumAt;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.Committed;
@@ -18,10 +15,6 @@ import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumAnswer.Leadership;
 import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.audit.timing.CommitTimes;
-import kraftaudit.audit.timing.Skew;
-import kraftaudit.audit.timing.TookEffect;
-import kraftaudit.audit.timing.WrittenChange;
 import kraftaudit.replay.Branch;
 
 /** Connects the list of voter changes and the released types with {@link QuorumHistory}, which uses neither. */
@@ -33,25 +26,6 @@ public final class QuorumAnswers {
 
     public static QuorumHistory of(ClusterReport report) {
         return Reconfigurations.historyOf(report);
-    }
-
-    /** When a change took effect; empty unless it was committed. */
-    public static Optional<TookEffect> effectOf(Reconfiguration change, Analysis analysis) {
-        if (change.outcome() != Reconfiguration.Outcome.COMMITTED) {
-            return Optional.empty();
-        }
-        WrittenChange written = new WrittenChange(change.offset().orElseThrow(), change.epoch(), change.timestamp(),
-            change.after());
-        boolean isUndone = change.source() == Reconfiguration.Source.TEXT_LOG
-            && Reconfigurations.undoing(change, analysis).isPresent();
-        if (isUndone) {
-            // The log has other records at its offset now, and their commits say nothing about it.
-            return Optional.of(new TookEffect(change.timestamp(), Optional.empty(), false, Skew.NONE));
-        }
-        Branch branch = analysis.cluster().branches().stream()
-            .filter(one -> one.held().epochAt(written.offset()).equals(change.epoch())).findFirst()
-            .or(analysis.cluster()::main).orElseThrow();
-        return Optional.of(CommitTimes.of(analysis, branch).intervalOf(written));
     }
 
     /** The same answer for the library and for JSON. */

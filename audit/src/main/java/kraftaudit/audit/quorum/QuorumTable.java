@@ -120,7 +120,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
     /** When a change of any generation took effect; empty unless it was committed. */
     public Optional<TookEffect> effectOf(Reconfiguration change) {
         QuorumTable own = earlier.stream().filter(part -> part.changes.contains(change)).findFirst().orElse(this);
-        return QuorumAnswers.effectOf(change, own.cluster.analysis());
+        return Reconfigurations.effectOf(change, own.cluster.analysis());
     }
 
     /** Whether a change was committed, but is not shown to have taken effect by the end of the period. */

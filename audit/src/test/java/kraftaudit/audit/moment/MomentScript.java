@@ -151,7 +151,7 @@ final class MomentScript {
     }
 
     private static String printed(Reconfiguration change, ClusterReport report) {
-        return joined(change.after()) + " " + change.outcome() + QuorumAnswers.effectOf(change, report.analysis())
+        return joined(change.after()) + " " + change.outcome() + Reconfigurations.effectOf(change, report.analysis())
             .map(effect -> " " + seconds(effect.from()) + ".." + seconds(effect.until())
                 + effect.by().map(commit -> " by " + commit.basis()).orElse("")).orElse("");
     }

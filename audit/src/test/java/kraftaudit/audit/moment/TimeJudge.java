@@ -123,7 +123,7 @@ public final class TimeJudge {
 
     private void countIntervals(ClusterReport report, LivePolls live) {
         for (Reconfiguration change : Reconfigurations.of(report.analysis()).all()) {
-            Optional<TookEffect> effect = QuorumAnswers.effectOf(change, report.analysis());
+            Optional<TookEffect> effect = Reconfigurations.effectOf(change, report.analysis());
             if (effect.isEmpty()) {
                 continue;
             }

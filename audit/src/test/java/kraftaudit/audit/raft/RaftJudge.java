@@ -175,7 +175,7 @@ final class RaftJudge {
             + (commit.isPresent() ? Instant.ofEpochMilli(commit.getAsLong()) : "none");
         add(Question.OUTCOME_OF_A_CHANGE, resultOf(change, commit), detail);
 
-        Optional<TookEffect> effect = QuorumAnswers.effectOf(change, report.analysis());
+        Optional<TookEffect> effect = Reconfigurations.effectOf(change, report.analysis());
         if (effect.isPresent() && commit.isPresent()) {
             // The same difference between the clocks, in the other direction.
             Interval meant = meantBy(commit.getAsLong());

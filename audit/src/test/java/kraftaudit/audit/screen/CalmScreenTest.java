@@ -39,8 +39,10 @@ class CalmScreenTest {
     void theLatestVoterChangesComeFirstAndALookKeepsTheExitCode() {
         Ran ran = Ran.run("audit", PackedCaptures.ofScreens("removed-voter-returns").toString());
 
-        assertHas(ran.flat(), "Voter changes added controller 5 at 01:21:55Z; removed controller 4 at 01:21:01Z; removed "
-            + "controller 5 at 01:20:52Z");
+        assertHas(ran.flat(), "Voter changes added controller 5 by 01:21:55Z; removed controller 4 by 01:21:02Z; removed "
+            + "controller 5 by 01:20:53Z");
+        assertHas(Ran.run("voters", PackedCaptures.ofScreens("removed-voter-returns").toString()).flat(),
+            "01:21:02Z 51 to 159 1, 2, 3 removed controller 4");
         assertEquals(0, ran.code());
     }
 
