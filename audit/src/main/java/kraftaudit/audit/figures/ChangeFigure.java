@@ -86,12 +86,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
 
     @Override
     public String title() {
-        return English.sentences(List.of(change.summary())) + ": " + outcome();
-    }
-
-    @Override
-    public String heading() {
-        return symbol() == Symbol.STALLED ? English.sentences(List.of(change.summary())) + ": stalled" : title();
+        return English.sentences(List.of(change.summary())) + ": " + (symbol() == Symbol.STALLED ? "stalled" : outcome());
     }
 
     @Override

@@ -34,13 +34,8 @@ public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, 
     /** The first one that fits is drawn. */
     List<String> captions();
 
-    /** Its label in CSV and JSON. */
+    /** Its label in CSV and JSON, and the first line of its tooltip. */
     String title();
-
-    /** The first line of its tooltip. */
-    default String heading() {
-        return title();
-    }
 
     List<Field> fields();
 
@@ -50,7 +45,7 @@ public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, 
     }
 
     default String tooltip() {
-        return heading() + fields().stream().map(field -> "; " + field.name() + ": " + field.value())
+        return title() + fields().stream().map(field -> "; " + field.name() + ": " + field.value())
             .collect(Collectors.joining());
     }
 }

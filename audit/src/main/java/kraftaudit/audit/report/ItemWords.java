@@ -48,7 +48,10 @@ final class ItemWords {
                 : "Epoch " + epoch.epoch() + " has a leader that no copy names";
         } else if (item.fact() instanceof Fact.Voters voters) {
             String source = voters.fromZeroCheckpoint() ? " as formatted" : item.status().isEmpty() ? " as configured" : "";
-            return "Voters" + source + ": " + String.join(", ", voters.ids().stream().map(String::valueOf).toList());
+            int index = lane.items().indexOf(item);
+            boolean staySame = index > 0 && voters.equals(lane.items().get(index - 1).fact());
+            return (staySame ? "The voters stay " : "Voters" + source + ": ")
+                + String.join(", ", voters.ids().stream().map(String::valueOf).toList());
         }
         return switch (item.kind()) {
             case LEVEL, ONLINE, FENCED, STARTING_OR_STOPPING -> capital(lane.row()) + " is " + item.label();

@@ -25,6 +25,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.settings.ClusterSettings;
+import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.event.Endpoint;
@@ -81,11 +82,18 @@ final class RegistrationRules {
                 for (Registrations.Registration controller : end.registrations().current()) {
                     if (controller.controller()) {
                         verdict.examined();
-                        noVoter(verdict, controller, end.voters().value().get());
+                        if (!isKeptByStall(controller.node(), input)) {
+                            noVoter(verdict, controller, end.voters().value().get());
+                        }
                     }
                 }
             }
         });
+    }
+
+    /** While its removal has stalled, a controller is still a committed voter. */
+    private static boolean isKeptByStall(int node, ClusterInput input) {
+        return Stalls.of(input.analysis()).all().stream().anyMatch(stall -> stall.isOngoing() && stall.before().hasId(node));
     }
 
     private static void noVoter(Verdict verdict, Registrations.Registration controller, VoterSet voters) {

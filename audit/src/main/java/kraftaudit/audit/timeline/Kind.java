@@ -27,9 +27,9 @@ public enum Kind {
     /** A voter of a set whose record is proven committed. */
     COMMITTED("committed voter"),
     /** A voter that was added by a record that nothing proves committed. */
-    PENDING("appended, not proven"),
+    PENDING("appended, not known to be committed"),
     /** A voter that was removed by a record that nothing proves committed. */
-    PENDING_REMOVAL("removal appended, not proven"),
+    PENDING_REMOVAL("removal appended, not known to be committed"),
     /** A voter that only a lost record names. */
     LOST("lost"),
     /** A voter whose removal was lost. */

@@ -8,8 +8,8 @@ import kraftaudit.replay.Status;
  */
 public enum Look {
     COMMITTED(Form.BAR, '=', "committed voter", "#d6e4f1", "#b4cbe0", "#23405a", "#3f6688"),
-    PENDING(Form.BAR, '/', "appended, not proven", "#f0f5fa", "#9dbbd6", "#14222f", "#41698b"),
-    PENDING_REMOVAL(Form.DASHED, '\\', "removal not proven", "#f0f5fa", "#9dbbd6", "#14222f", "#41698b"),
+    PENDING(Form.BAR, '/', "appended, not known to be committed", "#f0f5fa", "#9dbbd6", "#14222f", "#41698b"),
+    PENDING_REMOVAL(Form.DASHED, '\\', "removal not known to be committed", "#f0f5fa", "#9dbbd6", "#14222f", "#41698b"),
     LOST(Form.BAR, 'x', "lost", "#fdecea", "#c0392b", "#4a1d19", "#ff7a6b"),
     STATIC(Form.BAR, 's', "voter by configuration", "#e6eef5", "#9dbbd6", "#1c2f3f", "#41698b"),
     OBSERVER(Form.THIN, '-', "has a copy, not a voter", "#ccd3da", "none", "#4a545e", "none"),

@@ -225,11 +225,11 @@ final class VoterLanes {
             boolean lost = span.status().equals(Optional.of(Status.LOST));
             String where = ", " + Timeline.ofBranch(other);
             for (Voter added : instead.changeTo(span.voters().get()).added()) {
-                add(added, item(other, i, lost ? Kind.LOST : Kind.PENDING, (lost ? "lost" : "appended, not proven") + where));
+                add(added, item(other, i, lost ? Kind.LOST : Kind.PENDING, (lost ? "lost" : Kind.PENDING.words()) + where));
             }
             for (Voter removed : instead.changeTo(span.voters().get()).removed()) {
                 add(removed, item(other, i, lost ? Kind.LOST_REMOVAL : Kind.PENDING_REMOVAL,
-                    (lost ? "removal lost" : "removal appended, not proven") + where));
+                    (lost ? "removal lost" : Kind.PENDING_REMOVAL.words()) + where));
             }
         }
     }

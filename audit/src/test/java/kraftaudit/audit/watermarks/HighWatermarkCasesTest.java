@@ -146,6 +146,16 @@ class HighWatermarkCasesTest {
         assertTrue(Ran.run("timeline", "--stopped", STALL).flat().contains("the removal of controller 3 has stalled"));
     }
 
+    /** Kafka's quorum still had controller 3 as a committed voter. */
+    @Test
+    void theTimelineKeepsTheVoterWhoseRemovalHasStalled() {
+        String text = Ran.run("timeline", "--stopped", STALL).flat();
+
+        assertTrue(text.contains("The voters stay 1, 2, 3"), text);
+        assertFalse(text.contains("is not a voter"), text);
+        assertTrue(Ran.run("timeline", "--format=csv", "--stopped", STALL).out().contains("Removing controller 3: stalled"));
+    }
+
     /** Controllers 1 and 4 were down, and controller 2 only resigned six seconds after the copies were taken. */
     @Test
     void aLeaderThatHasLostItsMajorityStillLeads() throws Exception {

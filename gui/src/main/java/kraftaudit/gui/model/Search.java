@@ -100,7 +100,7 @@ public final class Search {
     private static Result result(StalledVoters stalled, Lane lane, Item item) {
         Optional<Figure> figure = lane.figure(item);
         if (figure.isPresent()) {
-            return Result.of(figure.get().heading() + ", " + TimeWords.second(item.timestampFrom()), item);
+            return Result.of(figure.get().title() + ", " + TimeWords.second(item.timestampFrom()), item);
         }
         Optional<Stall> stall = stalled.holdingBack(lane, item);
         if (stall.isPresent()) {
