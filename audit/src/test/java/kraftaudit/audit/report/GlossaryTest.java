@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.GeneratedPage;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.replicas.Fate;
+import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
@@ -24,13 +26,14 @@ class GlossaryTest {
     private static final List<Elsewhere> ELSEWHERE = List.of(
         new Elsewhere("[Concepts](concepts.md)", List.of("record", "high watermark", "committed", "committed voters", "final",
             "proof", "PROVEN", "UNPROVEN", "if it was reached", "aborted", "stalled", "copy", "capture", "break", "generation",
-            "branch", "tail", "CONFLICT", "sign")),
+            "branch", "tail", "CONFLICT", "sign", "range")),
         new Elsewhere("[Compliance reports](compliance.md)", List.of("control", "verdict", "accept", "PASS", "FAIL",
             "case folder")),
         new Elsewhere("[Voters and the cluster id](proofs.md)", List.of("cluster id check", "cluster id record", "changing",
             "KIP-1204", "KIP-1262", "provisional")),
         new Elsewhere("[Evidence](evidence.md)", List.of("STATIC", "by the settings", "stated by the operator",
-            "by the text logs")),
+            "by the text logs", "LATER_RECORD", "TEXT_LOGS", "FETCH_TIMEOUT", "as of")),
+        new Elsewhere("[Columns](columns.md#incidentscsv)", List.of("UNRECORDED", "LEFTOVER")),
         new Elsewhere("[Collecting a quarter](collecting.md)", List.of("seal")),
         new Elsewhere("[Reading a report](diagnoses.md)", List.of("urgency", "plan", "changes", "examined", "incident",
             "worth a look")),
@@ -49,7 +52,8 @@ class GlossaryTest {
     /** Labels and words whose entries say little more than the name. */
     private static final List<String> PLAIN = List.of("Why", "recover from", "partition leaders", "next start", "disk",
         "voter changes", "size", "history", "to learn more", "ONGOING", "not applicable", "settings", "in other sets", "lane",
-        "partition folder", "BROKER_ADDED", "BROKER_REMOVED", "ROLLING_RESTART", "REASSIGNMENT", "UNKNOWN", "truncate");
+        "partition folder", "BROKER_ADDED", "BROKER_REMOVED", "ROLLING_RESTART", "REASSIGNMENT", "UNKNOWN", "truncate",
+        "not following", "may be down", "no working leader");
     /** Words in capitals, the labels on the left of the first screen, and Kafka's jargon. */
     private static final Pattern TERM = Pattern.compile("ACT NOW|AT RISK|\\b[A-Z][A-Z_]{2,}\\b"
         + "|(?m:(?<=^  )[A-Z][a-z]+(?: [a-z]+)*(?=  ))|min ISR|high watermark|unclean(?: leader)? election"
@@ -84,6 +88,13 @@ class GlossaryTest {
             .flatMap(Stream::of);
         assertEquals(List.of(), unknown(values.map(Enum::name).toList()));
         assertEquals(List.of(), unknown(List.of("stray", "ELR", "min ISR", "unclean election", "ACT NOW")));
+    }
+
+    @Test
+    void knowsEveryBasisAndEveryKindOfBreak() {
+        Stream<Enum<?>> values = Stream.<Enum<?>[]>of(TimeBasis.values(), Bounds.Basis.values()).flatMap(Stream::of);
+        assertEquals(List.of(), unknown(values.map(Enum::name).toList()));
+        assertEquals(List.of(), unknown(List.of("RESTORE", "WIPE", "RESTORE_OR_WIPE", "CLONE", "LEFTOVER", "UNRECORDED")));
     }
 
     @Test
