@@ -67,7 +67,7 @@ class ReleasedApiTest {
             .filter(line -> !line.startsWith(" ")).map(PublicApi::packageOf).toList()), PublicApi.exportedPackages());
     }
 
-    /** {@code QuorumRow.clusterIdResult} returns an enum of a package that is not exported, and programs compare its constants. */
+    /** {@code QuorumRow.clusterIdResult} hands out an enum of a package that is not exported. */
     @Test
     void theBaselineHasTheTypesThatAreHandedOut() throws Exception {
         String result = "kraftaudit.replay.clusterid.ClusterIdCheck$Result";
