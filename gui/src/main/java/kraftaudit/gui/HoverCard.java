@@ -42,7 +42,7 @@ final class HoverCard extends VBox {
     void show(Picture.Hit hit, Optional<Measure> time, boolean atEnd, double x, double y) {
         Item item = hit.item();
         Optional<Figure> figure = hit.lane().figure(item);
-        title.setText(shortened(figure.map(Figure::heading).orElseGet(() -> title(item))));
+        title.setText(shortened(figure.map(Figure::title).orElseGet(() -> title(item))));
         fields.getChildren().clear();
         for (Figure.Field field : figure.map(Figure::fields).orElseGet(() -> fields(hit, time, atEnd))) {
             fields.addRow(fields.getRowCount(), Controls.label(field.name(), "small"), new Label(shortened(field.value())));
