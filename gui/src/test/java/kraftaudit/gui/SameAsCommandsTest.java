@@ -76,7 +76,7 @@ class SameAsCommandsTest {
             // The window shows a common past in each history that has it, and the commands list it once.
             Function<Stream<String>, List<String>> listed = marks -> (hasPast ? marks.distinct() : marks).sorted().toList();
             assertEquals(rows("voters", "--changes", "--format", "csv", path)
-                    .map(row -> String.join(" ", row[5], millis(row[1]), row[2], row[9])).sorted().toList(),
+                    .map(row -> String.join(" ", row[5], millis(row[1]), row[2], outcome(row))).sorted().toList(),
                 listed.apply(lanes(all, "voter changes").flatMap(lane -> lane.items().stream().map(mark -> change(lane, mark)))));
             List<String[]> incidents = rows("incidents", "--format", "csv", path).toList();
             // A stall is drawn at the mark of its change.
@@ -113,6 +113,12 @@ class SameAsCommandsTest {
         } catch (NothingFound onlySettings) {
             return List.of();
         }
+    }
+
+    /** The CSV file has a stalled change as undecided, with true in its column stalled. */
+    private static String outcome(String[] row) {
+        boolean isStalled = row[9].equals("UNDECIDED") && row[row.length - 5].equals("true");
+        return isStalled ? "STALLED" : row[9];
     }
 
     private static String change(Lane lane, Item mark) {
