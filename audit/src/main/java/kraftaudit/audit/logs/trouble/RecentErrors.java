@@ -97,8 +97,8 @@ public final class RecentErrors {
     /** Whether it is a known error of the running process that nothing later has ended. Kafka logs some errors only once. */
     public boolean isUnresolved(LogEvent event, NodeLog node, Remedies remedies) {
         boolean isKnownError = event.known().isPresent() && event.level().compareTo(LogLevel.ERROR) >= 0;
-        return isKnownError && ENDED_BY_SILENCE.stream().noneMatch(Meaning.of(event)::is) && events.contains(event)
-            && !event.role().isFatal() && !hasStopped(event) && remedies.of(node, event).isEmpty();
+        return isKnownError && ENDED_BY_SILENCE.stream().noneMatch(Meaning.of(event)::is) && !event.role().isFatal()
+            && events.contains(event) && !hasStopped(event) && remedies.of(node, event).isEmpty();
     }
 
     private boolean isStaleAboutPeer(LogEvent event) {
