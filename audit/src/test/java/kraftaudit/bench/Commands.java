@@ -280,7 +280,9 @@ public final class Commands {
             for (int count : List.of(2_000, 20_000)) {
                 group.put("audit, " + count + " " + kind, ours(captures.events(kind, count)));
             }
-            print(group, group.keySet().iterator().next());
+            if (print(group, group.keySet().iterator().next()) > 12) {
+                throw new IllegalStateException("ten times the " + kind + " take more than twelve times as long");
+            }
         }
     }
 
@@ -325,7 +327,8 @@ public final class Commands {
 
     // ---- measuring ----
 
-    private void print(Map<String, List<String>> group, String unit) throws IOException, InterruptedException {
+    /** Returns the highest ratio of the seconds. */
+    private double print(Map<String, List<String>> group, String unit) throws IOException, InterruptedException {
         Map<String, List<Double>> walls = new LinkedHashMap<>();
         Map<String, List<Double>> processors = new LinkedHashMap<>();
         for (int round = 0; round <= rounds; round++) {
@@ -347,6 +350,7 @@ public final class Commands {
             System.out.printf(Locale.ROOT, "| %s | %.3f | %.2f | %.3f | %.3f |%n", name, wall, all, wall / unitWall,
                 all / unitProcessors);
         }
+        return walls.values().stream().mapToDouble(Measured::median).max().orElseThrow() / unitWall;
     }
 
     /** Findings are no failure here. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Run;
+import kraftaudit.reader.batch.Sorted;
 
 /** When the records of a branch were written. Each leader has its own clock, so times can go back along a log. */
 public final class LogClock {
@@ -94,16 +95,16 @@ public final class LogClock {
      * @throws IOException if a file can no longer be read
      */
     public long timeAt(long offset) throws IOException {
-        for (LogPieces.Piece piece : pieces) {
-            Run run = piece.run();
-            if (piece.from() <= offset && offset < piece.to()) {
-                if (offset == run.baseOffset() || offset == run.endOffset() - 1) {
-                    return offset == run.baseOffset() ? run.firstBatch().timestamp() : run.lastTimestamp();
-                }
-                Batches batches = Batches.open(piece.scan(), offset, offset + 1);
-                return batches.nextBatch() ? batches.maxTimestamp() : -1;
-            }
+        int index = Sorted.first(pieces.size(), i -> pieces.get(i).to() > offset);
+        if (index == pieces.size() || offset < pieces.get(index).from()) {
+            return -1;
         }
-        return -1;
+        LogPieces.Piece piece = pieces.get(index);
+        Run run = piece.run();
+        if (offset == run.baseOffset() || offset == run.endOffset() - 1) {
+            return offset == run.baseOffset() ? run.firstBatch().timestamp() : run.lastTimestamp();
+        }
+        Batches batches = Batches.open(piece.scan(), offset, offset + 1);
+        return batches.nextBatch() ? batches.maxTimestamp() : -1;
     }
 }

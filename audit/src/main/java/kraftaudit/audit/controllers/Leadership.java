@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.watermarks.Elected;
 import kraftaudit.audit.watermarks.Leaders;
@@ -34,6 +35,8 @@ public record Leadership(long from, long until, OptionalInt leader, int epoch, b
         Term.of(cluster, branch).forEach(term -> terms.put(term.epoch(), term));
         Map<Integer, Elected> leaders = Leaders.all(analysis, branch);
         LogClock clock = new LogClock(cluster, branch);
+        Map<Integer, List<EpochSpan>> copied = cluster.conflict() ? Map.of()
+            : cluster.copies().stream().flatMap(copy -> copy.epochs().stream()).collect(Collectors.groupingBy(EpochSpan::epoch));
         List<Leadership> all = new ArrayList<>();
         for (EpochRange range : branch.held().ranges()) {
             long from = clock.timeAt(range.baseOffset());
@@ -44,7 +47,7 @@ public record Leadership(long from, long until, OptionalInt leader, int epoch, b
             if (!all.isEmpty()) {
                 Leadership previous = all.remove(all.size() - 1);
                 Optional<Term> ended = Optional.ofNullable(terms.get(previous.epoch)).filter(one -> one.last() == previous.until);
-                Leadership whole = ended.filter(Term::brokeOff).isPresent() ? previous : previous.withLostTail(cluster, from);
+                Leadership whole = ended.filter(Term::brokeOff).isPresent() ? previous : previous.withLostTail(copied, from);
                 all.add(whole);
                 whole.pauseUntil(from, ended).ifPresent(pause -> all.addAll(pause.unlessUndone(analysis)));
             }
@@ -72,10 +75,9 @@ public record Leadership(long from, long until, OptionalInt leader, int epoch, b
     }
 
     /** Its last records can have been truncated by the next leader, and still be in an earlier copy. */
-    private Leadership withLostTail(CaptureHistory cluster, long next) {
-        return between(from, cluster.copies().stream().filter(copy -> !cluster.conflict()).flatMap(copy -> copy.epochs().stream())
-            .filter(span -> span.epoch() == epoch && span.lastTimestamp() < next).mapToLong(EpochSpan::lastTimestamp)
-            .reduce(until, Math::max));
+    private Leadership withLostTail(Map<Integer, List<EpochSpan>> byEpoch, long next) {
+        return between(from, byEpoch.getOrDefault(epoch, List.of()).stream().mapToLong(EpochSpan::lastTimestamp)
+            .filter(last -> last < next).reduce(until, Math::max));
     }
 
     private Optional<Leadership> pauseUntil(long next, Optional<Term> term) {

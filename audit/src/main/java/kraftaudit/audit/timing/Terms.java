@@ -3,7 +3,9 @@ package kraftaudit.audit.timing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -33,6 +35,8 @@ final class Terms {
     private final CommitTimes evidence;
     private final RecordTimes records;
     private final Watermarks watermarks;
+    /** Every term asks for these, and each takes a pass over all epochs. */
+    private final Map<CopyHistory, Long> heldEnds = new IdentityHashMap<>();
 
     Terms(Analysis analysis, Branch branch, CommitTimes evidence, RecordTimes records) {
         this.analysis = analysis;
@@ -107,7 +111,8 @@ final class Terms {
 
     /** A voter that was not copied can have everything. */
     private long heldByMajority(VoterSet voters) {
-        return voters.reachedByMajority(voter -> copiesOf(voter).mapToLong(this::heldEnd).max().orElse(Long.MAX_VALUE)).orElse(0);
+        return voters.reachedByMajority(voter -> copiesOf(voter).mapToLong(copy -> heldEnds.computeIfAbsent(copy, this::heldEnd))
+            .max().orElse(Long.MAX_VALUE)).orElse(0);
     }
 
     /** Retention can have left a copy with nothing but later records. */
