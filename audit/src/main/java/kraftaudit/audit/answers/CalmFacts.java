@@ -1,12 +1,14 @@
 package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import kraftaudit.audit.ClusterReport;
@@ -38,14 +40,11 @@ final class CalmFacts {
 
     /** The latest first. Updates of a voter's supported versions are routine. */
     static Optional<NodeAnswer> voterChanges(Analysis analysis) {
-        List<Reconfiguration> changes = Reconfigurations.of(analysis).all().stream()
-            .filter(change -> change.kind() != Reconfiguration.Kind.NEW_VERSIONS).toList();
-        List<String> words = new ArrayList<>();
-        for (int i = changes.size() - 1; i >= 0; i--) {
-            // The others are only counted.
-            words.add(words.size() < MOST ? dated(changes.get(i), analysis) : "");
-        }
-        return row("Voter changes", words, MOST, rest -> rest + " earlier, see `kraft-audit voters --changes`");
+        List<Reconfiguration> changes = new ArrayList<>(Reconfigurations.of(analysis).all());
+        changes.removeIf(change -> change.kind() == Reconfiguration.Kind.NEW_VERSIONS);
+        Collections.reverse(changes);
+        return row("Voter changes", changes, change -> dated(change, analysis), MOST,
+            rest -> rest + " earlier, see `kraft-audit voters --changes`");
     }
 
     /** New voters have the time by which they had taken effect, as in the table of {@code voters}. */
@@ -98,7 +97,12 @@ final class CalmFacts {
     }
 
     private static Optional<NodeAnswer> row(String name, List<String> items, int most, IntFunction<String> rest) {
-        String shown = items.stream().limit(most).collect(Collectors.joining("; "));
+        return row(name, items, item -> item, most, rest);
+    }
+
+    private static <T> Optional<NodeAnswer> row(String name, List<T> items, Function<T, String> words, int most,
+            IntFunction<String> rest) {
+        String shown = items.stream().limit(most).map(words).collect(Collectors.joining("; "));
         String more = items.size() > most ? "; " + rest.apply(items.size() - most) : "";
         return items.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer(name, shown + more, ""));
     }
