@@ -223,13 +223,14 @@ final class VoterLanes {
             VoterSet instead = main.spans().stream().filter(m -> from(m) <= from(span)).reduce((a, b) -> b)
                 .flatMap(VoterSpan::voters).orElse(new VoterSet(List.of()));
             boolean lost = span.status().equals(Optional.of(Status.LOST));
+            Kind addition = lost ? Kind.LOST : Kind.PENDING;
+            Kind removal = lost ? Kind.LOST_REMOVAL : Kind.PENDING_REMOVAL;
             String where = ", " + Timeline.ofBranch(other);
             for (Voter added : instead.changeTo(span.voters().get()).added()) {
-                add(added, item(other, i, lost ? Kind.LOST : Kind.PENDING, (lost ? "lost" : Kind.PENDING.words()) + where));
+                add(added, item(other, i, addition, addition.words() + where));
             }
             for (Voter removed : instead.changeTo(span.voters().get()).removed()) {
-                add(removed, item(other, i, lost ? Kind.LOST_REMOVAL : Kind.PENDING_REMOVAL,
-                    (lost ? "removal lost" : Kind.PENDING_REMOVAL.words()) + where));
+                add(removed, item(other, i, removal, removal.words() + where));
             }
         }
     }
