@@ -280,7 +280,8 @@ public final class Commands {
             for (int count : List.of(2_000, 20_000)) {
                 group.put("audit, " + count + " " + kind, ours(captures.events(kind, count)));
             }
-            if (print(group, group.keySet().iterator().next()) > 12) {
+            double growth = print(group, group.keySet().iterator().next());
+            if (growth > 12) {
                 throw new IllegalStateException("ten times the " + kind + " take more than twelve times as long");
             }
         }

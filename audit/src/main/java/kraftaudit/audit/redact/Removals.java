@@ -126,7 +126,11 @@ final class Removals {
     String removeFromLog(String key, String value, boolean isInDump, String place) {
         Kind kind = kindOf(key, value);
         boolean isSearched = !isOrdinary(value.strip()) && (kind.isSecret() || !isInDump);
-        return removeFromLog(value, new Subject(kind, KEY.matcher(key).matches() ? key : "a setting"), place, isSearched);
+        return removeFromLog(value, new Subject(kind, nameOf(key)), place, isSearched);
+    }
+
+    private static String nameOf(String key) {
+        return KEY.matcher(key).matches() ? key : "a setting";
     }
 
     /**
@@ -140,7 +144,7 @@ final class Removals {
         if (!isSetting && unusual.isEmpty()) {
             return LogRewriter.MARKER;
         }
-        String name = KEY.matcher(key).matches() ? key : "a setting";
+        String name = nameOf(key);
         boolean isFirst = unusual.isEmpty() || value.indexOf(unusual.get(0)) <= 1;
         Subject subject = new Subject(Kind.POSSIBLE, isFirst ? name : "the text after " + name);
         String placeholder = isSetting ? removeFromLog(key, value, false, place)

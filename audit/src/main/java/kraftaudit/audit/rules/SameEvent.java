@@ -125,7 +125,7 @@ final class SameEvent {
 
     /** Both sides log that their cluster ids differ. Whether the files show that only other nodes have or had the wrong one. */
     boolean isFaultOfPeer(LogTrouble trouble) {
-        if (trouble.cause().filter(cause -> cause.is("CLUSTER_ID_REJECTED")).isEmpty() || trouble.node().nodeId().isEmpty()) {
+        if (!isAboutClusterId(trouble) || trouble.node().nodeId().isEmpty()) {
             return false;
         }
         Stream<Integer> corrected = analysis.textLogs().nodes().stream().flatMap(log -> log.continuedIn().stream())
@@ -136,8 +136,11 @@ final class SameEvent {
 
     /** Whether a node gave up because of a cluster id that it no longer has. */
     boolean failedOnFormerClusterId(LogTrouble trouble) {
-        return trouble.kind() == LogTrouble.Kind.DOWN && hasCorrectedClusterId(trouble.node())
-            && trouble.cause().filter(cause -> cause.is("CLUSTER_ID_REJECTED")).isPresent();
+        return trouble.kind() == LogTrouble.Kind.DOWN && isAboutClusterId(trouble) && hasCorrectedClusterId(trouble.node());
+    }
+
+    private static boolean isAboutClusterId(LogTrouble trouble) {
+        return trouble.cause().filter(cause -> cause.is("CLUSTER_ID_REJECTED")).isPresent();
     }
 
     /** Whether a log names another cluster id, and the directories of its node have the quorum's by now. */
