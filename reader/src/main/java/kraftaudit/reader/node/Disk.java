@@ -109,8 +109,8 @@ public final class Disk {
     }
 
     /**
-     * A broker creates its offset checkpoints empty, and first writes that of the high watermarks once it has a partition. It
-     * writes the others at every shutdown, if need be without any entry.
+     * A broker creates its offset checkpoints empty, and writes replication-offset-checkpoint only once it has a partition.
+     * It writes the others at every shutdown, even if they have no entries.
      */
     public boolean hadPartitions() {
         return byKind.containsKey(FileKind.TOPIC_DIRECTORY)
