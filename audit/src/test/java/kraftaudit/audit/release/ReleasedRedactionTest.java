@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.written.Captures;
 
-/** Release 0.6.0 redacted the sample {@code voter-changes}, the months that were collected from it, and a cluster with SCRAM. */
+/**
+ * Release 0.6.0 redacted the sample {@code voter-changes}, the months that were collected from it, and a cluster with SCRAM.
+ * Release 0.7.0 redacted {@code broker-password-wrong} without its text logs.
+ */
 class ReleasedRedactionTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final String COPY = RELEASED.resolve("redacted-364a3aaf.tar.xz").toString();
@@ -37,6 +40,16 @@ class ReleasedRedactionTest {
 
         assertFalse(original.isEmpty());
         assertEquals(original, summaries(RELEASED.resolve("redacted-scram-364a3aaf.tar.xz").toString()));
+    }
+
+    @Test
+    void aCopyRepeatsTheResultsThatOnlyItsOriginalShowed() throws Exception {
+        String copy = RELEASED.resolve("redacted-b4ed937b.tar.xz").toString();
+
+        assertTrue(summaries(copy).stream().anyMatch(summary -> summary.contains("Node 3 cannot log in to nodes 2 and 1")));
+        assertEquals(1, Ran.run("audit", copy).code());
+        assertEquals(1, Ran.run("incidents", "--fail-on", "irregular", copy).code());
+        assertEquals(0, Ran.run("voters", "--fail-on", "irregular", copy).code());
     }
 
     private static List<String> summaries(String copies) throws Exception {
