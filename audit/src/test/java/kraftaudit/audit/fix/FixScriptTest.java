@@ -123,9 +123,20 @@ class FixScriptTest {
         finishWithANewPlan();
     }
 
+    @Test
+    void thePlanFolderOfTheLastReleaseRunsToItsEnd() throws Exception {
+        Files.move(folder.resolve("fix"), folder.resolve("unused"));
+        Captures.unpack(Path.of("src/test/resources/released/plan-b4ed937b.tar.xz"), folder);
+        repairAndRelease();
+    }
+
     private void finishWithANewPlan() throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("released"));
         Ran.run("plan", "--stopped", folder.resolve("nodes").toString(), "--output", folder.resolve("fix").toString());
+        repairAndRelease();
+    }
+
+    private void repairAndRelease() throws Exception {
         repair(1, 2, 3);
         for (int node = 1; node <= 3; node++) {
             assertFalse(fix(node, RELEASE).contains("STOPPED"));

@@ -102,10 +102,6 @@ final class Contract {
             lines.add(path + (node.has("const") ? " = " + node.get("const") : ""));
         } else if (node.has("type") && !node.has("properties") && !node.get("type").asText().equals("null")) {
             lines.add(path + " " + node.get("type").toString().replace("\"", ""));
-            if (path.equals("json timeline $.clusters[].lanes[].items[].kind") && node.get("type").asText().equals("string")) {
-                // The baselines have this field as a list of names, which they record without a type.
-                lines.add(path);
-            }
         }
     }
 }

@@ -48,18 +48,7 @@ class ReleasedContractTest {
 
     @Test
     void everyFlagColumnAndFieldIsStillThere() throws Exception {
-        List<String> released = new ArrayList<>(Files.readAllLines(RELEASED.resolve("contract-eb36761c.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("fields-only-2e0bd51.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("contract-153ded17.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("contract-d8f5ca48.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("contract-659087fd.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("contract-e2f7e2ac.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("contract-4046bc51.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("contract-9c173a3f.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("contract-d0d7610f.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("contract-f2d8c5e5.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("contract-d091edf8.txt")));
-        released.addAll(Files.readAllLines(RELEASED.resolve("contract-364a3aaf.txt")));
+        List<String> released = Files.readAllLines(RELEASED.resolve("contract.txt"));
         Set<String> today = Contract.today(folder);
         assertFalse(released.isEmpty());
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
@@ -125,7 +114,7 @@ class ReleasedContractTest {
     @ValueSource(strings = {"case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
         "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz", "case-d0d7610f.tar.gz", "verdict-d0d7610f.tar.gz",
         "case-f2d8c5e5.tar.gz", "verdict-f2d8c5e5.tar.gz", "case-d091edf8.tar.gz", "verdict-d091edf8.tar.gz",
-        "case-364a3aaf.tar.gz", "verdict-364a3aaf.tar.gz"})
+        "case-364a3aaf.tar.gz", "verdict-364a3aaf.tar.gz", "case-b4ed937b.tar.gz", "verdict-b4ed937b.tar.gz"})
     void aStoredCaseFolderIsVerifiedAgainstItsEvidence(String archive) throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             String stored = archives.unpack(RELEASED.resolve(archive)).path().toString();
@@ -160,7 +149,7 @@ class ReleasedContractTest {
     @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
         "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz", "case-d0d7610f.tar.gz", "verdict-d0d7610f.tar.gz",
         "case-f2d8c5e5.tar.gz", "verdict-f2d8c5e5.tar.gz", "case-d091edf8.tar.gz", "verdict-d091edf8.tar.gz",
-        "case-364a3aaf.tar.gz", "verdict-364a3aaf.tar.gz"})
+        "case-364a3aaf.tar.gz", "verdict-364a3aaf.tar.gz", "case-b4ed937b.tar.gz", "verdict-b4ed937b.tar.gz"})
     void aCaseFolderKeepsItsNames(String archive) throws Exception {
         String command = archive.startsWith("verdict") ? "check" : "audit";
         Path today = writtenOnce.resolve(command);

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,25 +21,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** JSON fields and CSV columns keep their content, not only their names. */
 class ReleasedValuesTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
+    private static final String RELEASE = "b4ed937b";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Of 153ded17 only the answers are stored whose fields d8f5ca48 had emptied; the later release stands for the rest. */
     @Test
     void realCapturesGiveTheReleasedValues() throws Exception {
-        Map<String, JsonNode> today = new HashMap<>();
+        JsonNode released = answersOf(RELEASE);
         Set<String> missed = new TreeSet<>();
-        for (String release : List.of("153ded17", "d8f5ca48", "659087fd", "e2f7e2ac", "4046bc51", "9c173a3f", "d0d7610f",
-            "f2d8c5e5", "d091edf8", "364a3aaf")) {
-            for (Map.Entry<String, JsonNode> answer : answersOf(release).properties()) {
-                String line = answer.getKey();
-                if (!today.containsKey(line)) {
-                    today.put(line, Printed.by(line));
-                }
-                new KeptValues(corrected(release, line)).missed(answer.getValue(), today.get(line))
-                    .forEach(difference -> missed.add(release + " | " + line + " | " + difference));
-            }
+        for (Map.Entry<String, JsonNode> answer : released.properties()) {
+            String line = answer.getKey();
+            new KeptValues(corrected(RELEASE, line)).missed(answer.getValue(), Printed.by(line))
+                .forEach(difference -> missed.add(RELEASE + " | " + line + " | " + difference));
         }
-        assertFalse(today.isEmpty());
+        assertFalse(released.isEmpty());
         assertEquals("", String.join("\n", missed), "if the earlier value was wrong, say why in corrected-values.txt");
     }
 

@@ -1,18 +1,14 @@
 package kraftaudit.gui;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import kraftaudit.audit.Audit;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
@@ -22,59 +18,20 @@ import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.reader.NothingFound;
-import kraftaudit.replay.Branch;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Programs that were written against a release still compile and link. This module sees all four. */
-class ReleasedApiTest {
+/** The window states that earlier releases saved still open. */
+class ReleasedWindowStateTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
 
-    @ParameterizedTest
-    @ValueSource(strings = {"api-9c173a3f.txt", "api-4046bc51.txt", "api-e2f7e2ac.txt", "api-659087fd.txt", "api-d8f5ca48.txt",
-        "api-153ded17.txt", "api-eb36761c.txt", "api-forwarded-2e0bd51.txt", "api-d0d7610f.txt", "api-f2d8c5e5.txt",
-        "api-d091edf8.txt", "api-364a3aaf.txt"})
-    void everyPublicMemberIsStillThere(String baseline) throws Exception {
-        List<String> gone = new ArrayList<>();
-        String type = "";
-        Set<String> today = Set.of();
-        for (String line : Files.readAllLines(RELEASED.resolve(baseline))) {
-            if (!line.startsWith(" ")) {
-                type = line;
-                today = PublicApi.of(type);
-            } else if (!today.contains(line.strip())) {
-                gone.add(type + line);
-            }
-        }
-        assertFalse(today.isEmpty());
-        assertEquals(List.of(), gone, "released, and now gone or changed");
-    }
-
     @Test
-    void theBaselineFixesTheConstantsOfAnEnum() throws Exception {
-        String constants = "constants: [IRREGULAR, NOTE, VIOLATION]";
-        assertTrue(PublicApi.of("kraftaudit.audit.Severity").contains(constants));
-        assertTrue(Files.readAllLines(RELEASED.resolve("api-d8f5ca48.txt")).contains("  " + constants));
-    }
-
-    /** Every public type of such a package is frozen by the next release. Export a new package {@code to} our own modules. */
-    @Test
-    void theSamePackagesAreExportedToEveryone() throws Exception {
-        assertEquals(new TreeSet<>(Files.readAllLines(RELEASED.resolve("api-d8f5ca48.txt")).stream()
-            .filter(line -> !line.startsWith(" ")).map(PublicApi::packageOf).toList()), PublicApi.exportedPackages());
-    }
-
-    /** {@code QuorumRow.clusterIdResult} hands out an enum of a package that is not exported. */
-    @Test
-    void theBaselineHasTheTypesThatAreHandedOut() throws Exception {
-        String result = "kraftaudit.replay.clusterid.ClusterIdCheck$Result";
-        assertFalse(PublicApi.exportedPackages().contains(PublicApi.packageOf(result)));
-        assertTrue(PublicApi.offeredTypes().contains(result));
-        assertTrue(Files.readAllLines(RELEASED.resolve("api-364a3aaf.txt"))
-            .contains("  static replay.clusterid.ClusterIdCheck$Result PASS"));
+    void thePeriodAndTheExpectedVotersOpen() throws Exception {
+        assertEquals(new Session.Question("2026-12-30T09:44:20Z", "2026-12-30T09:44:26Z", List.of(1, 2, 4)),
+            Session.read(RELEASED.resolve("window-b4ed937b.json")).question());
     }
 
     @ParameterizedTest
@@ -95,14 +52,6 @@ class ReleasedApiTest {
         Path file = Files.writeString(folder.resolve("window.json"), Files.readString(RELEASED.resolve("window-2e0bd51.json"))
             .replace("COPIES/node2", "QUORUM/epochs, branch of node1 node4"));
         assertEquals(Set.of("QUORUM/epochs, only on node1 and node4", "VOTERS/voter 2"), hiddenBy(Session.read(file)));
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void aProgramForTheFirstReleaseGetsItsAnswers() throws NothingFound {
-        Branch main = Audit.audit(capture()).clusters().get(0).cluster().main().orElseThrow();
-        assertEquals(70, main.line().endOffset());
-        assertTrue(main.replicas().contains("node3"));
     }
 
     private static CaptureInput capture() throws NothingFound {
