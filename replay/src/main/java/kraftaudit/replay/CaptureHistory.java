@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Checkpoints;
@@ -104,11 +105,18 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     public OptionalLong lacksFrom(Voter voter) {
         List<CopyHistory> own = series().copiesOf(voter);
         if (branches.isEmpty() || !options.wasStopped(voter.id())
-            || !own.stream().allMatch(copy -> Quorum.isComplete(copy, copies))) {
+            || !own.stream().allMatch(copy -> Quorum.isComplete(copy, copies) && !lacksOwnTerm(copy))) {
             return OptionalLong.empty();
         }
         HeldOffsets main = branches.get(0).held();
         return own.stream().mapToLong(copy -> copy.held().divergence(main).orElse(copy.held().endOffset())).max();
+    }
+
+    /** A node that led an epoch had its records. If its log ends earlier, it has lost them since. */
+    private boolean lacksOwnTerm(CopyHistory copy) {
+        return copy.scan().quorumState().flatMap(FileReading::value).filter(state -> state.leaderId().equals(copy.id().nodeId())
+            && state.leaderEpoch() > copy.held().lastEpoch().orElse(-1)
+            && state.leaderEpoch() <= branches.get(0).held().lastEpoch().orElse(-1)).isPresent();
     }
 
     /** Whether the log has the cluster id at its end, so that brokers and observers need not be formatted (KIP-1262). */

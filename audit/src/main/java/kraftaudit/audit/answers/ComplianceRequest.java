@@ -10,8 +10,8 @@ import java.util.Optional;
  *
  * @param expectedVoters node ids; empty for no such control
  * @param maxAge         how old the newest record may be, by this machine's clock
- * @param strict         whether an election of a dynamic quorum that no text log covers is INCOMPLETE
- * @param accepted       the reason for each lost change that was given up on purpose, by the id in its next step
+ * @param strict         whether the id {@code unwitnessed} is ignored, so that each moment needs a statement of its own
+ * @param accepted       the operator's reason for each lost change or moment without a witness, by the id in its next step
  */
 public record ComplianceRequest(Optional<Moment> since, Optional<Moment> until, List<Integer> expectedVoters,
     Optional<Duration> maxAge, boolean strict, Map<String, String> accepted) {
@@ -46,8 +46,8 @@ public record ComplianceRequest(Optional<Moment> since, Optional<Moment> until, 
         return new ComplianceRequest(since, until, expectedVoters, Optional.of(age), strict, accepted);
     }
 
-    public ComplianceRequest withStrict(boolean needsTextLogs) {
-        return new ComplianceRequest(since, until, expectedVoters, maxAge, needsTextLogs, accepted);
+    public ComplianceRequest withStrict(boolean isStrict) {
+        return new ComplianceRequest(since, until, expectedVoters, maxAge, isStrict, accepted);
     }
 
     public ComplianceRequest withAccepted(Map<String, String> reasonsById) {

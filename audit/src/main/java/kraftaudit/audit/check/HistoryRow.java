@@ -63,7 +63,7 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
             rows.add(changing(line, row, verdict.history(), generation));
         }
         if (line.standing() != Standing.CHANGING) {
-            rows.add(ofRange(line, verdict.history(), undone, generation, effect));
+            rows.add(ofRange(line, verdict.history(), undone + verdict.statementsOn(row), generation, effect));
         }
         return rows;
     }

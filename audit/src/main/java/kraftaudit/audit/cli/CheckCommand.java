@@ -57,8 +57,8 @@ final class CheckCommand extends CaptureCommand {
     @Mixin
     private VerdictOptions verdict = new VerdictOptions();
 
-    @Option(names = "--strict", description = "INCOMPLETE if the controllers' server.log does not cover an election of a dynamic "
-        + "quorum, because only that shows a voter change which was lost and truncated then")
+    @Option(names = "--strict", description = "do not take --accept unwitnessed, so that each election or blackout without a "
+        + "witness needs a statement of its own")
     private boolean strict;
 
     @Option(names = "--max-age", paramLabel = "DURATION", converter = EvidenceOptions.AgeConverter.class,

@@ -18,7 +18,8 @@ final class VerdictOptions {
     private Optional<String> expected = Optional.empty();
 
     @Option(names = "--accept", paramLabel = "ID=REASON",
-        description = "state that a lost voter change was given up on purpose; a failing check prints its ID. Can be repeated")
+        description = "state that a lost voter change was given up on purpose, or that nothing was lost or restored at a moment "
+            + "without a witness. The check prints each ID, and the ID unwitnessed covers all such moments. Can be repeated")
     private List<String> accepted = List.of();
 
     boolean isGiven() {

@@ -17,7 +17,6 @@ import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.stalls.SignWords;
-import kraftaudit.audit.words.Names;
 
 /** The control {@code changes-completed}: no change is open, and each lost one was repeated or accepted. */
 final class ChangesCompleted implements PeriodControl {
@@ -27,7 +26,6 @@ final class ChangesCompleted implements PeriodControl {
     private final Extents log;
     private final List<Extent> places;
     private final List<Ruling> open;
-    private final List<UnloggedElection> elections;
 
     ChangesCompleted(QuorumTable whole, ComplianceRequest request, Extents log) throws IOException {
         this.whole = whole;
@@ -36,7 +34,6 @@ final class ChangesCompleted implements PeriodControl {
         analysis = whole.cluster().analysis();
         places = log.of(whole.changes());
         open = OpenChanges.of(whole, places, log);
-        elections = UnloggedElection.all(analysis, log);
     }
 
     List<Ruling> open() {
@@ -51,14 +48,6 @@ final class ChangesCompleted implements PeriodControl {
             unrepaired(whole.changes().get(i)).ifPresent(judgement -> objections.add(judgement.during(place)));
         }
         objections.addAll(UnreadableText.in(whole.cluster().textLogs(), analysis, log));
-        objections.addAll(UnreadableText.tooQuiet(elections, analysis));
-        if (request.strict()) {
-            elections.forEach(election -> objections.add(Judgement.incomplete("No text log covers the election"
-                + When.text(" at ", election.at().timestamp()) + ", so a change that was lost then may not show.",
-                NextStep.of("Add the server.log of " + QuorumWords.controllers(election.nodes()) + ", with its rotated files. It "
-                    + "needs the level INFO. If it ends before the election, copy it again once the node runs."))
-                .during(election.extent())));
-        }
         return objections;
     }
 
@@ -96,15 +85,7 @@ final class ChangesCompleted implements PeriodControl {
                 + (period.allChanges().contains(retry) ? "." : ", outside the period."))));
         UnfinishedChange.of(period).ifPresent(change -> sentences.add(change.sentence()));
         period.coverage().last().facts().flatMap(facts -> SignWords.sentence(facts.voters().verdict())).ifPresent(sentences::add);
-        caveat(period).ifPresent(sentences::add);
         return String.join(" ", sentences);
-    }
-
-    /** What a PASS does not claim. */
-    Optional<String> caveat(QuorumTable period) {
-        long count = elections.stream().filter(election -> election.extent().overlaps(period.period().extent())).count();
-        return count == 0 ? Optional.empty() : Optional.of("No server.log covers " + Names.count(count, "election")
-            + ", so a change that was lost then may not show.");
     }
 
     @Override

@@ -1,17 +1,19 @@
 package kraftaudit.audit.compliance;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 
 /**
  * The verdict on one cluster, with the history behind it.
  *
  * @param history     cut to the period
- * @param lostIds     the ids of all lost changes, also outside the period
+ * @param lostIds     the ids of all lost changes and moments without a witness, also outside the period
  * @param beginsLater whether this is a second log of a cluster that had only one during the period
  */
 public record ClusterVerdict(Decision decision, QuorumTable history, ComplianceRequest request, List<String> lostIds,
@@ -31,6 +33,17 @@ public record ClusterVerdict(Decision decision, QuorumTable history, ComplianceR
     /** The lines of the history. A lost change that was accepted has the operator's reason. */
     public List<QuorumLine> lines() {
         return QuorumLines.ofHistory(history).stream().map(line -> line.adding(acceptance(line))).toList();
+    }
+
+    /** A clause for each moment of a row that only the operator's statement covers. */
+    public String statementsOn(QuorumRow row) {
+        if (request.accepted().isEmpty()) {
+            return "";
+        }
+        QuorumTable own = history.partWith(row);
+        return Witnesses.unwitnessed(own).filter(moment -> row.holds(moment.handover().offset()))
+            .flatMap(moment -> Witnesses.acceptance(moment, request).stream().map(reason -> WitnessWords.clause(moment, reason)))
+            .collect(Collectors.joining());
     }
 
     /** A clause to append, or nothing. */

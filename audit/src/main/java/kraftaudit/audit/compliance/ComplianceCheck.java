@@ -31,10 +31,11 @@ import kraftaudit.replay.lineage.Break;
 /**
  * Decides the verdict on one cluster:
  * <ol>
- * <li>Divide the period among the cluster's generations, and take the next three steps for each.
+ * <li>Divide the period among the cluster's generations, and take the next four steps for each.
  * <li>Collect what the files have against each control, with the part of the history that it affects.
  * <li>Cut the history to the period. Each of its rows is a stretch, also where no copy has the records.
  * <li>Judge each control in each stretch from named evidence, and add the objections that reach into the period.
+ * <li>Ask for a witness of each election and each blackout in the period.
  * <li>Add the breaks between the generations.
  * <li>A control gets the worst of those results, and the verdict is the worst of the controls.
  * </ol>
@@ -47,6 +48,7 @@ public final class ComplianceCheck {
     private final FilesIntact intact;
     private final OriginalControls ofOriginal;
     private final Map<Control, PeriodControl> controls = new EnumMap<>(Control.class);
+    private final Map<Control, Witnesses> witnesses;
     private final Map<Control, List<Ruling>> objections = new EnumMap<>(Control.class);
     /** What rules out an answer for expected-voters if it lasts until the end of the period. */
     private final List<Ruling> doubts;
@@ -68,6 +70,8 @@ public final class ComplianceCheck {
         controls.put(Control.CLUSTER_ID_RECORDED, new ClusterIdRecorded(whole));
         controls.put(Control.CLUSTER_ID_SAME, new ClusterIdSame(report, files));
         controls.put(Control.FILES_INTACT, intact);
+        witnesses = Map.of(Control.ONE_HISTORY, Witnesses.ofBlackouts(whole.cluster().analysis(), request),
+            Control.CHANGES_COMPLETED, Witnesses.ofElections(whole.cluster().analysis(), request));
         ofOriginal = new OriginalControls(report.capture());
         Map<Control, List<Ruling>> own = new EnumMap<>(Control.class);
         for (Control control : controls.keySet()) {
@@ -122,9 +126,8 @@ public final class ComplianceCheck {
         boolean mayPassInPart = rulings.verdict() == Result.INCOMPLETE && report.clusters().size() == 1
             && analysis.lineage().parts().size() == 1;
         List<NextStep> periods = mayPassInPart ? new PassingPeriods(check, check.log, request).within(rulings) : List.of();
-        Optional<String> caveat = check.changes.caveat(parts.get(parts.size() - 1).period());
-        ClusterVerdict verdict = new VerdictWords(rulings, check.controls)
-            .verdict(WholeHistory.of(report, whole), request, caveat, periods);
+        ClusterVerdict verdict = new VerdictWords(rulings, check.controls, check.witnesses)
+            .verdict(WholeHistory.of(report, whole), request, periods);
         boolean beginsLater = SecondLogs.departure(analysis).filter(event -> period.time().last() < event.during().first())
             .isPresent();
         return beginsLater ? verdict.beginningLater() : verdict;
@@ -141,6 +144,7 @@ public final class ComplianceCheck {
             for (QuorumRow stretch : coverage.rows()) {
                 own.add(controls.get(control).judge(stretch, coverage));
             }
+            Optional.ofNullable(witnesses.get(control)).ifPresent(needed -> own.addAll(needed.rulings(period)));
             inside.put(control, own);
         }
         Extent end = Extent.from(coverage.last().last().orElse(Long.MAX_VALUE));

@@ -68,7 +68,7 @@ public record Judgement(Result result, String details, List<Source> sources, Opt
     }
 
     Ruling during(Extent extent) {
-        return new Ruling(extent, this);
+        return new Ruling(extent, this, false);
     }
 
     public boolean preventsPass() {

@@ -3,10 +3,10 @@ package kraftaudit.audit.compliance;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import kraftaudit.audit.English;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.words.Names;
 
 /** Names the lost voter changes for {@code --accept}. */
 public final class LostChanges {
@@ -39,8 +39,8 @@ public final class LostChanges {
     /** A message about the first accepted id that is not among these. */
     public static Optional<String> unknownId(ComplianceRequest request, Stream<String> ids) {
         List<String> known = ids.distinct().toList();
-        return request.accepted().keySet().stream().filter(id -> !known.contains(id)).sorted().findFirst()
-            .map(id -> "no lost change has the id '" + id + "'; these copies show "
-                + (known.isEmpty() ? "none" : English.and(known)));
+        return request.accepted().keySet().stream().filter(id -> !known.contains(id) && !id.equals(Witnesses.ALL)).sorted()
+            .findFirst().map(id -> "no lost change or moment without a witness has the id '" + id + "'; these copies show "
+                + (known.isEmpty() ? "none" : Names.some(known.stream())));
     }
 }

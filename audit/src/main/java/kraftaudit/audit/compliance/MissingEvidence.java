@@ -143,7 +143,8 @@ final class MissingEvidence {
             return NextStep.of("If every node was stopped when it was copied, add --stopped. Otherwise, copy all controllers "
                 + "again while the quorum has a leader.", "--stopped");
         }
-        return NextStep.of("Copy all controllers again while the quorum has a leader, and include their server.log.");
+        return NextStep.of("Copy all controllers again while the quorum has a leader, with their server.log or at least a minute "
+            + "after the last voter change.");
     }
 
     static NextStep proof(Analysis analysis, long offset, int epoch) {

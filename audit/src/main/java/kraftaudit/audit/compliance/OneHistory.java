@@ -19,6 +19,9 @@ import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogPieces;
+import kraftaudit.replay.traces.Silences;
 
 /** The control {@code one-history}: a majority of the voters has every stretch, and nothing shows a second history. */
 final class OneHistory implements PeriodControl {
@@ -98,7 +101,27 @@ final class OneHistory implements PeriodControl {
         if (time < 0 || majority.reach() < answer.span().from()) {
             return majority.reach();
         }
-        return Math.max(majority.reach(), log.at(time + TOLERANCE.toMillis()).first());
+        long end = Math.max(majority.reach(), log.at(time + TOLERANCE.toMillis()).first());
+        return Math.min(end, firstSilence(majority.reach(), end));
+    }
+
+    /** Nor does it reach across a silence, where a node can have gone on with a log that was wiped or restored. */
+    private long firstSilence(long from, long to) throws IOException {
+        CaptureHistory cluster = whole.cluster().cluster();
+        List<LogPieces.Piece> pieces = LogPieces.of(cluster, cluster.main().orElseThrow());
+        if (pieces.stream().map(LogPieces.Piece::scan).noneMatch(Silences::hasNoOps)) {
+            return to;
+        }
+        long silence = Silences.shortest(pieces.stream().map(LogPieces.Piece::run).toList());
+        long reached = from;
+        while (reached < to && log.holds(reached)) {
+            long next = log.at(log.timeOf(reached - 1) + silence).last();
+            if (next <= reached) {
+                return reached;
+            }
+            reached = next;
+        }
+        return to;
     }
 
     @Override

@@ -37,7 +37,10 @@ record PassingPeriods(ComplianceCheck check, Extents log, ComplianceRequest requ
             String since = firstSecond(part.first());
             String until = lastSecond(part.last());
             Optional<NextStep> byTime = tried(first.map(any -> since), last.map(any -> until));
-            (byTime.isPresent() ? byTime : tried(first.map(String::valueOf), last.map(String::valueOf))).ifPresent(steps::add);
+            // The voters at an offset say nothing about the time at which that offset was written.
+            boolean needsTime = last.isPresent() && !request.expectedVoters().isEmpty();
+            (byTime.isPresent() || needsTime ? byTime : tried(first.map(String::valueOf), last.map(String::valueOf)))
+                .ifPresent(steps::add);
         }
         return steps;
     }

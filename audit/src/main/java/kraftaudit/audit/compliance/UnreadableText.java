@@ -1,7 +1,6 @@
 package kraftaudit.audit.compliance;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -10,7 +9,6 @@ import kraftaudit.audit.logs.trouble.UnreadLog;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
@@ -19,8 +17,6 @@ import kraftaudit.replay.traces.RaftMessage;
 
 /** Text that was given and could not be used. It may show a lost voter change, so it prevents a PASS. */
 final class UnreadableText {
-    private static final long FARTHEST_ZONE_MS = Duration.ofHours(14).toMillis();
-
     private UnreadableText() {
     }
 
@@ -41,27 +37,6 @@ final class UnreadableText {
             }
         }
         return doubts;
-    }
-
-    /** The logs that should show an election of a dynamic quorum, and lack the INFO lines of the Raft client. */
-    static List<Ruling> tooQuiet(List<UnloggedElection> elections, Analysis analysis) {
-        List<Ruling> doubts = new ArrayList<>();
-        for (TextLogs.FileRead file : analysis.textLogs().files()) {
-            file.quietLogger().ifPresent(logger -> elections.stream().filter(election -> mayCover(file, election, analysis))
-                .forEach(election -> doubts.add(doubt(file.name() + " lacks the INFO lines of the logger " + logger,
-                    "If those lines were filtered out, copy the controllers' logs again, as Kafka wrote them. Otherwise set "
-                        + logger + " to INFO for future checks, and repeat this one without the logs that lack those lines.")
-                    .during(election.extent()))));
-        }
-        return doubts;
-    }
-
-    /** A quiet log can end long before its copy was made, so only its beginning limits what it covers. */
-    private static boolean mayCover(TextLogs.FileRead file, UnloggedElection election, Analysis analysis) {
-        return !isOfBroker(file.name(), analysis) && analysis.textLogs().nodes().stream()
-            .filter(log -> log.files().contains(file.name()) && log.nodeId().stream().allMatch(election.nodes()::contains))
-            .flatMap(log -> log.processes().stream()).map(KafkaProcess::first)
-            .anyMatch(first -> first.utc().orElse(first.written() - FARTHEST_ZONE_MS) <= election.at().timestamp());
     }
 
     /** Whether a file is beside the log directory of a broker that is not a controller, and so cannot have written a change. */

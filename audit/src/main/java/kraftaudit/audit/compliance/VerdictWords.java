@@ -27,31 +27,27 @@ import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.stalls.StallWords;
-import kraftaudit.audit.timing.Blackouts;
+import kraftaudit.audit.witness.RiskyMoment;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.nodes.Interval;
 
 /** Folds the rulings of a period into one reason for each control, and one for the verdict. */
-record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
+record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, Map<Control, Witnesses> witnesses) {
     private static final int MOST_LISTED = 5;
-    private static final int MOST_TIMES = 10;
 
-    /** @param caveat what a PASS does not claim */
-    ClusterVerdict verdict(QuorumTable whole, ComplianceRequest request, Optional<String> caveat, List<NextStep> periods) {
+    ClusterVerdict verdict(QuorumTable whole, ComplianceRequest request, List<NextStep> periods) {
         QuorumTable period = rulings.period();
         HistoryCoverage coverage = period.coverage();
         Map<Control, Judgement> folded = new EnumMap<>(Control.class);
         for (Control control : rulings.byControl().keySet()) {
             folded.put(control, fold(control));
         }
-        List<String> statements = controls.values().stream().flatMap(control -> control.statements(period).stream()).toList();
-        String summary = rulings.verdict() == Result.PASS ? passed(coverage, caveat, statements.size()) : reason(coverage);
+        List<String> statements = controls.keySet().stream().flatMap(this::statements).toList();
+        String summary = rulings.verdict() == Result.PASS ? passed(coverage, statements.size()) : reason(coverage);
         if (rulings.verdict() == Result.PASS && hasLostQuorum(period)) {
             summary += " But the quorum has no leader at the end; `kraft-audit audit` shows why.";
         }
@@ -66,8 +62,14 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
             Stream.concat(steps.stream(), periods.stream()).map(NextStep::text).toList());
         Decision decision = new Decision(compliance, CoverageSentences.period(coverage), Collections.unmodifiableMap(folded),
             statements, steps, periods, notes(coverage, true));
-        return new ClusterVerdict(decision, period, request,
-            LostChanges.of(whole).map(LostChanges::id).distinct().toList(), false);
+        return new ClusterVerdict(decision, period, request, Stream.concat(LostChanges.of(whole).map(LostChanges::id),
+            Witnesses.unwitnessed(whole).map(RiskyMoment::id)).distinct().toList(), false);
+    }
+
+    private Stream<String> statements(Control control) {
+        Stream<String> onMoments = Stream.ofNullable(witnesses.get(control))
+            .flatMap(needed -> needed.statements(rulings.period()).stream());
+        return Stream.concat(controls.get(control).statements(rulings.period()).stream(), onMoments);
     }
 
     private static String datesTakenAsOffsets(ComplianceRequest request, CaptureHistory cluster) {
@@ -107,7 +109,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         };
         List<Source> sources = Source.merged(deciding.stream().flatMap(one -> one.sources().isEmpty() && one.preventsPass()
             && reasons.size() > 1 ? Stream.of(Source.of(one.details())) : one.sources().stream()));
-        return new Judgement(first.result(), Stream.concat(Stream.of(details), own.statements(rulings.period()).stream())
+        return new Judgement(first.result(), Stream.concat(Stream.of(details), statements(control))
             .collect(Collectors.joining(" ")), sources, first.next());
     }
 
@@ -132,21 +134,26 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
             : Stream.concat(all.stream().limit(most), Stream.of("and " + Names.number(all.size() - most) + " more")).toList();
     }
 
-    private static String passed(HistoryCoverage coverage, Optional<String> caveat, int statements) {
+    private static String passed(HistoryCoverage coverage, int statements) {
         String covered = ". The copies cover " + CoverageSentences.share(coverage) + " of the period, and Kafka's rules "
             + "exclude a change in the rest.";
         if (coverage.isComplete()) {
             covered = coverage.period().equals(AskedPeriod.UNBOUNDED) ? " for the time that the copies hold."
                 : ", and the copies cover the whole period.";
         }
-        return "Every control that applies passed" + covered + caveat.map(" "::concat).orElse("")
+        Optional<String> part = CoverageSentences.judgedPart(coverage);
+        if (part.isPresent()) {
+            covered = ", but only for " + part.get() + (coverage.isComplete() ? "." : covered);
+        }
+        return "Every control that applies passed" + covered
             + (statements == 0 ? "" : " This relies on " + Names.count(statements, "statement") + " by the operator.");
     }
 
     private String reason(HistoryCoverage coverage) {
         Result verdict = rulings.verdict();
         List<Control> deciding = rulings.byControl().keySet().stream().filter(one -> rulings.result(one) == verdict).toList();
-        String first = rulings.deciding(deciding.get(0)).get(0).details();
+        String first = rulings.preventingPass().stream().filter(ruling -> ruling.judgement().result() == verdict)
+            .min(Comparator.comparing(Ruling::lacksOnlyWitness)).orElseThrow().judgement().details();
         if (verdict == Result.FAIL) {
             return first + (deciding.size() > 1 ? " In all, " + deciding.size() + " controls failed." : "");
         }
@@ -167,28 +174,6 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         List<NextStep> first = byControl.stream().flatMap(own -> own.get(0).next().stream()).toList();
         return all.stream().filter(step -> first.contains(step) || !step.options().isEmpty() || all.indexOf(step) < MOST_LISTED)
             .toList();
-    }
-
-    private static List<Interval> blackoutsIn(QuorumTable period) {
-        return period.parts().stream().flatMap(part -> Blackouts.of(part.cluster().analysis()).stream()
-            .filter(silence -> extent(silence).overlaps(part.period().extent()))).map(Blackouts::time).distinct().toList();
-    }
-
-    private static Extent extent(Episode silence) {
-        return new Extent(silence.from().offset() + 1, silence.ended().orElseThrow().at().offset(), Blackouts.time(silence));
-    }
-
-    private Optional<String> blackouts() {
-        List<Interval> times = rulings.verdict() == Result.PASS ? blackoutsIn(rulings.period()) : List.of();
-        if (times.isEmpty()) {
-            return Optional.empty();
-        }
-        List<String> named = times.stream().limit(MOST_TIMES).map(time -> "from " + TimeWords.period(time.first(), time.last()))
-            .toList();
-        String more = times.size() == named.size() ? ""
-            : ", and " + Names.count(times.size() - named.size(), "more time") + " (see `kraft-audit incidents`)";
-        return Optional.of("All controllers may have been down " + English.and(named) + more
-            + ". If all machines went back to snapshots then, these copies would not show what was lost.");
     }
 
     /** What each restore or wipe of the period took back. */
@@ -212,7 +197,6 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         notes.addAll(limited(rulings.outside().stream().map(Ruling::judgement).sorted(Comparator.comparing(Judgement::result))
             .map(judgement -> "Outside the period: " + judgement.details()).distinct().toList(), MOST_LISTED));
         notes.addAll(limited(rulings.period().stalls().stream().map(StallWords::period).toList(), MOST_LISTED));
-        blackouts().ifPresent(notes::add);
         notes.addAll(limited(undone(briefly), MOST_LISTED));
         CaptureHistory cluster = rulings.period().cluster().cluster();
         QuorumSigns.withOtherDisk(rulings.period().cluster().analysis()).forEach(node -> notes.add("The newest copy of "

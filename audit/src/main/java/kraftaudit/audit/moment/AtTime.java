@@ -12,7 +12,6 @@ import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.stalls.Stalls;
-import kraftaudit.audit.timing.Blackouts;
 import kraftaudit.audit.timing.Commit;
 import kraftaudit.audit.timing.CommitTimes;
 import kraftaudit.audit.timing.Skew;
@@ -24,6 +23,7 @@ import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.witness.Blackouts;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
@@ -175,7 +175,7 @@ final class AtTime {
 
     /** Whether all controllers may have been down. */
     private boolean isInBlackout() {
-        return Blackouts.of(history.analysis()).stream().map(Blackouts::time)
-            .anyMatch(silence -> silence.first() < time && time < silence.last());
+        return Blackouts.of(history.analysis()).stream().filter(blackout -> blackout.witness().isEmpty())
+            .map(blackout -> blackout.handover().pause()).anyMatch(silence -> silence.first() < time && time < silence.last());
     }
 }

@@ -80,8 +80,13 @@ public final class CoverageSentences {
         Optional<String> first = asked.since().flatMap(CoverageSentences::offset);
         Optional<String> last = asked.until().flatMap(CoverageSentences::offset);
         return times(coverage.from(), coverage.inclusive(coverage.until())) + (first.isEmpty() && last.isEmpty() ? ""
-            : Stream.of(first.map("from "::concat), last.map("up to "::concat)).flatMap(Optional::stream)
+            : Stream.of(first.map("from "::concat), last.map(CoverageSentences::upTo)).flatMap(Optional::stream)
                 .collect(Collectors.joining(" ", " (", ")")));
+    }
+
+    /** The time beside an offset is that of its record, which can have been committed much later. */
+    private static String upTo(String offset) {
+        return "up to " + offset + ", which was written then";
     }
 
     private static Optional<String> offset(AskedPeriod.Bound bound) {
@@ -102,6 +107,21 @@ public final class CoverageSentences {
         return Optional.of("The period leaves out the first " + (duration > 0 ? TimeWords.lasted(duration) : "records")
             + " of the copied log" + When.text(", which begins at ", rows.get(0).from()) + ". The files do not show the "
             + (hasVoters ? "metadata.version" : "voters") + " of that time, so a change is possible there.");
+    }
+
+    /** How much of the copied log such a period is, in words; empty if it leaves nothing out. */
+    public static Optional<String> judgedPart(HistoryCoverage coverage) {
+        if (coverage.leftOut().isEmpty()) {
+            return Optional.empty();
+        }
+        long judged = coverage.until() - coverage.from();
+        long first = coverage.leftOut().get(0).from();
+        if (!TimeWords.isTime(first) || !TimeWords.isTime(coverage.from()) || judged < 0 || first >= coverage.from()) {
+            return Optional.of("a part of the time that the copies hold");
+        }
+        long held = coverage.until() - first;
+        return Optional.of("the last " + TimeWords.lasted(judged) + " of the " + TimeWords.lasted(held)
+            + " that the copies hold (" + 100 * judged / held + "%)");
     }
 
     private static String gaps(List<QuorumRow> missing, HistoryCoverage coverage) {

@@ -21,9 +21,13 @@ import kraftaudit.replay.traces.VoterDisks;
  * shows that it fetched again.
  *
  * <p>That is not a proof, because a follower that was behind can get both batches at once and then fail. Its text log rules that
- * out, if the batch was written after the line about the record.
+ * out, if the batch was written after the line about the record. Without that line, the batch has to be so much later that a
+ * leader without a majority would have resigned before writing it.
  */
 public final class Acknowledgements {
+    /** How long a leader goes on without fetches from a majority, even with a fetch timeout of 30 s. */
+    private static final long LONGEST_PATIENCE_MS = 45_000;
+
     private final CaptureHistory cluster;
     private final Branch branch;
     private final Cause record;
@@ -106,24 +110,14 @@ public final class Acknowledgements {
         if (isLogged(voter.id())) {
             return Bounds.neededAnotherFetch(lastBatch, logged.fetched().get(voter.id()));
         }
-        boolean keptUp = leadersLastBatch() - lastBatch <= Bounds.SLOWEST_FETCH_MS;
-        boolean isLongAfter = lastBatch - record.timestamp() > Bounds.SLOWEST_FETCH_MS;
+        // Unless the request timed out, a leader that removes itself resigns at the commit. If it went on, it may have waited.
         boolean removesLeader = leader.stream().anyMatch(id -> !voters.ids().contains(id));
-        if (removesLeader && isLongAfter) {
-            // Unless the request timed out, such a leader resigns at the commit. So its followers may have been behind.
-            return false;
-        }
-        return keptUp || isLongAfter;
+        return !removesLeader && lastBatch - record.timestamp() > LONGEST_PATIENCE_MS;
     }
 
     /** A line that is dated well before its record has a wrong clock, and says nothing. */
     private boolean isLogged(int follower) {
         return logged.fetched().containsKey(follower)
             && logged.fetched().get(follower) + Bounds.HIDDEN_SKEW_MS >= record.timestamp();
-    }
-
-    private long leadersLastBatch() {
-        return cluster.copies().stream().flatMap(copy -> lastOfEpoch(copy).stream()).mapToLong(EpochSpan::lastTimestamp).max()
-            .orElseThrow();
     }
 }

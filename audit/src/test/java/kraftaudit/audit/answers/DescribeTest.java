@@ -95,13 +95,13 @@ class DescribeTest {
     void byDefaultThePresentWithWhatALeaderExposedAsTheLowerBound() {
         Description answer = now(Read.sample(ReplayOptions.NONE, "reconfiguration"));
         assertEquals(77, answer.bounds().exposedEnd(), "data of epoch 2 behind its first batch, which ends at 77");
-        assertEquals(OptionalLong.of(118), answer.answered());
+        assertEquals(OptionalLong.of(77), answer.answered(), "the removal at offset 100 is 7 s old, and has no proof");
         assertEquals(118, answer.bounds().durableEnd());
-        assertEquals(List.of(1, 2), List.copyOf(((Description.Recorded) answer.committed()).span().voters().get().ids()));
+        assertEquals(List.of(1, 2, 3), List.copyOf(((Description.Recorded) answer.committed()).span().voters().get().ids()));
         assertEquals(List.of(1, 2), List.copyOf(answer.bounds().durableVoters().get().voters().get().ids()));
         assertEquals(List.of(1, 2), List.copyOf(answer.current().voters().get().ids()));
         assertEquals(List.of(ProofKind.MAJORITY), answer.bounds().durableProofs().stream().map(p -> p.kind()).toList());
-        assertEquals(List.of(), answer.pending());
+        assertEquals(1, answer.pending().size());
 
         // 3 is not a current voter, but its copy is here: an observer, so no sentinels
         assertEquals(NodeState.Role.OBSERVER, node(answer, 3).role());

@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -144,7 +145,9 @@ class GoldenTest {
             String[] args = Arrays.stream(command.split(" ")).map(word -> word.replace("SAMPLE", folder.toString()))
                 .toArray(String[]::new);
             int code = CommandLineTool.run(args, new PrintWriter(out), new PrintWriter(err));
-            assertEquals("", err.toString(), command);
+            // Only an answer for programs has to put its remarks on standard error.
+            assertTrue(err.toString().isEmpty() || command.contains("--format") && err.toString().contains("is undecided"),
+                command + ": " + err);
             // Advice names the PATH as it was typed.
             String text = out.toString().replace("'" + folder + "'", "samples/" + sample)
                 .replace(folder.toString(), "samples/" + sample);

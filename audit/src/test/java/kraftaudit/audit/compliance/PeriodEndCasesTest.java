@@ -75,7 +75,7 @@ class PeriodEndCasesTest {
         """)
     void theExpectedVotersAreThoseAtTheEnd(String series, String glob, String options, String verdict, String words)
         throws IOException {
-        assertVerdict(verdict, words, check(series, glob, "--expect-voters " + options));
+        assertVerdict(verdict, words, check(series, glob, "--expect-voters " + options + SeriesChecks.STATEMENT));
     }
 
     /**
@@ -116,7 +116,7 @@ class PeriodEndCasesTest {
     @Test
     void anUnloggedElectionCountsWhereverItsLostChangeWould() throws IOException {
         assertVerdict("FAIL", "was lost", check("dynamic", "2*", "--strict --since 82 --until 90"));
-        assertVerdict("INCOMPLETE", "No text log covers", check("dynamic", "2*/*/data", "--strict --since 82 --until 90"));
+        assertVerdict("INCOMPLETE", "no text log of the old leader", check("dynamic", "2*/*/data", "--since 82 --until 90"));
     }
 
     /** The last name says nothing about the rotation, so only the lines show that some are missing. */
@@ -129,7 +129,7 @@ class PeriodEndCasesTest {
             Files.delete(logs.resolve(ROTATED + "54"));
             Files.move(logs.resolve(ROTATED + "53"), logs.resolve(oldest));
         }
-        assertVerdict("INCOMPLETE", "Add the server.log of controller 1", Ran.run("check", "--strict", folder.toString()));
+        assertVerdict("INCOMPLETE", "Add server.log.2027-01-01-11 of controller 1", Ran.run("check", folder.toString()));
     }
 
     @Slow
@@ -149,6 +149,6 @@ class PeriodEndCasesTest {
 
     @Test
     void completeRotatedLogsCoverTheElection() throws IOException {
-        assertVerdict("PASS", "was repeated", check("dynamic", "4*", "--strict"));
+        assertVerdict("PASS", "was repeated", check("dynamic", "4*", "--strict --accept blackout-at-81=seen"));
     }
 }

@@ -13,6 +13,9 @@ import kraftaudit.audit.cli.Ran;
 
 /** Runs {@code check} on some copies of a cluster that was copied several times. */
 public final class SeriesChecks {
+    /** For a test that is about something else than the witnesses. */
+    public static final String STATEMENT = " --accept unwitnessed=tested-elsewhere";
+
     private SeriesChecks() {
     }
 

@@ -37,7 +37,7 @@ class SeriesTest {
         for (Path capture : List.of(BOTH.resolve("first"), BOTH)) {
             try (KraftAudit read = KraftAudit.read(capture)) {
                 assertEquals(274, read.clusters().get(0).provenEnd());
-                assertEquals(List.of(2, 3), read.answers().clusters().get(0).committedVoters().ids());
+                assertEquals(Optional.of(Status.PROVEN), read.quorum(read.clusters().get(0), 274).get(0).status());
                 assertTrue(read.audit().findings().stream().noneMatch(finding -> finding.ruleId().equals("R04")));
             }
         }

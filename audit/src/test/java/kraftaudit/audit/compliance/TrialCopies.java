@@ -42,17 +42,45 @@ public final class TrialCopies {
         return files.stream().filter(TrialCopies::isTextLog).toList();
     }
 
+    /** Also the copies of those lines under other names, such as kafkaServer.out. */
+    List<Path> allTextLogs() {
+        return files.stream().filter(file -> isTextLog(file) || file.getParent().endsWith("logs")).toList();
+    }
+
+    /** The folders that hold a log directory, such as those of its node, its month and its capture. */
+    Stream<Path> foldersAbove(Path directory) {
+        return Stream.iterate(directory.getParent(), folder -> folder.startsWith(source) && !folder.equals(source),
+            Path::getParent);
+    }
+
+    static void delete(Path folder) throws IOException {
+        for (Path file : filesIn(folder)) {
+            Files.delete(file);
+        }
+    }
+
     private static boolean isTextLog(Path file) {
         return file.getFileName().toString().matches("(server|controller)\\.log.*");
     }
 
     /** A new folder with everything else. */
     public Path without(List<Path> leftOut) throws IOException {
+        return without(leftOut, false);
+    }
+
+    /** The same with hard links, which is faster. Its files must not be changed. */
+    Path linkedWithout(List<Path> leftOut) throws IOException {
+        return without(leftOut, true);
+    }
+
+    private Path without(List<Path> leftOut, boolean links) throws IOException {
         Path folder = Files.createDirectory(Files.createTempDirectory(work, "trial").resolve("copies"));
-        for (Path file : files) {
-            if (leftOut.stream().noneMatch(file::startsWith)) {
-                Path target = folder.resolve(source.relativize(file).toString());
-                Files.createDirectories(target.getParent());
+        for (Path file : files.stream().filter(one -> leftOut.stream().noneMatch(one::startsWith)).toList()) {
+            Path target = folder.resolve(source.relativize(file).toString());
+            Files.createDirectories(target.getParent());
+            if (links) {
+                Files.createLink(target, file);
+            } else {
                 Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
             }
         }

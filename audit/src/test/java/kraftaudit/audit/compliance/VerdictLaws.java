@@ -28,8 +28,8 @@ import kraftaudit.audit.report.Times;
 import org.apache.commons.csv.CSVRecord;
 
 /**
- * Tries the seven laws of the verdict on one capture, with a random period, random options, a random subset of its copies and
- * text logs, and a destroyed file. They need no knowledge of what really happened.
+ * Tries the laws of the verdict that {@link HiddenFaultsTest} leaves, on one capture, with a random period, random options, a
+ * random subset of its copies and text logs, and a destroyed file. They need no knowledge of what really happened.
  */
 final class VerdictLaws {
     enum Law { VIEWS_AGREE, ARCHIVE_AGREES, MORE_COPIES, HALVES, DESTROYED_FILE, AGREES_WITH_AUDIT, NEXT_STEP }

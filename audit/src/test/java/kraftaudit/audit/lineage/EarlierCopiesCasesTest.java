@@ -54,7 +54,7 @@ class EarlierCopiesCasesTest {
         upgraded | 2*/node2                 | ''                                | INCOMPLETE | copy of controllers 1 and 4.
         """)
     void theVerdictIsAboutItsPeriod(String series, String glob, String options, String verdict, String words) throws IOException {
-        SeriesChecks.assertVerdict(verdict, words, SeriesChecks.check(series, glob, options));
+        SeriesChecks.assertVerdict(verdict, words, SeriesChecks.check(series, glob, options + SeriesChecks.STATEMENT));
     }
 
     /** In this simulated history, one copy ends with epoch 1 at offset 6, and a later one begins there with epoch 2. */
@@ -63,7 +63,8 @@ class EarlierCopiesCasesTest {
         List<Ran> checks = new ArrayList<>();
         SimulatedCapture.eachAged(31204, 1, capture -> {
             if (capture.toString().contains("capture 7 ")) {
-                checks.add(Ran.run("check", capture.folder().toString(), "--since", "1", "--until", "6"));
+                checks.add(Ran.run("check", capture.folder().toString(), "--since", "1", "--until", "6", "--accept",
+                    "unwitnessed=simulated"));
             }
         });
         SeriesChecks.assertVerdict("PASS", "the whole period", checks.get(0));
@@ -82,7 +83,7 @@ class EarlierCopiesCasesTest {
         Path restored = PackedCaptures.named("restored-series").resolve("5-restored");
         TrialCopies all = new TrialCopies(restored, folder);
         Path copies = all.without(all.textLogs());
-        SeriesChecks.assertVerdict("PASS", "No server.log covers", Ran.run("check", copies.toString()));
+        SeriesChecks.assertVerdict("INCOMPLETE", "A restore may not show", Ran.run("check", copies.toString()));
         Files.writeString(copies.resolve("node1/server.log"), Files
             .readString(restored.resolve("node1/logs/server.log.2027-01-01-14-54")).replace("-0000000006 ", "-0000000005 "));
         SeriesChecks.assertVerdict("FAIL", "went back to offset 704", Ran.run("check", copies.toString()));

@@ -58,7 +58,8 @@ class OnePresentCasesTest {
         restore-checked-separately        | --since 19:30:50                       | PASS
         reformat-missed-by-audit/evidence | --since 19:38:08                       | PASS
         reformat-missed-by-audit/evidence | --since 19:28:08 --until 19:30:00      | PASS
-        replaced-leader-still-down        | --strict                               | PASS
+        replaced-leader-still-down        | ''                                     | INCOMPLETE
+        replaced-leader-still-down        | --strict --accept election-at-238=died | PASS
         static-change-unlisted-2          | --expect-voters 1,2,4 --since -1m      | PASS
         repaired-voter-still-fails        | ''                                     | FAIL
         repaired-voter-still-fails        | --since 19:50:20                       | PASS
@@ -173,7 +174,8 @@ class OnePresentCasesTest {
 
     @Test
     void aVerdictMentionsAQuorumThatIsDown() {
-        assertTrue(run("check", "dead-majority-passes", "").flat().contains("the quorum has no leader at the end"));
+        assertTrue(run("check", "dead-majority-passes", "--accept unwitnessed=seen").flat()
+            .contains("the quorum has no leader at the end"));
         assertTrue(run("incidents", "dead-majority-passes", "--since 19:48:20").out().contains("The quorum has no leader"));
     }
 

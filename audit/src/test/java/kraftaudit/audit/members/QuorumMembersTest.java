@@ -466,7 +466,7 @@ class QuorumMembersTest {
     void theEvidenceForEachSideOfASplitNamesItsOwnVoters() throws Exception {
         String said = run("describe", "twin-and-clone").flat();
         assertTrue(said.matches(".*CommittedVoters: \\[1].*unknown. This log has 1, set at offset 17.*"), said);
-        assertTrue(said.matches(".*CommittedVoters: \\[1, 3].*unknown. This log has 1, 3, set at offset 49.*"), said);
+        assertTrue(said.matches(".*CurrentVoters: \\[1, 3].*unknown. This log has 1, set at offset 2\\..*"), said);
     }
 
     @Test

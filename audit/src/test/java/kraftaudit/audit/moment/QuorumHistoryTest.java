@@ -86,7 +86,7 @@ class QuorumHistoryTest {
 
     /** Its changes were written at 18:31:38.1 and 18:31:43.2. The second took a while, and the fetch timeout is 10 s. */
     @ParameterizedTest
-    @CsvSource({"data logs server.properties, 18:31:46", "data server.properties, 18:31:58.3"})
+    @CsvSource({"data logs server.properties, 18:31:46", "data server.properties, 18:33:00"})
     void everyPollOfAReplacementHasTheLiveVoters(String files, String settled) throws Exception {
         Path capture = Captures.unpacked(Path.of("src/test/voters/asked-by-time.tar.xz")).resolve("asked-by-time");
         List<Path> paths = Stream.of(1, 2, 4, 11, 12)

@@ -61,7 +61,7 @@ class GlossaryTest {
         + "|observers?|checkpoints?|offline|replicas?|segments?)\\b");
     /** Data from the samples, and plain words in headings. */
     private static final Set<String> NO_TERMS = Set.of("ALL", "ALLOW", "ALTER", "DENY", "READ", "WRITE", "PLAINTEXT",
-        "SASL_PLAINTEXT", "SHA", "LIMIT", "NAME", "SIZE", "WHAT");
+        "SASL_PLAINTEXT", "SHA", "LIMIT", "NAME", "SIZE", "UTC", "WHAT");
 
     private static List<String> unknown(Collection<String> terms) {
         return terms.stream().filter(term -> Glossary.find(term).isEmpty()).toList();

@@ -95,8 +95,8 @@ class ControllerLanesTest {
         Captures.unpack(Path.of("src/test/resources/timeline/voter-added-last.tar.xz"), folder);
         Timeline timeline = timeline(folder);
         String svg = TimelineSvg.inset(timeline, 900);
-        assertTrue(svg.lastIndexOf(">1, 2, 3, 5</text>") > svg.lastIndexOf(">2, 3, 5</text>"));
-        assertEquals(List.of(Symbol.REMOVED, Symbol.ADDED), timeline.lanes().stream()
+        assertTrue(svg.lastIndexOf(">undecided</text>") > svg.lastIndexOf(">2, 3, 5</text>"), "a second is too short to show it");
+        assertEquals(List.of(Symbol.REMOVED, Symbol.UNDECIDED), timeline.lanes().stream()
             .filter(lane -> lane.name().equals("voter changes of controller 1"))
             .flatMap(lane -> lane.items().stream().map(item -> lane.figure(item).orElseThrow().symbol())).toList());
     }

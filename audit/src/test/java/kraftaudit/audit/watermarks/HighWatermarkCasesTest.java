@@ -10,10 +10,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.replay.WrittenCopies;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -166,8 +168,9 @@ class HighWatermarkCasesTest {
     }
 
     @Test
-    void theFirstScreensNameTheAssumptionOfACommit() throws Exception {
-        String sample = Samples.folder("reconfiguration").toString();
+    void theFirstScreensNameTheAssumptionOfACommit(@TempDir Path folder) throws Exception {
+        String sample = WrittenCopies.write(folder,
+            "static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; mv 21; voters 1 2; noop 50", "123").toString();
 
         assertEquals("COMMITTED", quorum(sample).get("certainty").asText());
         for (String command : List.of("audit", "voters", "check")) {
