@@ -190,6 +190,7 @@ final class Controller {
         }
         Running now = running.orElseThrow();
         long logEnd = now.client().logEndOffset();
+        boolean led = RaftClients.leads(now.client());
         try {
             run(now.client()::poll);
         } catch (RuntimeException fault) {
@@ -200,6 +201,9 @@ final class Controller {
         }
         if (now.client().logEndOffset() != logEnd) {
             disk.noteAppend();
+        }
+        if (led) {
+            history.truth().noteWritten(id, history.events().now(), logEnd, now.records());
         }
         if (RaftClients.leads(now.client())) {
             history.truth().advance(history.events().now(), clock.milliseconds(), now.client().highWatermark().orElse(0),

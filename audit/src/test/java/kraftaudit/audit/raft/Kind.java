@@ -14,7 +14,9 @@ public enum Kind {
     /** Only one node is copied. */
     ONE_COPY,
     /** The followers keep fetching, but their answers get lost, or bring less than the leader writes. */
-    MAJORITY_BEHIND;
+    MAJORITY_BEHIND,
+    /** A leader is cut off just before it writes a voter change, and comes back once another one has taken over. */
+    LOST_CHANGES;
 
     /** Whether it breaks the assumption of the lower bound on purpose. Its wrong answers only have to name that assumption. */
     boolean breaksAssumption() {

@@ -43,6 +43,11 @@ final class Operator {
             return;
         }
         double dice = random.nextDouble();
+        if (dice < 0.5 && history.scenario().kind() == Kind.LOST_CHANGES) {
+            any(Controller::leads).ifPresent(this::loseChange);
+            history.events().after(2 * history.scenario().fetchTimeout() + random.nextInt(4000), this::repairAll);
+            return;
+        }
         if (dice < 0.45) {
             any(Controller::leads).ifPresent(this::changeVoters);
         } else if (dice < 0.55 && history.scenario().kind() == Kind.MAJORITY_BEHIND) {
@@ -65,6 +70,30 @@ final class Operator {
         } else {
             history.events().after(random.nextInt(6),
                 () -> any(Controller::isUp).filter(any -> isAtWork).ifPresent(this::strike));
+        }
+    }
+
+    /** Only a removal is written without an answer from another node. */
+    private void loseChange(Controller leader) {
+        history.say(leader + " is cut off");
+        leader.link().cut();
+        List<ReplicaKey> voters = history.truth().lastRecordedVoters();
+        history.events().after(random.nextInt(history.scenario().fetchTimeout()), () -> {
+            if (leader.leads() && !voters.isEmpty()) {
+                ReplicaKey voter = voters.get(random.nextInt(voters.size()));
+                ask(leader, "the removal of controller " + voter.id(), RaftUtil.removeVoterRequest(history.clusterId(), voter));
+            }
+        });
+        if (random.nextBoolean()) {
+            history.events().after(random.nextInt(2 * history.scenario().fetchTimeout()),
+                () -> Optional.of(leader).filter(Controller::isUp).ifPresent(this::strike));
+        }
+    }
+
+    private void repairAll() {
+        if (isAtWork) {
+            history.controllers().stream().filter(Controller::hasRun).forEach(this::repair);
+            history.events().after(random.nextInt(4 * history.scenario().fetchTimeout()), this::act);
         }
     }
 

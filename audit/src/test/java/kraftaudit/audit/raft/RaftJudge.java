@@ -13,14 +13,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import kraftaudit.KraftAudit;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.answers.Compliance;
-import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
-import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.EffectWords;
 import kraftaudit.audit.moment.Proviso;
@@ -38,7 +34,6 @@ import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.CommitSign;
 import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.nodes.Interval;
@@ -111,7 +106,8 @@ final class RaftJudge {
             .filter(change -> change.offset().isPresent() && change.source() != Reconfiguration.Source.CHECKPOINT).toList();
         written.forEach(this::judgeChange);
         Stalls.of(report.analysis()).all().forEach(this::judgeStall);
-        judgePresent(written);
+        judgePresent();
+        new VerdictJudge(history, logs, score).judge(written, earliestPresent());
     }
 
     private void judgeTime(long time, QuorumAnswer answer) {
@@ -221,10 +217,14 @@ final class RaftJudge {
     }
 
     /** If a node was not copied, the present is that of the last record which the others have. */
-    private void judgePresent(List<Reconfiguration> written) throws IOException {
+    private long earliestPresent() throws IOException {
         Branch main = report.cluster().main().orElseThrow();
         long lastRecord = new LogClock(report.cluster(), main).end().orElse(history.began()) - tolerance;
-        long from = history.scenario().lacksCopies() ? Math.min(lastRecord, history.firstCopied()) : history.firstCopied();
+        return history.scenario().lacksCopies() ? Math.min(lastRecord, history.firstCopied()) : history.firstCopied();
+    }
+
+    private void judgePresent() throws IOException {
+        long from = earliestPresent();
         Set<List<Integer>> truths = truth.votersBetween(from, history.lastCopied());
         QuorumAnswer present = answers.present();
         Result wrong = isAssumed(present) ? Result.WRONG_AS_ASSUMED : Result.WRONG;
@@ -241,23 +241,6 @@ final class RaftJudge {
             boolean saysSo = present.committed().proviso(Proviso.AsOf.class).isPresent()
                 || present.committed().provisos().contains(Proviso.Plain.END_IS_MISSING);
             add(Question.STALE_PRESENT, saysSo ? Result.RIGHT : Result.WRONG, () -> AnswerWords.withReason(present));
-        }
-
-        Optional<List<Integer>> requested = written.stream().filter(change -> change.outcome() != Reconfiguration.Outcome.LOST)
-            .map(Reconfiguration::after).reduce((earlier, later) -> later).filter(voters -> !truths.contains(voters));
-        if (requested.isPresent()) {
-            ComplianceRequest request = ComplianceRequest.DEFAULT.withExpectedVoters(requested.get());
-            Pipe.Settings settings = history.wasStopped() ? Pipe.Settings.defaults().withStoppedNodes()
-                : Pipe.Settings.defaults();
-            add(Question.CHECK, passes(request, settings) ? wrong : Result.RIGHT, () -> "PASS for " + requested.get());
-        }
-    }
-
-    private boolean passes(ComplianceRequest request, Pipe.Settings settings) throws IOException {
-        try (KraftAudit audit = KraftAudit.read(List.of(history.copies()), settings)) {
-            return audit.check(request).stream().allMatch(verdict -> verdict.verdict() == Compliance.Result.PASS);
-        } catch (NothingFound | ArchiveRefused unreadable) {
-            throw new IOException(unreadable);
         }
     }
 

@@ -17,6 +17,7 @@ import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A seeded sample of the campaign {@code raft}. */
@@ -60,9 +61,9 @@ class RaftJudgeTest {
     /** A follower comes back half a second before a power loss, and another freezes right after it has logged a change. */
     @Slow
     @ParameterizedTest
-    @ValueSource(longs = {2_001_306, 2_000_618})
-    void aLineOfATextLogIsNotTakenForMoreThanItShows(long seed) throws Exception {
-        assertEquals(List.of(), RaftCampaign.judge(seed, 1, Kind::of).cases(Result.WRONG));
+    @CsvSource({"2001306, MAJORITY_BEHIND", "2000618, IDLE_STALLS"})
+    void aLineOfATextLogIsNotTakenForMoreThanItShows(long seed, Kind kind) throws Exception {
+        assertEquals(List.of(), RaftCampaign.judge(seed, 1, any -> kind).cases(Result.WRONG));
     }
 
     /** Retention took the record of a change, and a follower whose clock is behind logs its commit. */
@@ -70,14 +71,25 @@ class RaftJudgeTest {
     @ParameterizedTest
     @ValueSource(longs = {2_000_280, 2_001_106})
     void anIntervalAllowsForTheClockOfAFollower(long seed) throws Exception {
-        assertEquals(Set.of(), RaftCampaign.judge(seed, 1, Kind::of).seedsWithWrong(Logs.WHOLE, Question.INTERVAL_OF_A_CHANGE));
+        assertEquals(Set.of(), RaftCampaign.judge(seed, 1, any -> Kind.CLOCKS_SLIGHTLY_OFF)
+            .seedsWithWrong(Logs.WHOLE, Question.INTERVAL_OF_A_CHANGE));
     }
 
     /** One of two voters is copied. The other one leads, and has removed it. */
     @Slow
     @Test
     void halfOfTheVotersDoNotShowThePresent() throws Exception {
-        assertEquals(1, RaftCampaign.judge(2_001_304, 1, Kind::of).count(Question.STALE_PRESENT, Logs.WHOLE, Result.RIGHT));
+        assertEquals(1, RaftCampaign.judge(2_001_304, 1, any -> Kind.IDLE_STALLS)
+            .count(Question.STALE_PRESENT, Logs.WHOLE, Result.RIGHT));
+    }
+
+    /** Without their text logs, such histories look healthy once the old leader has truncated its change. */
+    @Slow
+    @Test
+    void aLostChangeNeverPassesUnnoticed() throws Exception {
+        Score score = RaftCampaign.judge(0, 20, any -> Kind.LOST_CHANGES);
+        assertEquals(List.of(), score.cases(Result.WRONG));
+        assertTrue(score.count(Question.LOST_CHANGE_PASSES, Logs.NONE, Result.RIGHT) >= 10, score::toString);
     }
 
     @Test

@@ -28,7 +28,10 @@ final class Score {
         INTERVAL_OF_A_CHANGE, OUTCOME_OF_A_CHANGE, STALL, PRESENT_VOTERS, PRESENT_RANGE,
         /** Whether an answer for the present says that the copies may be older, where they are. */
         STALE_PRESENT,
-        CHECK
+        /** Whether voters that were not committed pass as the expected ones. */
+        CHECK,
+        /** Whether a history passes without a statement and without a word about its lost change, also if a node is left out. */
+        LOST_CHANGE_PASSES
     }
 
     /** Which text logs the copies have. */
@@ -74,7 +77,8 @@ final class Score {
 
     /** The seeds in which an outcome, the present or a verdict is false. */
     Set<Long> seedsWithFalseOutcome(Logs logs) {
-        return seedsWithWrong(logs, Question.OUTCOME_OF_A_CHANGE, Question.PRESENT_VOTERS, Question.CHECK);
+        return seedsWithWrong(logs, Question.OUTCOME_OF_A_CHANGE, Question.PRESENT_VOTERS, Question.CHECK,
+            Question.LOST_CHANGE_PASSES);
     }
 
     Set<Long> seedsWithWrong(Logs logs, Question... questions) {

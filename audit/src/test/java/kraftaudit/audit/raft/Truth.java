@@ -1,5 +1,6 @@
 package kraftaudit.audit.raft;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -24,7 +25,12 @@ public final class Truth {
     private final NavigableMap<Long, List<Integer>> voters = new TreeMap<>();
     /** How far the clock of the leader was ahead at each move. */
     private final NavigableMap<Long, Long> clocks = new TreeMap<>(Map.of(0L, 0L, Long.MAX_VALUE, 0L));
+    private final List<Written> written = new ArrayList<>();
     private List<ReplicaKey> lastRecorded = List.of();
+
+    /** A voters record that a leader has appended. */
+    record Written(int leader, long time, long offset, List<Integer> ids) {
+    }
 
     Truth(List<Integer> firstVoters) {
         voters.put(-1L, firstVoters);
@@ -46,6 +52,27 @@ public final class Truth {
                 next = batch.nextOffset();
             }
         }
+    }
+
+    /** Reads what a leader has appended from an offset on. */
+    void noteWritten(int leader, long time, long from, RaftLog log) {
+        if (log.endOffset().offset() <= from) {
+            return;
+        }
+        for (RecordBatch batch : log.read(from, Isolation.UNCOMMITTED, Integer.MAX_VALUE).records.batches()) {
+            for (Record record : batch.isControlBatch() ? batch : List.<Record>of()) {
+                if (ControlRecordType.parse(record.key()) == ControlRecordType.KRAFT_VOTERS) {
+                    written.add(new Written(leader, time, record.offset(), ControlRecordUtils.deserializeVotersRecord(record)
+                        .voters().stream().map(VotersRecord.Voter::voterId).sorted().toList()));
+                }
+            }
+        }
+    }
+
+    /** The changes of the node ids in whose place something else had been committed by a time. */
+    List<Written> lostBy(long time) {
+        return written.stream().filter(change -> highWatermarkAt(time) > change.offset()
+            && !change.ids().equals(votersBelow(change.offset())) && !change.ids().equals(voters.get(change.offset()))).toList();
     }
 
     private void note(Record control) {
