@@ -2,7 +2,7 @@
 #
 #   umask 077; set -C
 #   kubectl create -f copy-pod.yaml
-#   kraft-audit collect | kubectl exec -i kraft-copy -- sh -s -- /data > controller1.tar
+#   umask 077; kraft-audit collect | kubectl exec -i kraft-copy -- sh -s -- /data > controller1.tar
 #
 # A volume with the access mode ReadWriteOncePod cannot be mounted twice: take a volume snapshot and mount that.
 # An emptyDir volume can only be copied on the Kubernetes node, below /var/lib/kubelet/pods/UID/volumes.

@@ -1,5 +1,5 @@
 # Runs daily.sh on Kubernetes. Create it in Kafka's namespace, with your pod names, an image that has sh, gzip and kubectl, and a
-# volume claim kraft-captures. Leave out --logs if Kafka logs only to its console.
+# volume claim kraft-captures. Kafka has to write server.log to a file, and not only to its console.
 # The right to exec gives full access to those pods. First run:
 #
 #   kubectl create configmap kraft-collect --from-file=daily.sh --from-file=collect.sh
@@ -26,7 +26,7 @@ spec:
             - name: collect
               image: IMAGE
               command: [sh, /scripts/daily.sh, /data, controller-0, controller-1, controller-2]
-              env: [{name: VIA, value: kubectl}, {name: LOGS, value: --logs /opt/kafka/logs /var/lib/kafka}]
+              env: [{name: VIA, value: kubectl}, {name: LOGS, value: /var/lib/kafka}]
               securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
               volumeMounts: [{name: scripts, mountPath: /scripts}, {name: data, mountPath: /data}]
           volumes:

@@ -3,7 +3,7 @@
 # Save the output of `kraft-audit collect` as collect.sh beside this file. The captures go to FOLDER/captures.
 # It exits with 1 if a node failed, and leaves what it got from that node in FOLDER/incoming. In a crontab:
 #
-#   0 2 * * * LOGS='--logs /var/log/kafka /var/lib/kafka /etc/kafka/server.properties' sh /srv/kraft/daily.sh /srv/kraft controller1 controller2 controller3
+#   0 2 * * * LOGS='/var/lib/kafka /etc/kafka/server.properties' sh /srv/kraft/daily.sh /srv/kraft controller1 controller2 controller3
 set -u; umask 077
 folder=$1; shift
 stamp=$(date -u +%Y-%m-%dT%H%M%S); result=0

@@ -16,8 +16,10 @@ import kraftaudit.audit.bundled.Bundled;
 import kraftaudit.audit.process.StandardOutput;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.status.StatusDocument;
+import kraftaudit.reader.collect.LogFolders;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Shape;
+import kraftaudit.reader.text.ShortLog;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -32,6 +34,8 @@ import picocli.CommandLine.Spec;
         "       kraft-audit collect --into FOLDER --seal", "       kraft-audit collect --status FOLDER..."},
     description = {"", "Run it on a node. It changes none of Kafka's files and copies no message, but the metadata log holds "
         + "credentials, so keep the result private.", "",
+        "It looks for the node's text logs in the PATHs and the usual places, and keeps their lines about the quorum, starts "
+            + "and stops, which `check` needs.", "",
         "With --into, it adds what is new in the metadata log to a folder that every command can read. It exits with 1 if it "
             + "found damage or missed records, and with 3 if it could not read or write.", "",
         "With --status, it reports on such folders, and exits with 1 if a collector has a problem or has stopped.", "",
@@ -41,21 +45,19 @@ import picocli.CommandLine.Spec;
         "Without a PATH, it prints a shell script for nodes without Java. The script writes the same tar, but verifies no log.",
         ""},
     footer = {"", "Examples:",
-        "  kraft-audit collect --into /srv/evidence --follow --logs /var/log/kafka /var/lib/kafka",
+        "  kraft-audit collect --into /srv/evidence --follow /var/lib/kafka",
         "  kraft-audit collect --status /srv/evidence",
-        "  umask 077; set -C",
-        "  kraft-audit collect /var/lib/kafka /etc/kafka/server.properties > broker2.tar",
-        "  kraft-audit collect | ssh controller1 sh -s -- /var/lib/kafka > controller1.tar",
-        "  kraft-audit collect | kubectl exec -i controller1 -- sh -s -- /var/lib/kafka > controller1.tar",
-        "  kraft-audit collect | ssh broker2 sh -s -- --logs /var/log/kafka /var/lib/kafka > broker2.tar",
-        "  kraft-audit audit controller1.tar controller2.tar controller3.tar"})
+        "  kraft-audit collect --logs /var/log/kafka /var/lib/kafka server.properties > broker2.tar",
+        "  umask 077; kraft-audit collect | ssh node1 sh -s -- /var/lib/kafka > node1.tar",
+        "  umask 077; kraft-audit collect | kubectl exec -i node2 -- sh -s -- /var/lib/kafka > node2.tar",
+        "  kraft-audit audit node1.tar node2.tar node3.tar"})
 final class CollectCommand implements Callable<Integer>, Formats.Has {
     private static final Path STANDARD_OUTPUT = Path.of("/proc/self/fd/1");
 
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
     private boolean help;
 
-    @Option(names = "--logs", paramLabel = "FOLDER", description = "also copy Kafka's text logs, except the request log")
+    @Option(names = "--logs", paramLabel = "FOLDER", description = "copy these text logs whole, except the request log")
     private Optional<String> logs = Optional.empty();
 
     @Option(names = "--into", paramLabel = "FOLDER", description = "add what is new since the last run to this folder")
@@ -136,7 +138,7 @@ final class CollectCommand implements Callable<Integer>, Formats.Has {
         }
         if (given.stream().noneMatch(path -> path.contains("/") || new File(path).exists())) {
             throw new WrongUsage("'" + given.get(0) + "' is not a folder on this machine; to copy another node: "
-                + "kraft-audit collect | ssh NODE sh -s -- /var/lib/kafka > NODE.tar");
+                + "umask 077; kraft-audit collect | ssh NODE sh -s -- /var/lib/kafka > NODE.tar");
         }
         if (out instanceof StandardOutput && Files.isRegularFile(STANDARD_OUTPUT)) {
             closeToOthers();
@@ -165,6 +167,9 @@ final class CollectCommand implements Callable<Integer>, Formats.Has {
     }
 
     private static String script() {
-        return Bundled.text(CollectCommand.class, "collect.sh").replace("@SHAPES@", Shape.forShell(ServerSettings.KEYS));
+        return ShortLog.fillIn(Bundled.text(CollectCommand.class, "collect.sh"))
+            .replace("@USUAL@", String.join(" ", LogFolders.USUAL)).replace("@ADVICE@", LogFolders.ADVICE)
+            .replace("@EARLIER@", Long.toString(LogFolders.EARLIER.toSeconds()))
+            .replace("@SHAPES@", Shape.forShell(ServerSettings.KEYS));
     }
 }

@@ -182,9 +182,11 @@ public final class Sources {
         if (!unused.isEmpty()) {
             limits.add(UnusedSettings.some(unused) + " (the audit could not tell which node wrote the lines)");
         }
-        List<Integer> wanted = nodesOf(group -> !group.blame().kind().isShown()).filter(id -> !here.contains(id)).toList();
+        TextLogs whole = logs.whole();
+        List<Integer> wanted = nodesOf(group -> !group.blame().kind().isShown())
+            .filter(id -> !here.contains(id) || whole.ofNode(id).isEmpty()).toList();
         Examined read = ofNodes(Source.TEXT_LOGS, nodes.all(), "node", here, limits,
-            request("server.log", wanted, nodes.all(), "node"));
+            request(whole == logs ? "server.log" : "whole server.log", wanted, nodes.all(), "node"));
         List<String> releases = logs.nodes().stream().filter(log -> log.nodeId().isPresent())
             .flatMap(log -> log.release().stream()).distinct().sorted().toList();
         return releases.isEmpty() ? read : new Examined(clusterId, Source.TEXT_LOGS, read.extent(), here,

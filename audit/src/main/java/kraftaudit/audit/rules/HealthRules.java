@@ -117,7 +117,7 @@ final class HealthRules {
 
     private static void leadersStay(ClusterInput input, Verdict verdict) {
         verdict.otherwise("needs the text logs of the controllers");
-        if (input.textLogs().nodes().isEmpty()) {
+        if (input.textLogs().whole().nodes().isEmpty()) {
             return;
         }
         verdict.examined(input.analysis().absences().terms().size());

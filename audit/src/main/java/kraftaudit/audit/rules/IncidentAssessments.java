@@ -455,7 +455,7 @@ final class IncidentAssessments {
             }
         }
         stated.addAll(Members.of(analysis).explainedOutages());
-        Predicate<Integer> mayHaveLoggedWhy = node -> analysis.textLogs().ofNode(node).isEmpty()
+        Predicate<Integer> mayHaveLoggedWhy = node -> analysis.textLogs().whole().ofNode(node).isEmpty()
             && analysis.replicas().liveness(node) != Liveness.RUNNING;
         add(actions, Type.CHECK, failed.stream().filter(mayHaveLoggedWhy).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");

@@ -88,7 +88,8 @@ final class LoggedTrouble {
             verdict.notApplicable("needs a text log of this cluster, such as server.log");
             return;
         }
-        verdict.examined(logs.size());
+        verdict.otherwise("needs a whole text log, which collect takes with --logs");
+        verdict.examined(input.textLogs().whole().nodes().size());
         List<LogTrouble> troubles = Troubles.of(input.analysis());
         LoggedTrouble rule = new LoggedTrouble(input, troubles);
         LoggedTruncations truncations = new LoggedTruncations(input.analysis());

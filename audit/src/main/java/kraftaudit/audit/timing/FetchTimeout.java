@@ -58,7 +58,8 @@ public record FetchTimeout(long millis, boolean isAssumed) {
             .flatMap(settings -> valueIn(settings).stream());
         // A rotated log has no settings, but a node logs the timeout whenever it begins to follow a leader.
         Stream<Long> followed = logs.stream().flatMap(log -> log.raftLines().stream()).filter(line -> !line.mayBeForged())
-            .map(line -> line.message() instanceof RaftMessage.Followed follows ? follows.fetchTimeout() : 0L);
+            .map(line -> line.message() instanceof RaftMessage.Followed follows ? follows.fetchTimeout()
+                : line.message() instanceof RaftMessage.Configured own ? own.fetchTimeout() : 0L);
         return Stream.concat(set, followed).mapToLong(Long::longValue).filter(millis -> millis > 0).max();
     }
 

@@ -1,14 +1,14 @@
 # Copies what an audit needs from one Kafka node and writes it as a tar to standard output:
 #
-#     kraft-audit collect | ssh NODE sh -s -- LOG_DIRECTORY... >NODE.tar
+#     umask 077; kraft-audit collect | ssh NODE sh -s -- LOG_DIRECTORY... >NODE.tar
 #
 # LOG_DIRECTORY is each of log.dirs and metadata.log.dir in the settings of the node, or a folder that holds them. Of partition
 # folders it takes a listing, two small files and the timestamps of segments, and no message. It also notes free space, owners
 # and modes. Name the node's server.properties too, unless it lies in or beside a log directory: only harmless keys are taken
 # from it, and their values only if they fit the key.
-# Text logs are only taken when asked for: "--logs FOLDER", before the log directories, adds server.log and its relatives with
-# their rotations, but never the request log, which can hold credentials.
-# Writes nothing on the node, and needs only sh and coreutils or BusyBox: many images have no tar.
+# It looks for the node's text logs, and keeps only their lines about the quorum, starts and stops. "--logs FOLDER", before the
+# log directories, takes server.log and its relatives whole instead, but never the request log, which can hold credentials.
+# Writes nothing on the node, and needs only sh with coreutils and awk, or BusyBox: many images have no tar.
 # Ends with 1 if anything could not be copied. The archive then holds the rest, and says what it lacks.
 
 is_log_directory() {
@@ -453,6 +453,168 @@ text_logs() {
     [ -n "$taken" ] || failed "$1/server.log"
 }
 
+# ---- short text logs ----
+
+warn() {
+    printf 'kraft-audit collect: %s\n' "$(plain "$*")" >&2
+}
+
+# quorum_logs FOLDER SECONDS [COUNT]: the names of the logs that can show the quorum and were written since then, newest first
+quorum_logs() {
+    ls -t "$1/" 2>/dev/null | while IFS= read -r name; do
+        case $name in
+            *[!a-zA-Z0-9._-]*) continue ;;
+            server.log* | server[-_.][0-9]*.log* | controller.log* | controller[-_.][0-9]*.log* | kafkaServer.out*) ;;
+            *) continue ;;
+        esac
+        [ -f "$1/$name" ] || continue
+        [ "$(date -r "$1/$name" +%s)" -ge "$2" ] && echo "$name" && [ $# = 2 ] || break
+    done
+}
+
+# lines FILE: ends with the line "unread" if it could not be read to its end
+lines() {
+    case $1 in
+        *.gz) gzip -dc <"$1" ;;
+        *.zip | *.xz | *.bz2 | *.zst | *.lz4) false ;;
+        *) cat <"$1" ;;
+    esac 2>/dev/null || printf '\nunread\n'
+}
+
+# shortened: the lines about the quorum, starts and stops. Where only the time of an entry matters, its message is left out.
+# Kafka's coordinators print ids that clients choose, line breaks included, so lines that can be part of one are marked.
+shortened() {
+    tr -d '\000\r' | awk '
+        function hold(line) { held[++count] = line }
+        function time(line) {
+            match(line, /@ENTRY@/)
+            line = substr(line, 1, RLENGTH)
+            match(line, /@TIME@$/)
+            return "[" substr(line, RSTART) "]"
+        }
+        function cut(line, level, words, node, logger) {
+            node = match(line, /@NODE@/) ? substr(line, RSTART, RLENGTH) : "[Kafka]"
+            logger = match(line, /@LOGGER@/) ? substr(line, RSTART) : " (@OWN_LOGGER@)"
+            return time(line) " " level " " node " " words "(left out)" logger
+        }
+        function keep_latest() {
+            if (pending) hold(cut(latest, "INFO", ""))
+            pending = 0
+        }
+        function release(doubted, i) {
+            for (i = 1; i <= count; i++) {
+                if (!begun++) print "@HEADER@"
+                if (doubted && held[i] ~ /@ENTRY@/)
+                    print time(held[i]) " INFO A client could have written the next entry (@DOUBT_LOGGER@)"
+                print held[i]
+            }
+            count = 0
+        }
+        function begin(kept, first) {
+            entry = $0
+            kept = context == "" && /@KEPT@/
+            fatal = context == "" && /WARN|ERROR|FATAL/ && /@FATAL_ENTRY@/
+            if (!kept && !fatal && !/@OF_KAFKA@/) return
+            first = latest == "" || substr($0, 1, 16) < substr(latest, 1, 16)
+            if (first || kept && /@START@/) keep_latest()
+            latest = $0
+            pending = !kept && !fatal
+            if (fatal && match($0, /@FATAL@/)) hold(cut($0, "ERROR", substr($0, RSTART, RLENGTH) " "))
+            else if (kept) hold($0)
+            else if (first) keep_latest()
+        }
+        BEGIN { reach = -1 }
+        {
+            last = $0
+            ends = reach >= 0 && /@COORDINATOR_LOGGER@/
+            timed = $0 ~ /@ENTRY@/
+            if (reach >= 0) reach -= length($0) - timed * @HEAD@
+            context = match($0, /@COORDINATOR@/) ? substr($0, RSTART, RLENGTH) : ""
+            if (timed) begin()
+            else if (latest != "" && match($0, /@OF_JVM@/)) { words = substr($0, 1, RLENGTH); keep_latest(); hold(words) }
+            else if (/@ABOUT_VOTERS@/) hold("(left out) [RaftManager ...]")
+            if (fatal && match($0, /@CAUSE@/)) hold(substr($0, RSTART, RLENGTH))
+            for (rest = $0; entry != "" && index(rest, "controller.") && match(rest, /@SETTING@/);) {
+                words = substr(rest, RSTART, RLENGTH)
+                rest = substr(rest, RSTART + RLENGTH)
+                keep_latest()
+                hold(time(entry) " INFO " words " (@OWN_LOGGER@)")
+            }
+            if (ends || reach < 0) release(ends)
+            if (context ~ /\]$/) reach = @REACH@
+        }
+        END { keep_latest(); release(0); exit last == "unread" }'
+}
+
+# identity KEY: its value in the meta.properties of the current log directory
+identity() {
+    tr -d ' \r' <"$home/meta.properties" | while IFS== read -r key value; do [ "$key" != "$1" ] || echo "$value"; done
+}
+
+# is_own FOLDER GIVEN: whether the logs in $names are those of the current node. Outside the given paths, the node id is not
+# enough, because another cluster on this machine can use the same one.
+is_own() {
+    for name in $names; do lines "$1/$name" || break; done 2>/dev/null | tr -d '\000' 2>/dev/null |
+    awk -v id="$id" -v cluster="$cluster" -v signs="$signs" -v given="$2" '
+        BEGIN { count = split(signs, sign, " ") }
+        match($0, /@NODE@/) && substr($0, RSTART, RLENGTH) ~ ("[ =]" id "]") {
+            if (given) likely = 1
+            if (/@IDENTITY@/) { if (own = index($0, cluster)) exit; other = 1 }
+            for (i = 1; i <= count && !likely; i++) likely = index($0, sign[i])
+        }
+        END { exit !(own || likely && !other) }'
+}
+
+# candidates: the folders that can have the text logs of the current node, one on each line
+candidates() {
+    printf '%s%s\n%s\n' "$named" "${home%/*}" "${home%/*/*}" | while IFS= read -r base; do printf '%s\n' "$base" "$base/logs" "$base/log"; done
+    cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\000' '\n' | awk 'sub(/^-Dkafka\.logs\.dir=/, "")'
+    printf '%s\n' "${LOG_DIR-}" "${KAFKA_HOME:+$KAFKA_HOME/logs}" @USUAL@
+}
+
+# short_logs LOG_DIRECTORY: those of its node, from a week before the first record of the metadata log
+short_logs() {
+    home=$1 found= since=0
+    [ -d "$home/__cluster_metadata-0" ] && [ -r "$home/meta.properties" ] || return 0
+    id=$(identity node.id) cluster=$(identity cluster.id) disk=$(identity directory.id)
+    case $id in '' | *[!0-9]*) return 0 ;; esac
+    if ! command -v awk >/dev/null; then
+        warn "took no text log of node $id, because this machine has no awk. Give --logs FOLDER to copy the whole logs."
+        return 0
+    fi
+    signs="directoryId=${disk:-null} [${disk:-null}]" cluster=${cluster:-null}
+    for file in "$home"/__cluster_metadata-0/0*.checkpoint; do
+        case ${file##*/} in 00000000000000000000-* | *[!0-9a-z.-]*) ;; *) file=${file##*/} signs="$signs ${file%.*}" ;; esac
+    done
+    for file in "$home"/__cluster_metadata-0/0*.log; do
+        since=$((0x0$(od -An -v -tx1 -j 29 -N 6 "$file" 2>/dev/null | tr -d ' \n') / 1000 - @EARLIER@))
+        break
+    done
+    # A here-document would be written to a temporary file.
+    left=$(candidates)$newline looked=
+    while [ -n "$left" ]; do
+        candidate=${left%%"$newline"*} left=${left#*"$newline"} is_given=0
+        case $candidate in /*) directory=$(cd -P -- "$candidate" 2>/dev/null && pwd) || continue ;; *) continue ;; esac
+        case $looked in *"|$directory|"*) continue ;; esac
+        looked="$looked|$directory|" names=$(quorum_logs "$directory" "$since")
+        for base in "$candidate" "${candidate%/*}" "${candidate%/*/*}"; do
+            case $newline$named in *"$newline$base$newline"*) is_given=1 ;; esac
+        done
+        [ -n "$names" ] && is_own "$directory" "$is_given" || continue
+        case $taken in *"|$directory|"*) found=yes; continue ;; esac
+        taken="$taken|$directory|"
+        for name in $names; do
+            if ! short=$(lines "$directory/$name" | shortened); then
+                warn "left out $directory/$name, which could not be read"
+            elif [ -n "$short" ]; then
+                found=yes
+                text "${name%.gz}" "$short$newline"
+            fi
+        done
+    done
+    [ -n "$found" ] || warn "found no text log of node $id." '@ADVICE@.'
+}
+
 # is_among FOLDER COUNT WORD...: whether it is one of the folders after the first COUNT words, by whatever name
 is_among() {
     wanted=$1
@@ -468,7 +630,7 @@ no_log_directory() {
 
 collect() {
     if [ $# = 0 ] || [ -t 1 ]; then
-        echo "usage: kraft-audit collect | ssh NODE sh -s -- [--logs FOLDER] LOG_DIRECTORY... >NODE.tar" >&2
+        echo "usage: umask 077; kraft-audit collect | ssh NODE sh -s -- [--logs FOLDER] LOG_DIRECTORY... >NODE.tar" >&2
         return 2
     fi
     for tool in cat date head expr ls od tr uname wc; do
@@ -476,13 +638,14 @@ collect() {
     done
     export LC_ALL=C
     unset CDPATH BLOCK_SIZE LS_BLOCK_SIZE DF_BLOCK_SIZE
-    logs=
+    logs= newline='
+'
     if [ "$1" = --logs ]; then
         [ $# -gt 1 ] || { echo "kraft-audit collect: --logs needs the folder of server.log" >&2; return 2; }
         logs=$(cd -- "$2" && pwd) || return 2
         shift 2
     fi
-    given=$# result=0 notes= settings= empty= reported= folder= gone=
+    given=$# result=0 notes= settings= empty= reported= folder= gone= named= taken=
     while [ "$given" -gt 0 ]; do
         if [ -f "$1" ] && [ -z "$settings" ] && [ "$# $empty$gone" != '1 ' ]; then
             settings=$1 given=$((given - 1))
@@ -515,7 +678,8 @@ collect() {
                 [ "$directory" != "$folder" ] || found=empty
             fi
         done
-        if [ -z "$found" ]; then
+        named=$named$folder$newline
+        if [ -z "$found" ] && [ -z "$(quorum_logs "$folder" 0 1)" ]; then
             no_log_directory "$folder"
             reported=$folder result=1 empty="$empty unformatted $(plain "$folder")
 "
@@ -544,7 +708,7 @@ collect() {
         pack "$each"
         unseen=
     done
-    [ -z "$logs" ] || text_logs "$logs"
+    if [ -n "$logs" ]; then text_logs "$logs"; else for each; do short_logs "$each"; done; fi
     zeros 1024
     return "$result"
 }

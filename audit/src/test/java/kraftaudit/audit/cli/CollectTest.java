@@ -81,12 +81,12 @@ class CollectTest {
 
     @ParameterizedTest
     @MethodSource("shells")
-    void takesTextLogsOnlyWhenAskedAndNeverTheRequestLog(List<String> command) throws Exception {
+    void takesWholeTextLogsOnlyWhenAskedAndNeverTheRequestLog(List<String> command) throws Exception {
         Path logs = Files.createDirectories(node.resolve("logs"));
         String line = "[2026-12-01 02:13:07,120] ERROR [RaftManager id=1] %s (org.apache.kafka.raft.KafkaRaftClient)%n";
         Files.writeString(logs.resolve("server.log.2026-12-01-02"), line.formatted("Unexpected error A_B in FETCH response"));
         Files.writeString(logs.resolve("kafka-request.log"), line.formatted("CANARY"));
-        assertFalse(new String(collect(command, node.toString()).out(), StandardCharsets.ISO_8859_1).contains("server.log"));
+        assertFalse(new String(collect(command, node.toString()).out(), StandardCharsets.ISO_8859_1).contains("A_B"));
         Ended ended = collect(command, "--logs", logs.toString(), node.toString());
         assertEquals(0, ended.code(), ended.err());
         assertFalse(new String(ended.out(), StandardCharsets.ISO_8859_1).contains("CANARY"));
@@ -121,7 +121,8 @@ class CollectTest {
     @MethodSource("shells")
     void copiesTheLogAndNotesHow(List<String> command) throws Exception {
         Ended ended = collect(command, node.toString());
-        assertEquals("", ended.err());
+        assertEquals(List.of("node 1.", "node 2."), ended.err().lines()
+            .map(line -> line.replaceFirst("kraft-audit collect: found no text log of (node .\\.) Without one.*", "$1")).toList());
         assertEquals(0, ended.code());
         Path tar = folder.resolve("out.tar");
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
@@ -190,7 +191,8 @@ class CollectTest {
     void withoutTarWithALongPathAndADirectoryNamedTwice() throws Exception {
         Path deep = Files.move(node, Files.createDirectories(folder.resolve("a".repeat(174))).resolve("b\\n\n%s".repeat(30)));
         Ended ended = collect(bareShell(), deep.toString(), deep + "/node1", deep + "/node1/../node1");
-        assertEquals("0", ended.code() + ended.err());
+        assertEquals(0, ended.code());
+        assertEquals(List.of(true, true), ended.err().lines().map(line -> line.contains("this machine has no awk")).toList());
         assertTrue(Ran.run("compare", folder + "/out.tar").out().contains(": 2 copies"));
         assertEquals(List.of(), unread(folder.resolve("out.tar")));
     }
@@ -237,7 +239,8 @@ class CollectTest {
     void wrongUseIsOneLineAndNoArchive() throws Exception {
         Ended none = collect(List.of("sh"));
         assertEquals(2, none.code());
-        assertEquals("usage: kraft-audit collect | ssh NODE sh -s -- [--logs FOLDER] LOG_DIRECTORY... >NODE.tar\n", none.err());
+        assertEquals("usage: umask 077; kraft-audit collect | ssh NODE sh -s -- [--logs FOLDER] LOG_DIRECTORY... >NODE.tar\n",
+            none.err());
         Path empty = Files.createDirectories(folder.resolve("empty"));
         Ended nothing = collect(List.of("sh"), empty.toString());
         assertEquals(2, nothing.code());
@@ -253,7 +256,7 @@ class CollectTest {
             + "node.id=13\r\nsasl.jaas.config=x \\\n  listeners=CANARY\n"
             + "# \\\nsuper.users = User:a;\\\n User:b\nlisteners_key=CANARY\nssl.key.password=CANARY");
         Ended ended = collect(shell, settings.toString(), capture.resolve("node13").toString());
-        assertEquals("0", ended.err() + ended.code());
+        assertEquals("0", ended.err().replaceFirst(".*found no text log of node 13.*\n", "") + ended.code());
         String packed = new String(ended.out(), StandardCharsets.ISO_8859_1);
         assertTrue(packed.contains("node.id=13\nsuper.users = User:a;User:b\0"));
         assertFalse(packed.contains("CANARY") || packed.contains(Files.readString(

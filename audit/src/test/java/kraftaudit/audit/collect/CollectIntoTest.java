@@ -114,7 +114,8 @@ class CollectIntoTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
             "-cp", System.getProperty("java.class.path"), Main.class.getName(), "collect", "--into", into(), data(1).toString())
             .start();
-        assertEquals(1, limited.errorReader().lines().filter(line -> line.startsWith("kraft-audit: ")).count());
+        assertEquals(1, limited.errorReader().lines().filter(line -> line.startsWith("kraft-audit: "))
+            .filter(line -> !line.contains("found no text log")).count());
         assertEquals(3, limited.waitFor());
         assertArrayEquals(START.bytes(), firstSegment());
         collect(1, longer, 1);

@@ -36,7 +36,8 @@ public final class Collector implements AutoCloseable {
     private final Destination destination;
     private final Map<Path, DirectoryFollower> followers = new HashMap<>();
     private final List<Notice> notices = new ArrayList<>();
-    private final Optional<TextLogFollower> textLogs;
+    private final Map<Path, TextLogFollower> textLogs = new HashMap<>();
+    private final LogFolders logFolders;
     private final Sources sources;
     private final Sealer sealer;
     private final SortedMap<String, Node> nodes = new TreeMap<>();
@@ -44,6 +45,7 @@ public final class Collector implements AutoCloseable {
     /** It lasts until the text logs are read again. */
     private Optional<Notice> textLogFailure = Optional.empty();
     private boolean hasWarned;
+    private boolean hasMissedTextLogs;
     private boolean follows;
 
     /** The folder cannot be used, and nothing was collected. */
@@ -55,7 +57,7 @@ public final class Collector implements AutoCloseable {
         }
     }
 
-    /** @param logs the folder with Kafka's text logs, if they are wanted */
+    /** @param logs the folder with Kafka's text logs, if all of their lines are wanted */
     public Collector(Path into, List<Path> paths, Optional<Path> logs) throws IOException, Refused {
         this(into, paths, logs, Optional.empty());
     }
@@ -73,12 +75,11 @@ public final class Collector implements AutoCloseable {
         refuseAmongInput(into, root);
         destination = new Destination(root, space);
         sources = new Sources(this.paths, notices::add);
+        logFolders = new LogFolders(this.paths);
         try {
             if (!destination.tryLock()) {
                 throw new Refused("another collector is writing to " + into + "; give each node a folder of its own");
             }
-            textLogs = logs.isEmpty() ? Optional.empty()
-                : Optional.of(new TextLogFollower(destination, logs.get(), notices::add));
             sealer = new Sealer(destination, notices::add);
             Optional<LastRound> before = LastRound.of(destination.load(LastRound.FILE));
             before.ifPresent(round -> round.nodes().forEach(node -> nodes.put(node.name(), node)));
@@ -147,8 +148,8 @@ public final class Collector implements AutoCloseable {
             failures.put(name, failureFrom(first));
         });
         int first = notices.size();
-        if (logs.isPresent() && !nodes.containsKey("") && areTextLogsDue(now)) {
-            collectTextLogs(directories.isEmpty() ? failures.keySet() : directories.keySet(), now);
+        if (!nodes.containsKey("") && areTextLogsDue(now)) {
+            collectTextLogs(directories.isEmpty() ? failures.keySet() : directories.keySet(), directories.values(), now);
             textLogFailure = failureFrom(first);
         }
         if (!months.isEmpty() && months.size() == directories.size()) {
@@ -231,12 +232,29 @@ public final class Collector implements AutoCloseable {
     }
 
     /** The logs of a single node lie beside its copies, which tells a reader whose they are. */
-    private void collectTextLogs(Set<String> names, Instant now) {
+    private void collectTextLogs(Set<String> names, Collection<Path> directories, Instant now) {
         textLogsRead = now;
+        String inMonth = names.size() == 1 ? names.iterator().next() + "/logs" : "logs";
+        if (logs.isPresent()) {
+            collectTextLogs(logs.get(), Optional.empty(), inMonth, now);
+            return;
+        }
+        Map<Path, Instant> found = logFolders.find(directories, now);
+        found.forEach((source, since) -> collectTextLogs(source, Optional.of(since), inMonth, now));
+        if (found.isEmpty() && !directories.isEmpty() && !hasMissedTextLogs) {
+            hasMissedTextLogs = true;
+            notices.add(new Notice(Kind.EVENT, "found no text log of this node. " + LogFolders.ADVICE));
+        }
+    }
+
+    private void collectTextLogs(Path source, Optional<Instant> shortSince, String inMonth, Instant now) {
         try {
-            textLogs.orElseThrow().collect(names.size() == 1 ? names.iterator().next() + "/logs" : "logs", now);
+            if (!textLogs.containsKey(source)) {
+                textLogs.put(source, new TextLogFollower(destination, source, shortSince, notices::add));
+            }
+            textLogs.get(source).collect(inMonth, now);
         } catch (IOException failure) {
-            notices.add(Notice.failure(logs.orElseThrow(), failure));
+            notices.add(Notice.failure(source, failure));
         }
     }
 

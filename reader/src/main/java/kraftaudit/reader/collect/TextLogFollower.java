@@ -33,6 +33,7 @@ final class TextLogFollower {
     /** Never the request log, which can hold credentials. */
     private static final Pattern NAME = Pattern.compile("(server|controller|sta[tg]e-change|log-cleaner|kafka-authorizer"
         + "|kafkaServer-gc|kafkaServer)(?:[-_.][0-9][-_.0-9T]*)?(\\.log|(?<=kafkaServer)\\.out).*");
+    private static final Set<String> OF_QUORUM = Set.of("server.log", "controller.log", "kafkaServer.out");
     private static final Pattern OTHER_COMPRESSION = Pattern.compile(".*\\.(zip|xz|bz2|zst|lz4)");
     /** A gzip file that ends too early and is younger than this is still being written. */
     private static final Duration COMPRESSING = Duration.ofMinutes(1);
@@ -41,6 +42,7 @@ final class TextLogFollower {
     private final Destination destination;
     private final TextLogStore store;
     private final Path source;
+    private final Optional<Instant> shortSince;
     private final Consumer<Notice> notices;
     private final Map<Path, Seen> seen = new HashMap<>();
     /** The folder's time of modification before the last round that read all of its logs. */
@@ -56,8 +58,11 @@ final class TextLogFollower {
     private record Seen(long length, FileTime modified, long hole, Optional<String> key) {
     }
 
-    TextLogFollower(Destination destination, Path source, Consumer<Notice> notices) throws IOException {
-        store = new TextLogStore(destination);
+    /** @param shortSince the time from which short logs are wanted; empty for all logs with all their lines */
+    TextLogFollower(Destination destination, Path source, Optional<Instant> shortSince, Consumer<Notice> notices)
+        throws IOException {
+        store = new TextLogStore(destination, shortSince.map(any -> source));
+        this.shortSince = shortSince;
         this.destination = destination;
         this.source = source;
         this.notices = notices;
@@ -71,7 +76,10 @@ final class TextLogFollower {
             collect(active, folder, now);
             return;
         }
-        List<Path> files = list();
+        List<Path> files = shortSince.isPresent() ? ofQuorum(source, shortSince.get()) : list(source);
+        if (files.isEmpty() && shortSince.isEmpty()) {
+            throw new IOException("it has no server.log, and no other text log of Kafka");
+        }
         seen.keySet().retainAll(Set.copyOf(files));
         if (collect(files, folder, now) && modified.equals(Files.getLastModifiedTime(source))) {
             // A rotation or a failure during the round could have hidden a log.
@@ -110,14 +118,20 @@ final class TextLogFollower {
         return NAME.matcher(log.getFileName().toString()).replaceFirst("$1$2");
     }
 
-    private List<Path> list() throws IOException {
-        try (Stream<Path> files = Files.list(source)) {
-            List<Path> logs = files.filter(file -> NAME.matcher(file.getFileName().toString()).matches()).sorted().toList();
-            if (logs.isEmpty()) {
-                throw new IOException("it has no server.log, and no other text log of Kafka");
-            }
-            return logs;
+    private static List<Path> list(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> NAME.matcher(file.getFileName().toString()).matches()).sorted().toList();
         }
+    }
+
+    /** The logs that can have lines about the quorum, and were written since a time. */
+    static List<Path> ofQuorum(Path folder, Instant since) throws IOException {
+        return list(folder).stream().filter(file -> OF_QUORUM.contains(family(file)) && Files.isRegularFile(file))
+            .filter(file -> file.toFile().lastModified() >= since.toEpochMilli()).toList();
+    }
+
+    static InputStream content(FileChannel channel, Path file) throws IOException {
+        return from(0, channel, file.getFileName().toString());
     }
 
     private Seen collect(Path file, String folder, Instant now) throws IOException {

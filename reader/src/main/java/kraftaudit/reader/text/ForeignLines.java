@@ -9,7 +9,7 @@ final class ForeignLines {
     private static final Pattern GC = Pattern.compile("(?:\\[[^\\]]{1,40}\\]){1,6}+ ");
     private static final Pattern GC_OF_JAVA_8 = Pattern.compile(": [0-9]+[.,][0-9]{3}: ");
     private static final Pattern UNCAUGHT = Pattern.compile("Exception in thread \"([^\"]{0,300})\" ");
-    private static final List<String> OF_JVM = List.of("Terminating due to java.lang.OutOfMemoryError",
+    static final List<String> OF_JVM = List.of("Terminating due to java.lang.OutOfMemoryError",
         "Aborting due to java.lang.OutOfMemoryError", "# There is insufficient memory for the Java Runtime Environment",
         "# A fatal error has been detected by the Java Runtime Environment", "Error occurred during initialization of VM",
         "Error: Could not create the Java Virtual Machine", "Error: Could not find or load main class",

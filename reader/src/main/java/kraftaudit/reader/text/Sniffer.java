@@ -148,7 +148,7 @@ public final class Sniffer {
     /** Whether an entry makes a file worth reading, although Kafka did not write it. */
     private static boolean isTelling(Entry entry) {
         return entry.origin() == Entry.Origin.GC || entry.origin() == Entry.Origin.SYSTEM
-            || entry.logger().equals(ScriptLines.LOGGER);
+            || entry.logger().equals(ScriptLines.LOGGER) || entry.logger().equals(ShortLog.OWN_LOGGER);
     }
 
     private static boolean isSystemLog(byte[] head) throws IOException {

@@ -224,7 +224,8 @@ class CollectorTest {
         node.write(folder.resolve("data"));
         now = now.plusSeconds(2);
         try (Collector collector = open(Optional.empty())) {
-            return collector.collect(now).stream().map(Notice::kind).toList();
+            return collector.collect(now).stream().filter(notice -> !notice.text().startsWith("found no text log"))
+                .map(Notice::kind).toList();
         }
     }
 

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -32,18 +34,14 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
      * @param quietLogger   a logger whose INFO lines about the quorum are missing from it
      * @param missedRecord  the first record that its controller took part in, and about which no line was found although the
      *                      file covers that time
+     * @param isShort       whether {@code collect} kept only its lines about the quorum, starts and stops
      */
     public record FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit,
-        Optional<String> failure, long unreadOfQuorum, Optional<String> quietLogger, Optional<MissedRecord> missedRecord) {
-        /** A file that shows every election and voter change that it should. */
-        public FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit, Optional<String> failure,
-            long unreadOfQuorum, Optional<String> quietLogger) {
-            this(name, lines, notUnderstood, shortened, overLimit, failure, unreadOfQuorum, quietLogger, Optional.empty());
-        }
-
+        Optional<String> failure, long unreadOfQuorum, Optional<String> quietLogger, Optional<MissedRecord> missedRecord,
+        boolean isShort) {
         /** A file that lacks no line about the quorum. */
         public FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit, Optional<String> failure) {
-            this(name, lines, notUnderstood, shortened, overLimit, failure, 0, Optional.empty());
+            this(name, lines, notUnderstood, shortened, overLimit, failure, 0, Optional.empty(), Optional.empty(), false);
         }
 
         /** Whether the lines that were not understood could hide trouble: they are more than a tenth, or about the quorum. */
@@ -60,6 +58,13 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
     public record MissedRecord(Kind kind, OptionalLong time) {
         /** What the lines would be about. */
         public enum Kind { ELECTION, VOTER_CHANGE, VOTERS_AT_START, END_OF_LEADERSHIP, ENDS_OF_LINES }
+    }
+
+    /** Without the nodes that have short logs. Those lack the errors that tell one cause of a failure from another. */
+    public TextLogs whole() {
+        Set<String> shortened = files.stream().filter(FileRead::isShort).map(FileRead::name).collect(Collectors.toSet());
+        return shortened.isEmpty() ? this
+            : new TextLogs(nodes.stream().filter(node -> node.files().stream().noneMatch(shortened::contains)).toList(), files);
     }
 
     /** The logs that name the id of a cluster. */

@@ -3,6 +3,7 @@ package kraftaudit.replay.lives;
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.reader.text.Entry;
+import kraftaudit.reader.text.ShortLog;
 
 /**
  * Finds the entries of one writer that a client could have forged. The coordinators print group ids and transactional ids as they
@@ -10,13 +11,11 @@ import kraftaudit.reader.text.Entry;
  * entries come after a coordinator's context, and a coordinator's logger follows them within the length of one id.
  */
 final class ClientText {
-    /** How the messages begin that the coordinators log for every partition, and that name no id. */
-    private static final List<String> WITHOUT_IDS = List.of("Elected as ", "Resigned as ", "Scheduling ", "Finished ", "Started ",
-        "Starting up", "Startup complete", "Shutting down", "Shutdown complete");
-
     private final List<Runnable> waiting = new ArrayList<>();
     /** The characters that an id can still have; negative outside of its reach. */
     private int left = -1;
+    /** Whether a short log says that the next entry was within the reach of an id. */
+    private boolean doubtsNext;
 
     /**
      * Takes the next entry.
@@ -28,6 +27,7 @@ final class ClientText {
         if (isInReach()) {
             withinReach(entry, burst);
         }
+        doubtsNext = entry.logger().equals(ShortLog.DOUBT_LOGGER);
         if (text > 0 && mayNameAnId(entry.message(), text)) {
             left = Entry.LONGEST_CLIENT_TEXT;
         }
@@ -42,28 +42,29 @@ final class ClientText {
 
     /** Whether the next entry begins where an id could still go on. */
     boolean isInReach() {
-        return left >= 0;
+        return left >= 0 || doubtsNext;
     }
 
     private void withinReach(Entry entry, Burst burst) {
         if (burst != null) {
             waiting.add(burst::doubt);
         }
-        if (entry.logger().contains(".coordinator.")) {
+        if (doubtsNext || entry.logger().contains(".coordinator.")) {
             waiting.forEach(Runnable::run);
             waiting.clear();
         }
-        left -= entry.length();
+        left = Math.max(-1, left - entry.length());
         if (left < 0) {
             waiting.clear();
         }
     }
 
     private static boolean mayNameAnId(String message, int text) {
-        if (!Entry.isOfCoordinator(message)) {
+        // A context without a node id is the name of a thread, such as [ShareGroupDLQSendThread].
+        if (!Entry.isOfCoordinator(message) || message.chars().limit(text).noneMatch(Character::isDigit)) {
             return false;
         }
-        for (String start : WITHOUT_IDS) {
+        for (String start : Entry.WITHOUT_IDS) {
             if (message.startsWith(start, text)) {
                 return false;
             }

@@ -17,6 +17,7 @@ import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.EntryReader;
 import kraftaudit.reader.text.Level;
+import kraftaudit.reader.text.ShortLog;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.reader.text.Thrown;
 import kraftaudit.reader.text.Writer;
@@ -53,6 +54,7 @@ public final class LogScanner {
     private final UnknownComplaints complaints = new UnknownComplaints();
     private final EventBudget budget;
     private final Map<RaftMessage, RaftMessage> raftMessages = new HashMap<>();
+    private boolean isShort;
     private int raftLines;
     private long overLimit;
     /** Entries about the quorum that were not understood, or not kept. */
@@ -88,8 +90,8 @@ public final class LogScanner {
         scanner.dropOtherPrograms();
         long notUnderstood = Math.min(tally.lines(), Math.max(tally.notUnderstood(), scanner.unreadOfQuorum));
         return new ScannedFile(new TextLogs.FileRead(name, tally.lines(), notUnderstood, tally.shortened(), scanner.overLimit,
-            tally.failure().map(SystemReason::of), Math.max(tally.unreadOfQuorum(), scanner.unreadOfQuorum), Optional.empty()),
-            List.copyOf(scanner.runs), tally.newestFirst());
+            tally.failure().map(SystemReason::of), Math.max(tally.unreadOfQuorum(), scanner.unreadOfQuorum), Optional.empty(),
+            Optional.empty(), scanner.isShort), List.copyOf(scanner.runs), tally.newestFirst());
     }
 
     /** A file that could not be opened. */
@@ -108,6 +110,10 @@ public final class LogScanner {
     private void accept(Entry next) {
         entry = next;
         stamp = next.stamp();
+        if (!stamp.isKnown() && next.logger().equals(ShortLog.OWN_LOGGER)) {
+            isShort = true;
+            return;
+        }
         switch (next.origin()) {
             case GC -> acceptCollector();
             case SYSTEM -> acceptSystem();

@@ -46,7 +46,7 @@ final class Trust {
             misread.add(read.name());
         }
         return new TextLogs.FileRead(read.name(), read.lines(), read.notUnderstood(), read.shortened(), read.overLimit(),
-            read.failure(), read.unreadOfQuorum(), quiet, record);
+            read.failure(), read.unreadOfQuorum(), quiet, record, read.isShort());
     }
 
     /** Whether its lines about the quorum count. Those of a quiet run would seem to cover its time. */

@@ -75,8 +75,8 @@ public final class Absences {
     /** @param undone the times whose records a restore has taken back */
     public static Absences of(CaptureHistory history, TextLogs logs, Map<Integer, Long> retired, Map<Integer, Long> renewed,
         List<Interval> undone) {
-        return new Absences(history.main().map(main -> Term.of(history, main)).orElse(List.of()), logs, Sighting.of(history),
-            retired, renewed, undone);
+        return new Absences(history.main().map(main -> Term.of(history, main)).orElse(List.of()), logs.whole(),
+            Sighting.of(history), retired, renewed, undone);
     }
 
     /** An absence ends when its node is renewed, or removed for good. One that begins after a removal is none. */

@@ -55,6 +55,10 @@ public sealed interface RaftMessage {
     record Followed(int epoch, List<Integer> voters, long fetchTimeout) implements RaftMessage {
     }
 
+    /** It runs with this controller.quorum.fetch.timeout.ms. A short log has this line in place of the dump of settings. */
+    record Configured(long fetchTimeout) implements RaftMessage {
+    }
+
     /** As the leader, it resigns, because only these voters have fetched for this many milliseconds. */
     record LacksMajority(long millis, List<Integer> fetched) implements RaftMessage {
     }

@@ -295,6 +295,9 @@ public final class LogWords {
         }
         filesByQuietLogger(files).forEach((logger, names) -> shown.add("the voter changes and elections in " + names
             + " (set the logger " + logger + " to INFO)"));
+        if (files.stream().anyMatch(TextLogs.FileRead::isShort)) {
+            shown.add("the errors and warnings that collect left out of the text logs (it keeps them with --logs)");
+        }
         return shown;
     }
 
