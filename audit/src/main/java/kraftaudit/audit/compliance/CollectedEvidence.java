@@ -66,8 +66,7 @@ final class CollectedEvidence {
             Path file = report.files().files().get(i).path();
             report.files().before().get(i).sha256().ifPresent(hash -> hashes.put(file, hash));
         }
-        return new Inventory(report.capture(), cluster.copies().stream().map(CopyHistory::scan).toList(),
-            hashes.isEmpty() ? Optional.empty() : Optional.of(hashes));
+        return new Inventory(report.capture(), cluster.copies().stream().map(CopyHistory::scan).toList(), hashes);
     }
 
     List<Ruling> objections(Extents log) throws IOException {
@@ -103,8 +102,9 @@ final class CollectedEvidence {
             case FILE_GONE -> "The collected file " + fault.name() + " is missing.";
             case SHORTER -> "The file " + fault.name() + " is shorter than when it was collected.";
             case CHANGED -> "The file " + fault.name() + " has changed since its month was sealed.";
+            case UNREADABLE -> "The sealed file " + fault.name() + " could not be read.";
             case DAMAGED -> "The collector's list " + fault.name() + " is damaged.";
-            case MONTH_GONE -> "The month " + fault.name() + " is missing, although an earlier one is there.";
+            case MONTH_GONE -> "The month " + fault.name() + " is missing.";
         };
     }
 
@@ -142,8 +142,7 @@ final class CollectedEvidence {
         long until = period.coverage().inclusive(period.coverage().until());
         List<Seal> seals = inventory.seals(from, until);
         if (!seals.isEmpty()) {
-            sentences.add("The " + (inventory.comparedHashes() ? "hashes" : "lengths") + " of the sealed files match "
-                + Names.count(seals.size(), "seal") + ".");
+            sentences.add("The hashes of the sealed files match " + Names.count(seals.size(), "seal") + ".");
         }
         List<String> late = seals.stream().filter(Seal::isLate).map(seal -> seal.month().toString()).distinct().sorted().toList();
         if (!late.isEmpty()) {
@@ -158,10 +157,6 @@ final class CollectedEvidence {
         List<String> unsealed = inventory.unsealed(from, until);
         if (!unsealed.isEmpty()) {
             sentences.add(Names.some(unsealed.stream()) + Names.verb(unsealed.size(), "has", "have") + " no seal.");
-        }
-        List<String> leftOut = inventory.leftOut(from, until);
-        if (!leftOut.isEmpty()) {
-            sentences.add("The copies do not include " + Names.some(leftOut.stream()) + ".");
         }
         cluster.copies().stream().filter(this::hasZerosThatKafkaCut).map(copy -> copy.id().name())
             .filter(name -> files.ofCopy(name).overlaps(period.period().extent()))

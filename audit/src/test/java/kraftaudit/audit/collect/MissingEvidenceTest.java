@@ -59,7 +59,7 @@ class MissingEvidenceTest {
         assertVerdict("INCOMPLETE", month, evidence.relativize(segment) + " is shorter");
         Utils.delete(find(home + ".*-truncated").toFile());
         assertVerdict("INCOMPLETE", month, "-truncated is missing");
-        assertVerdict("PASS", "2024-03", "lengths of the sealed files match 3 seals");
+        assertVerdict("PASS", "2024-03", "hashes of the sealed files match 3 seals");
         Files.delete(evidence.resolve(home).resolve("kraft-audit-journal.txt"));
         assertVerdict("INCOMPLETE", month, "kraft-audit-journal.txt is missing");
     }
@@ -91,11 +91,20 @@ class MissingEvidenceTest {
     }
 
     @Test
+    void aSealedFileIsComparedByItsHashWithoutOutput() throws Exception {
+        Path notes = all("host3/2024-03/node3/[^/]+/kraft-audit-collect.txt").get(0);
+        Files.writeString(notes, Files.readString(notes).replace("lock unknown", "lock unknowN"));
+        assertVerdict("INCOMPLETE", "2024-03", "kraft-audit-collect.txt has changed since its month was sealed");
+    }
+
+    @Test
     void oldMonthsMayBeDeletedButAHoleIsNamed() throws Exception {
         Utils.delete(find("host1/2024-02").toFile());
         assertVerdict("INCOMPLETE", "2024-02", "host1/2024-02 is missing");
         Utils.delete(find("host1/2024-01").toFile());
-        assertVerdict("PASS", "2024-02", "The copies do not include host1/2024-02.");
+        assertVerdict("INCOMPLETE", "2024-02", "host1/2024-02 is missing");
+        assertVerdict("INCOMPLETE", "2024-01", "host1/2024-02 is missing");
+        assertVerdict("PASS", "2024-03", "whole period");
         for (Path month : all("host./2024-0[12]")) {
             Utils.delete(month.toFile());
         }

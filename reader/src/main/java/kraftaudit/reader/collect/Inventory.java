@@ -8,7 +8,6 @@ import java.time.YearMonth;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +22,7 @@ import kraftaudit.reader.stored.StoredFiles;
 
 /** Compares the collected months of a capture with their journals and seals. */
 public final class Inventory {
-    private final Optional<Map<Path, String>> hashes;
+    private final Map<Path, Optional<String>> hashes;
     private final List<CollectedMonth> months;
     /** The folders that were given with the collector's own files, and so are no selection of months. */
     private final Set<Path> wholeFolders;
@@ -32,10 +31,10 @@ public final class Inventory {
     private final Map<String, Span> added = new TreeMap<>();
 
     public enum Kind {
-        COPY_GONE, FILE_GONE, SHORTER, CHANGED,
+        COPY_GONE, FILE_GONE, SHORTER, CHANGED, UNREADABLE,
         /** A journal or a seal cannot be parsed. */
         DAMAGED,
-        /** A month is gone, although an earlier one of its collector is there. */
+        /** A month is gone, although an earlier one of its collector, or the same time from another collector, is there. */
         MONTH_GONE
     }
 
@@ -67,10 +66,12 @@ public final class Inventory {
     public record Fault(Kind kind, String name, String shownBy, Span span) {
     }
 
-    /** @param hashes those that were computed while the capture was read; without them, only lengths are compared */
-    public Inventory(Capture capture, List<DirectoryScan> copies, Optional<Map<Path, String>> hashes) throws IOException {
-        this.hashes = hashes;
+    /** @param known the hashes that were computed while the capture was read; the other sealed files are hashed now */
+    public Inventory(Capture capture, List<DirectoryScan> copies, Map<Path, String> known) throws IOException {
         months = CollectedMonth.in(capture);
+        hashes = months.stream().flatMap(month -> month.seal().stream().flatMap(seal -> seal.files().stream())
+                .map(entry -> month.folder().resolve(entry.name()))).distinct().toList().parallelStream()
+            .collect(Collectors.toConcurrentMap(file -> file, file -> Optional.ofNullable(known.get(file)).or(() -> hash(file))));
         wholeFolders = capture.others().stream().map(CapturedFile::path)
             .filter(path -> path.endsWith(StoredFiles.COLLECTOR_WORK_FOLDER)).map(Path::getParent).collect(Collectors.toSet());
         for (CollectedMonth month : months) {
@@ -98,13 +99,6 @@ public final class Inventory {
     /** The files that were put into the months of a time after those were sealed. */
     public List<String> added(long from, long until) {
         return added.keySet().stream().filter(name -> added.get(name).overlaps(from, until)).toList();
-    }
-
-    /** The old months within a time that one collector had and that are not here, although other collectors' are. */
-    public List<String> leftOut(long from, long until) {
-        return months.stream().flatMap(month -> month.links().stream().map(Seal.Link::month)
-            .filter(other -> isGiven(other) && Span.of(other).overlaps(from, until))
-            .filter(other -> monthsBeside(month).noneMatch(other::equals)).map(month::nameOf)).distinct().toList();
     }
 
     /** The months that ended within a time and have a journal, but no seal. */
@@ -138,10 +132,6 @@ public final class Inventory {
         }
     }
 
-    public boolean comparedHashes() {
-        return hashes.isPresent();
-    }
-
     /** Whether a file is a journal, which grows while its collector runs. */
     public static boolean isJournal(CapturedFile file) {
         return file.ownName().equals(Journal.FILE);
@@ -167,10 +157,9 @@ public final class Inventory {
             add(Kind.DAMAGED, month, Seal.FILE, Seal.FILE);
         }
         for (Seal.Entry entry : month.seal().map(Seal::files).orElse(List.of())) {
-            Path file = month.folder().resolve(entry.name());
-            if (hasAtLeast(month, entry.name(), entry.length(), Seal.FILE)
-                && (Files.size(file) > entry.length() || hashes.isPresent() && !hashOf(file).equals(entry.sha256()))) {
-                add(Kind.CHANGED, month, entry.name(), Seal.FILE);
+            Optional<String> hash = hashes.get(month.folder().resolve(entry.name()));
+            if (hasAtLeast(month, entry.name(), entry.length(), Seal.FILE) && !hash.equals(Optional.of(entry.sha256()))) {
+                add(hash.isEmpty() ? Kind.UNREADABLE : Kind.CHANGED, month, entry.name(), Seal.FILE);
             }
         }
     }
@@ -188,25 +177,30 @@ public final class Inventory {
         }
     }
 
-    private String hashOf(Path file) throws IOException {
-        String known = hashes.orElseThrow().get(file);
-        return known == null ? Hashes.sha256(file, bytes -> { }) : known;
+    private static Optional<String> hash(Path file) {
+        try {
+            return Files.isRegularFile(file) ? Optional.of(Hashes.sha256(file, bytes -> { })) : Optional.empty();
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
     }
 
-    /** The oldest months may be deleted, and those that were not given are not examined. */
+    /** The oldest months may be deleted, but only for all collectors. A lost change can show in the folder of just one. */
     private void compareChain(CollectedMonth month) {
-        NavigableMap<YearMonth, CollectedMonth> siblings = new TreeMap<>();
+        Map<YearMonth, CollectedMonth> siblings = new TreeMap<>();
         months.stream().filter(other -> Objects.equals(other.folder().getParent(), month.folder().getParent()))
             .forEach(other -> Months.named(other.folder()).ifPresent(name -> siblings.put(name, other)));
         for (Seal.Link link : month.links()) {
             String shownBy = month.prefix() + (month.journal().seals().contains(link) ? Journal.FILE : Seal.FILE);
             CollectedMonth earlier = siblings.get(link.month());
-            YearMonth before = siblings.lowerKey(link.month());
             if (earlier != null && !earlier.list().map(Seal::hashOf).equals(Optional.of(link.sha256()))) {
                 Kind kind = earlier.list().isEmpty() ? Kind.FILE_GONE : Kind.CHANGED;
                 add(new Fault(kind, earlier.prefix() + Seal.FILE, shownBy, earlier.spanOf(Seal.FILE)));
-            } else if (earlier == null && before != null) {
-                Span hole = Span.of(before.plusMonths(1)).with(Span.of(link.month()));
+            } else if (earlier == null && monthsBeside(month).noneMatch(link.month()::equals) && months.stream()
+                .flatMap(other -> other.month().stream()).anyMatch(other -> !other.isAfter(link.month()))) {
+                long first = monthsBeside(month).filter(link.month()::isAfter).mapToLong(other -> Span.of(other).last() + 1).max()
+                    .orElse(Long.MIN_VALUE);
+                Span hole = new Span(first, Span.of(link.month()).last());
                 add(new Fault(Kind.MONTH_GONE, month.nameOf(link.month()), shownBy, hole));
             }
         }

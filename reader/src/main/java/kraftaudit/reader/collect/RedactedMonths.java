@@ -54,7 +54,7 @@ public final class RedactedMonths {
         for (CollectedMonth month : months) {
             journals.put(month.folder(), Journal.text(month.folder()));
         }
-        faults = new Inventory(capture, List.of(), Optional.of(Map.of())).faults();
+        faults = new Inventory(capture, List.of(), Map.of()).faults();
     }
 
     public boolean isEmpty() {
