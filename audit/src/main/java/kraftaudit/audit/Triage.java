@@ -1,11 +1,13 @@
 package kraftaudit.audit;
 
 import java.util.List;
-import kraftaudit.replay.crash.Step;
 import java.util.Map;
 import java.util.Optional;
+import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.crash.Step;
 
 /**
  * What is wrong with a capture and what to do about it. Every output prints this value, and none ranks or advises on its own.
@@ -58,6 +60,14 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
     /** The diagnoses that hold whether the cluster is running or has crashed. */
     public List<Diagnosis> certain() {
         return diagnoses.stream().filter(diagnosis -> question.filter(asked -> asked == diagnosis).isEmpty()).toList();
+    }
+
+    /** Whether something is at risk or worse, the plan warns not to start a node, or no metadata log was examined. */
+    public boolean needsAttention() {
+        List<Examined> logs = examined.stream().filter(one -> one.source() == Examined.Source.METADATA_LOG).toList();
+        return urgency().filter(Urgency::isPressing).isPresent() || question.isPresent()
+            || plan.stream().anyMatch(step -> step.action().equals(Action.Type.HOLD.name()))
+            || !logs.isEmpty() && logs.stream().allMatch(one -> one.extent() == Coverage.Extent.NOT_EXAMINED);
     }
 
     /** That of the first diagnosis. */

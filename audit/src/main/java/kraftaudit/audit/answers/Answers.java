@@ -183,7 +183,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
 
     /** How bad the headline is; empty if all is well. What asks for action is trouble, even if its findings are notes. */
     public Optional<Severity> tone() {
-        if (triage.urgency().filter(Urgency::isPressing).isPresent() && !worst.equals(Optional.of(Severity.VIOLATION))) {
+        if (triage.needsAttention() && !worst.equals(Optional.of(Severity.VIOLATION))) {
             return Optional.of(Severity.IRREGULAR);
         }
         return worst.or(() -> isAllClear() ? Optional.empty() : Optional.of(Severity.NOTE));

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
@@ -122,10 +122,11 @@ final class AuditCommand extends CaptureCommand {
     @Mixin
     private PeriodOptions period = new PeriodOptions();
 
-    @Option(names = "--fail-on", paramLabel = "SEVERITY", defaultValue = "irregular",
+    @Option(names = "--fail-on", paramLabel = "SEVERITY",
         description = "exit 1 for findings of this severity and above, or for diagnoses of this urgency and above: "
-            + "${COMPLETION-CANDIDATES} (default irregular)")
-    private AuditThreshold failOn = AuditThreshold.IRREGULAR;
+            + "${COMPLETION-CANDIDATES} (by default for irregular and at-risk, for a warning not to start, and if nothing was "
+            + "examined)")
+    private Optional<AuditThreshold> failOn = Optional.empty();
 
     @Mixin
     private EvidenceOptions evidence = new EvidenceOptions();
@@ -237,7 +238,7 @@ final class AuditCommand extends CaptureCommand {
         CaptureInput capture = load(CaptureFinder.findGiven(archives.given(paths)), settings, writing.isPresent());
         PeriodTables chosen = chosen(capture);
         AuditReport report = Rules.check(chosen.narrowed());
-        int code = exitCode(chosen, report);
+        int code = exitCode(chosen, report, () -> Answers.of(report));
         if (writing.isEmpty()) {
             return new Audited(report, code, "", chosen.sections(), List.of());
         }
@@ -339,45 +340,35 @@ final class AuditCommand extends CaptureCommand {
             SettingsAlone alone = SettingsAlone.of(capture, upgrade.flatMap(Release::parse));
             print(format == Format.JSON ? json(alone.document())
                 : WithoutDirectories.text(capture, alone, period, details, output().style()));
-            if (alone.nodes().isEmpty() || !isGiven("--fail-on")) {
+            if (alone.nodes().isEmpty() || failOn.isEmpty()) {
                 return ExitCode.INPUT;
             }
-            return evidence.isGiven() || failOn.isReachedBy(alone.worst()) ? ExitCode.FINDINGS : ExitCode.NOTHING;
+            return evidence.isGiven() || failOn.get().isReachedBy(alone.worst()) ? ExitCode.FINDINGS : ExitCode.NOTHING;
         }
         PeriodTables chosen = chosen(capture);
         AuditReport report = Rules.check(chosen.narrowed());
+        Optional<Answers> shown = Optional.of(report).filter(any -> format == Format.TEXT)
+            .map(any -> Answers.of(report, PlanFolder.nameIsTaken()));
         print(switch (format) {
-            case TEXT -> text(report);
+            case TEXT -> text(report, shown.orElseThrow());
             case CSV -> AuditCsv.render(report, output().csvRaw());
             case JSON -> json(Documents.audit(report, readingOptions()));
             case SARIF -> Sarif.render(report, readingOptions());
         });
-        return exitCode(chosen, report);
+        return exitCode(chosen, report, () -> shown.orElseGet(() -> Answers.of(report)));
     }
 
-    private String text(AuditReport report) throws WrongUsage {
+    private String text(AuditReport report, Answers answers) throws WrongUsage {
         String paths = NextCommand.paths(input().paths(), readingOptions());
-        Answers answers = Answers.of(report, PlanFolder.nameIsTaken());
         return details ? AuditText.render(report, answers, paths, output().style())
             : AnswersText.render(answers, paths, output().style());
     }
 
-    private int exitCode(PeriodTables chosen, AuditReport report) throws IOException {
+    private int exitCode(PeriodTables chosen, AuditReport report, Supplier<Answers> answers) throws IOException {
         List<String> unmet = evidence.unmet(chosen, report, period.request(), started);
         tellOfMissing(unmet);
         tellOfMissing(evidence.warnings(report, started));
-        int code = exitCode(report, failOn);
+        int code = ExitCode.of(report, failOn, answers);
         return code == ExitCode.NOTHING && !unmet.isEmpty() ? ExitCode.FINDINGS : code;
-    }
-
-    /** The most serious reason decides: a rule that failed itself, then a capture without a readable log, then findings. */
-    static int exitCode(AuditReport report, AuditThreshold failOn) {
-        if (report.hasDefect()) {
-            return ExitCode.FAULT;
-        }
-        if (lacksEveryLog(report.clusters().stream().map(ClusterReport::cluster).toList())) {
-            return ExitCode.INPUT;
-        }
-        return failOn.isReachedBy(report) ? ExitCode.FINDINGS : ExitCode.NOTHING;
     }
 }

@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Urgency;
@@ -16,11 +17,11 @@ enum AuditThreshold {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    boolean isReachedBy(AuditReport report) {
+    boolean isReachedBy(AuditReport report, Supplier<Answers> answers) {
         if (compareTo(NEVER) <= 0) {
             return isReachedBy(report.worst());
         }
-        return Answers.of(report).triage().diagnoses().stream()
+        return answers.get().triage().diagnoses().stream()
             .anyMatch(diagnosis -> diagnosis.urgency().compareTo(Urgency.valueOf(name())) <= 0);
     }
 

@@ -1,7 +1,11 @@
 package kraftaudit.audit.cli;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.Compliance;
 
 /** Exit codes of every command. */
@@ -22,7 +26,23 @@ public final class ExitCode {
 
     /** The exit code of {@code audit} without {@code --fail-on}. */
     public static int of(AuditReport report) {
-        return AuditCommand.exitCode(report, AuditThreshold.IRREGULAR);
+        return of(report, Optional.empty(), () -> Answers.of(report));
+    }
+
+    /**
+     * The most serious reason decides: a rule that failed itself, then a capture without a readable log, then the findings.
+     * Unless {@code --fail-on} was given, the code follows the headline too.
+     */
+    static int of(AuditReport report, Optional<AuditThreshold> failOn, Supplier<Answers> answers) {
+        if (report.hasDefect()) {
+            return FAULT;
+        }
+        if (CaptureCommand.lacksEveryLog(report.clusters().stream().map(ClusterReport::cluster).toList())) {
+            return INPUT;
+        }
+        boolean fails = failOn.orElse(AuditThreshold.IRREGULAR).isReachedBy(report, answers)
+            || failOn.isEmpty() && answers.get().triage().needsAttention();
+        return fails ? FINDINGS : NOTHING;
     }
 
     /** The exit code of {@code check} for one capture. */

@@ -3,9 +3,13 @@ package kraftaudit.audit.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
@@ -15,12 +19,16 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.report.AuditText;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Exit codes for findings of each severity, and for a rule that fails itself, which no input can cause. */
 class AuditExitCodeTest {
@@ -44,13 +52,39 @@ class AuditExitCodeTest {
         return new Outcome.Broken(List.of(new Finding(rule, severity, Where.nowhere(), "subject", "this", "that")), 1, "");
     }
 
+    private static int exitCode(AuditReport report, AuditThreshold failOn) {
+        return ExitCode.of(report, Optional.of(failOn), () -> Answers.of(report));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lost-voter-change, --quiet, LOST", "reconfiguration, --since=2027-01-01, was not examined",
+        "emergencies/power-loss.tar.xz, --quiet, do not start"})
+    void byDefaultTheCodeFollowsTheHeadline(String sample, String option, String headline, @TempDir Path folder) throws Exception {
+        String path = Samples.all().resolve(sample).toString();
+        Ran ran = Ran.run("audit", option, path);
+        assertTrue(ran.flat().toLowerCase(Locale.ROOT).contains(headline.toLowerCase(Locale.ROOT)), ran.out());
+        assertEquals(1, ran.code());
+        assertEquals(1, Ran.run("audit", "--format", "csv", option, path).code());
+        assertEquals(1, Ran.run("audit", "--output", folder.resolve("case").toString(), option, path).code());
+        assertEquals(1, new ObjectMapper().readTree(folder.resolve("case/manifest.json").toFile()).get("exitCode").asInt());
+        assertEquals(0, Ran.run("audit", "--fail-on", "never", option, path).code());
+    }
+
+    @Test
+    void aLostChangeIsOnlyANoteButFailsEachAndTheWindow(@TempDir Path fleet) throws Exception {
+        Samples.copy(Samples.folder("lost-voter-change"), fleet.resolve("lost"));
+        assertEquals(0, Ran.run("audit", "--fail-on", "irregular", fleet.toString()).code());
+        assertEquals(1, Ran.run("audit", "--each", fleet.toString()).code());
+        assertEquals(1, ExitCode.of(Rules.check(Pipe.load(List.of(fleet), Pipe.Settings.defaults()))));
+    }
+
     @Test
     void aRuleThatFailedIsTheToolsOwnFault() throws Exception {
         AuditReport report = with(new Outcome.Undecided("rule V04 itself failed: java.lang.IllegalStateException: of all things",
             true),
             broken(Severity.VIOLATION));
-        assertEquals(70, AuditCommand.exitCode(report, AuditThreshold.IRREGULAR));
-        assertEquals(70, AuditCommand.exitCode(report, AuditThreshold.NEVER));
+        assertEquals(70, exitCode(report, AuditThreshold.IRREGULAR));
+        assertEquals(70, exitCode(report, AuditThreshold.NEVER));
         String text = AuditText.render(report, "COPIES", Style.PLAIN);
         assertTrue(text.contains("V04  undecided"), text);
         assertTrue(text.contains("rule V04 itself failed"), text);
@@ -60,16 +94,16 @@ class AuditExitCodeTest {
 
     @Test
     void undecidedIsNotAFinding() throws Exception {
-        assertEquals(0, AuditCommand.exitCode(with(new Outcome.Undecided("damage", false)), AuditThreshold.NOTE));
+        assertEquals(0, exitCode(with(new Outcome.Undecided("damage", false)), AuditThreshold.NOTE));
     }
 
     @Test
     void severitiesAgainstTheThreshold() throws Exception {
-        assertEquals(0, AuditCommand.exitCode(with(broken(Severity.NOTE)), AuditThreshold.IRREGULAR));
-        assertEquals(1, AuditCommand.exitCode(with(broken(Severity.NOTE)), AuditThreshold.NOTE));
-        assertEquals(1, AuditCommand.exitCode(with(broken(Severity.IRREGULAR)), AuditThreshold.IRREGULAR));
-        assertEquals(0, AuditCommand.exitCode(with(broken(Severity.IRREGULAR)), AuditThreshold.VIOLATION));
-        assertEquals(1, AuditCommand.exitCode(with(broken(Severity.VIOLATION)), AuditThreshold.VIOLATION));
-        assertEquals(0, AuditCommand.exitCode(with(broken(Severity.VIOLATION)), AuditThreshold.NEVER));
+        assertEquals(0, exitCode(with(broken(Severity.NOTE)), AuditThreshold.IRREGULAR));
+        assertEquals(1, exitCode(with(broken(Severity.NOTE)), AuditThreshold.NOTE));
+        assertEquals(1, exitCode(with(broken(Severity.IRREGULAR)), AuditThreshold.IRREGULAR));
+        assertEquals(0, exitCode(with(broken(Severity.IRREGULAR)), AuditThreshold.VIOLATION));
+        assertEquals(1, exitCode(with(broken(Severity.VIOLATION)), AuditThreshold.VIOLATION));
+        assertEquals(0, exitCode(with(broken(Severity.VIOLATION)), AuditThreshold.NEVER));
     }
 }
