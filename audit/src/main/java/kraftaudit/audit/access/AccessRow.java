@@ -37,15 +37,12 @@ public record AccessRow(int schemaVersion, String clusterId, String principal, S
     public static AccessRow of(String clusterId, AccessSpan span) {
         AccessRequest request = span.request();
         Ruling ruling = span.ruling();
-        // The default has a row of its own, and `because` names it.
-        List<Ruling.Condition> conditions = ruling.conditions().stream()
-            .filter(condition -> condition != Ruling.Condition.CLUSTER_DEFAULT_UNKNOWN).toList();
         return new AccessRow(Documents.SCHEMA_VERSION, clusterId, request.principal(), request.host(),
             request.resource().type().toString(), request.resource().name(), request.operation(), ruling.decision(),
             Times.iso(span.from().time()), span.until().flatMap(point -> Times.iso(point.time())),
-            AccessWords.because(span, true), request.resource().match(), span.from().highWatermark(),
+            AccessWords.because(span), request.resource().match(), span.from().highWatermark(),
             span.until().stream().mapToLong(AccessSpan.Point::highWatermark).findFirst(), span.status(), ruling.reason(),
-            conditions, ruling.acls().stream().map(acl -> new DecidingAcl(acl.id().toString(),
+            ruling.conditions(), ruling.acls().stream().map(acl -> new DecidingAcl(acl.id().toString(),
                 acl.created().checkpoint() ? OptionalLong.empty() : OptionalLong.of(acl.created().offset()))).toList());
     }
 

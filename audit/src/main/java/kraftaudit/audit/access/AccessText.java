@@ -80,7 +80,7 @@ public final class AccessText {
             : ", " + TimeWords.period(from, until) + " (" + TimeWords.lasted(Math.max(0, until - from)) + ")";
         String who = span.request().principal();
         return new Line(span.ruling().decision(), (who.equals(Acl.EVERYBODY) ? "everybody else (User:*)" : who)
-            + AclWords.from(span.request().host()), when, AccessWords.because(span, false));
+            + AclWords.from(span.request().host()), when, AccessWords.because(span));
     }
 
     private List<String> notes(ClusterAccess access) {

@@ -19,8 +19,7 @@ final class AccessWords {
     private AccessWords() {
     }
 
-    /** @param settings whether to name the conditions that are the same for a whole cluster */
-    static String because(AccessSpan span, boolean settings) {
+    static String because(AccessSpan span) {
         Ruling ruling = span.ruling();
         List<String> parts = new ArrayList<>();
         boolean blind = ruling.conditions().contains(Ruling.Condition.MISSING_LOG);
@@ -33,9 +32,7 @@ final class AccessWords {
             parts.add("except for " + acls(ruling.exceptions())
                 + (hidden ? ": without DESCRIBE, messages can be deleted, but not the topic" : ""));
         }
-        ruling.conditions().stream().filter(condition -> settings || condition != Ruling.Condition.SUPER_USERS_UNKNOWN
-            && condition != Ruling.Condition.OTHER_AUTHORIZER && condition != Ruling.Condition.CLUSTER_DEFAULT_UNKNOWN)
-            .map(AccessWords::condition).forEach(parts::add);
+        ruling.conditions().stream().map(AccessWords::condition).forEach(parts::add);
         span.status().filter(status -> status != Status.PROVEN)
             .ifPresent(status -> parts.add("if the record that made this change was committed (" + status + ")"));
         return String.join("; ", parts);

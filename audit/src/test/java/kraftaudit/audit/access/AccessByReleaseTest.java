@@ -92,7 +92,7 @@ class AccessByReleaseTest {
         register(log, 2, MetadataVersion.latestProduction());
         Path file = Files.write(folder.resolve("00000000000000000000.log"), bytes.toByteArray());
         Ran ran = Ran.run("access", "--format", "csv", "--since", "3", "--topic", "net", "--operation", "write",
-            "--principal", "a", "--host", "192.0.2.7", file.toString());
+            "--principal", "a", "--host", "192.0.2.7", "--super-users=", file.toString());
         assertEquals(List.of("DENIED", "UNDECIDED", "ALLOWED"), ran.csv().stream().map(row -> row.get("decision")).toList());
     }
 

@@ -40,13 +40,16 @@ class AccessCommandTest {
     void whoCanReadOrders() throws Exception {
         assertEquals(List.of("User:* * DENIED", "User:alice * DENIED", "User:bob * ALLOWED", "User:gina 192.0.2.0/24 ALLOWED",
                 "User:spiffe://example.test/app * ALLOWED"),
-            rows(ACLS, "access --topic orders --operation Read", "principal", "host", "decision"));
+            rows(ACLS, "access --topic orders --operation Read --super-users= --allow-everyone false", "principal", "host",
+                "decision"));
     }
 
     @ParameterizedTest
-    @CsvSource({"alice, DENIED SUPER_USERS_UNKNOWN", "alice --at 52, ALLOWED", "alice --super-users User:alice, ALLOWED",
-        "frank --super-users=, DENIED", "bo --super-users=, DENIED", "spiffe://example.test/app, ALLOWED",
-        "gina --host 192.0.2.9, ALLOWED", "gina --host 192.0.3.9 --super-users=, DENIED",
+    @CsvSource({"alice --allow-everyone false, UNDECIDED SUPER_USERS_UNKNOWN", "alice --at 52, ALLOWED",
+        "alice --super-users User:alice, ALLOWED", "frank --super-users=, UNDECIDED CLUSTER_DEFAULT_UNKNOWN",
+        "frank --super-users= --allow-everyone false, DENIED", "bo --super-users= --allow-everyone false, DENIED",
+        "spiffe://example.test/app, ALLOWED", "gina --host 192.0.2.9, ALLOWED",
+        "gina --host 192.0.3.9 --super-users= --allow-everyone false, DENIED",
         "bob --at 40 --super-users=, UNDECIDED", "bob --at 40 --allow-everyone true, ALLOWED",
         "bob --at 2030-01-01, UNDECIDED MISSING_LOG"})
     void oneQuestionHasOneAnswer(String who, String answer) throws Exception {

@@ -45,7 +45,7 @@ final class ClusterRights {
         if (cluster.reason() == Ruling.Reason.OPEN_BY_DEFAULT) {
             return new Ruling(Ruling.Reason.CLUSTER_OPEN_BY_DEFAULT, topic.acls(), List.of(), List.of());
         }
-        return topic.with(cluster.reason() == Ruling.Reason.UNKNOWN_DEFAULT && topic.decision() == Decision.DENIED,
+        return topic.with(cluster.reason() == Ruling.Reason.UNKNOWN_DEFAULT && topic.unconditional() == Decision.DENIED,
             Ruling.Condition.CLUSTER_DEFAULT_UNKNOWN);
     }
 }

@@ -49,11 +49,11 @@ public record Ruling(Reason reason, List<Acl> acls, List<Acl> exceptions, List<C
     /** What an answer depends on. */
     public enum Condition {
         /** Nothing says who the super users are. */
-        SUPER_USERS_UNKNOWN(false),
+        SUPER_USERS_UNKNOWN(true),
         /** Only some nodes or captures list the principal as a super user. */
         SOMETIMES_SUPER_USER(true),
         /** A server.properties names no authorizer or another one, so ACLs may not be what decides. */
-        OTHER_AUTHORIZER(false),
+        OTHER_AUTHORIZER(true),
         /** An ACL exists of which only the id is known, or a record could not be read that may be one. */
         UNKNOWN_ACL(true),
         /** No copy shows the ACLs of this time. */
@@ -61,7 +61,7 @@ public record Ruling(Reason reason, List<Acl> acls, List<Acl> exceptions, List<C
         /** Another quorum committed other records. */
         SPLIT_QUORUM(false),
         /** The cluster has no ACL, so {@code allow.everyone.if.no.acl.found} would allow this on every topic. */
-        CLUSTER_DEFAULT_UNKNOWN(false),
+        CLUSTER_DEFAULT_UNKNOWN(true),
         /** An ACL for a network would decide otherwise, but the nodes run a release before 4.4. */
         NETWORK_IGNORED(false),
         /** An ACL for a network decides this on Kafka 4.4, and not all nodes are known to run the same release. */
@@ -80,6 +80,11 @@ public record Ruling(Reason reason, List<Acl> acls, List<Acl> exceptions, List<C
 
     public Decision decision() {
         return conditions.stream().anyMatch(condition -> condition.undecided) ? Decision.UNDECIDED : reason.decision;
+    }
+
+    /** The decision of the ACLs and the default, whatever the conditions are. */
+    Decision unconditional() {
+        return reason.decision;
     }
 
     Ruling with(boolean applies, Condition condition) {

@@ -116,7 +116,7 @@ public final class Stages {
             return withNetworks;
         }
         Ruling without = decide(asked, onCluster, authorizer, stage, false);
-        boolean differs = without.decision() != withNetworks.decision();
+        boolean differs = without.unconditional() != withNetworks.unconditional();
         if (support == NetworkSupport.NO_NODE) {
             return without.with(differs && without.reason() != Ruling.Reason.IMPOSSIBLE_HOST, Ruling.Condition.NETWORK_IGNORED);
         }
