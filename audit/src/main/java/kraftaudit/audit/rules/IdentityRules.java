@@ -100,7 +100,7 @@ final class IdentityRules {
     static <T> void readings(ClusterInput input, Verdict verdict, Function<DirectoryScan, Optional<FileReading<T>>> file,
                                      Severity severity, String none) {
         for (FormattedIds.Node node : FormattedIds.nodes(input.cluster())) {
-            file.apply(node.scan()).ifPresent(reading -> {
+            file.apply(node.scan()).filter(reading -> !reading.isDenied()).ifPresent(reading -> {
                 verdict.examined();
                 for (FileReading.Oddity oddity : reading.oddities()) {
                     String name = reading.file().ownName();

@@ -3,6 +3,7 @@ package kraftaudit.audit.rules;
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 
+import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.English;
@@ -35,6 +37,7 @@ import kraftaudit.reader.collect.Inventory;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -68,6 +71,9 @@ public final class MissingFiles {
                             expected(failure.file()), failure.reason());
                     }
                 }
+                Stream.of(node.scan().metaProperties(), node.scan().quorumState(), node.scan().leaderEpochs(),
+                        node.scan().partitionMetadata(), node.scan().cleanShutdown()).flatMap(Optional::stream)
+                    .filter(FileReading::isDenied).forEach(file -> denied(node.id().name(), file, verdict));
                 node.scan().notCopied().forEach(name -> verdict.broken(Where.copy(node.id().name()), name, "",
                     "the node had it, but it is missing or incomplete in the archive of collect"));
                 verdict.examined(node.scan().directory().files().size());
@@ -76,6 +82,10 @@ public final class MissingFiles {
                         notRead(file)));
             }
         }
+        Stream.concat(input.capture().directories().stream().flatMap(directory -> directory.files().stream()),
+                input.capture().others().stream())
+            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !Files.isReadable(file.path())).map(IdentityFiles::settings)
+            .filter(FileReading::isDenied).forEach(file -> denied("", file, verdict));
         unexplainedChanges(input).forEach((file, how) ->
             verdict.broken(Where.file(copy(input, file), file), "", "", "changed while it was read: " + how));
         // A link or an empty folder may be all that was copied of a voter.
@@ -94,6 +104,10 @@ public final class MissingFiles {
                 verdict.broken(inPlaceOfCopy, Where.file("", file), file.name(), "", notRead(file));
             }
         }
+    }
+
+    private static void denied(String copy, FileReading<?> file, Verdict verdict) {
+        verdict.broken(Where.file(copy, file.file()), file.file().ownName(), READABLE, file.oddities().get(0).found());
     }
 
     private static String notRead(CapturedFile file) {

@@ -88,7 +88,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             own.addAll(SettingsChecks.of(analysis, node));
             own.addAll(AdmissionChecks.of(analysis, node));
             betweenNodes.stream().filter(problem -> problem.node() >= 0 && problem.node() == node.id()).forEach(own::add);
-            node.node().settingsFile().filter(file -> file.value().isEmpty()).ifPresent(file -> own.add(unread(file)));
+            node.node().settingsFile().filter(NextStart::isRefused).ifPresent(file -> own.add(unread(file)));
             copy.ifPresent(log -> own.addAll(QuorumChecks.log(analysis, node, log)));
             Map<Fate, Long> fates = new EnumMap<>(Fate.class);
             if (node.node().hasFolders() || node.blank() && analysis.replicas().areExamined()) {
@@ -125,7 +125,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         problems.addAll(ContainerChecks.of(analysis));
         betweenNodes.stream().filter(problem -> problem.node() < 0).forEach(problems::add);
         QuorumChecks.withoutVoters(analysis).ifPresent(problems::add);
-        analysis.looseSettings().stream().filter(file -> file.value().isEmpty()).forEach(file -> problems.add(unread(file)));
+        analysis.looseSettings().stream().filter(NextStart::isRefused).forEach(file -> problems.add(unread(file)));
         analysis.end().filter(end -> analysis.last().offset() >= 0).ifPresent(end -> {
             problems.addAll(AddressChecks.registered(analysis, end));
             problems.addAll(MisdirectedListeners.of(analysis));
@@ -133,6 +133,11 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         });
         problems.sort(Comparator.comparing(Problem::effect));
         return new NextStart(nodes, problems);
+    }
+
+    /** A copy that cannot be opened says nothing about the node, and F01 reports it. */
+    private static boolean isRefused(FileReading<ServerSettings> file) {
+        return file.value().isEmpty() && !file.isDenied();
     }
 
     private static Problem unread(FileReading<ServerSettings> file) {

@@ -28,6 +28,11 @@ public record FileReading<T>(CapturedFile file, Optional<T> value, List<Oddity> 
         }
     }
 
+    /** Whether the file could not even be opened, so that nothing is known about its content. */
+    public boolean isDenied() {
+        return notRead() && oddities.get(0).expected().equals(SmallFile.READABLE);
+    }
+
     /** Whether the system, not Kafka's format, prevented reading. */
     public boolean notRead() {
         return !oddities.isEmpty() && oddities.get(0).kind() == Kind.NOT_READ;

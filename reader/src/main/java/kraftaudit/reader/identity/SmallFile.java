@@ -22,6 +22,7 @@ import kraftaudit.reader.stored.StoredFiles;
 
 /** The bytes of a small text file, and the oddities found while decoding them. */
 final class SmallFile {
+    static final String READABLE = "a file that can be read";
     /**
      * The longest file that is read, in bytes: enough for tens of thousands of leader epochs, and small enough for a file
      * that has the name but not the contents.
@@ -73,7 +74,7 @@ final class SmallFile {
         try (InputStream in = StoredFiles.open(file.path())) {
             bytes = in.readNBytes(LONGEST + 1);
         } catch (IOException failure) {
-            return notRead(file, "a file that can be read", SystemReason.of(failure));
+            return notRead(file, READABLE, SystemReason.of(failure));
         }
         return read(file, bytes, decoder);
     }
