@@ -28,8 +28,8 @@ import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 
 /**
- * The key and the first level of a built-in profile are guesses. If the files hold a ClusterIdRecord under other numbers, those
- * numbers replace the guess. Numbers that the user gave are never replaced.
+ * The key and the first level of a provisional profile are guesses. If the files hold a ClusterIdRecord under other numbers, those
+ * numbers replace the guess. Those of any other profile are never replaced.
  */
 final class FoundProfile {
 
@@ -49,7 +49,7 @@ final class FoundProfile {
             // The statement is false if the files have the record under any key.
             return key(Profiles.builtIn().get(0), scans);
         }
-        if (!Profiles.isBuiltIn(assumed)) {
+        if (!assumed.provisional()) {
             return assumed.apiKey();
         }
         Set<String> formatted = scans.stream().flatMap(scan -> scan.metaProperties().flatMap(FileReading::value)
@@ -122,7 +122,7 @@ final class FoundProfile {
      * @param key the result of {@link #key}, with which the cluster was read
      */
     static Profile of(Profile assumed, int key, CaptureHistory cluster) {
-        if (!Profiles.isBuiltIn(assumed)) {
+        if (!assumed.provisional()) {
             return assumed;
         }
         List<Written> written = cluster.branches().stream().flatMap(branch -> firstRecord(branch).stream()).toList();

@@ -22,7 +22,7 @@ public final class Lookalikes {
 
     /** Under which numbers the ClusterIdRecord was found, as a clause; empty if they are those that were assumed. */
     public static Optional<String> found(Profile profile) {
-        return Profiles.replacedBy(profile).map(assumed -> "written by a Kafka build that uses its own numbers: record type "
+        return profile.replaces().map(assumed -> "written by a Kafka build that uses its own numbers: record type "
             + profile.apiKey() + " (expected " + assumed.apiKey() + ") and feature level " + profile.firstLevel()
             + " (expected " + assumed.firstLevel() + "). That is harmless, because KIP-1262 is still a draft. To make future "
             + "audits expect these numbers, add --profile " + Profiles.numbers(profile));

@@ -62,11 +62,11 @@ public final class Profiles {
             }
         }
         if (nameOrFile.equalsIgnoreCase("none")) {
-            return numbered("none", BUILT_IN.get(0).apiKey(), ClusterIdRequirement.NO_LEVEL, false).byChoice();
+            return numbered("none", BUILT_IN.get(0).apiKey(), ClusterIdRequirement.NO_LEVEL).byChoice();
         }
         Matcher numbers = NUMBERS.matcher(nameOrFile);
         if (numbers.matches()) {
-            return numbered(nameOrFile, Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)), false).byChoice();
+            return numbered(nameOrFile, Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2))).byChoice();
         }
         Path file;
         try {
@@ -96,12 +96,6 @@ public final class Profiles {
         return "key=" + profile.apiKey() + ",level=" + profile.firstLevel();
     }
 
-    /** The built-in profile whose numbers were replaced by those found in the files; empty if none were. */
-    public static Optional<Profile> replacedBy(Profile profile) {
-        return BUILT_IN.stream().filter(assumed -> !profile.chosen() && profile.name().equals(assumed.name() + AS_FOUND))
-            .findFirst();
-    }
-
     /**
      * Whether only a guess says that a level requires the record: the user gave no profile, and no file of the cluster has such a
      * record, not even one that was aborted or lost. Then a missing record leaves the check undecided.
@@ -116,23 +110,20 @@ public final class Profiles {
             + MetadataVersions.shown(level) + " requires one; to require it, add --profile " + profile.name();
     }
 
-    static boolean isBuiltIn(Profile profile) {
-        // The first call of a record's equals takes 20 ms, which a small audit would notice.
-        return BUILT_IN.stream().anyMatch(builtIn -> builtIn == profile || builtIn.equals(profile)
-            || builtIn.byChoice().equals(profile));
-    }
-
     static Profile asFound(Profile assumed, int apiKey, int firstLevel) {
-        return numbered(assumed.name() + AS_FOUND, apiKey, firstLevel, true);
+        return new Profile(assumed.name() + AS_FOUND, apiKey, withKey(assumed, apiKey).schema(), firstLevel, true, false,
+            Optional.of(assumed));
     }
 
     static Profile withKey(Profile assumed, int apiKey) {
-        return apiKey == assumed.apiKey() ? assumed : numbered(assumed.name(), apiKey, assumed.firstLevel(), true);
+        ObjectNode schema = assumed.schema().deepCopy();
+        return apiKey == assumed.apiKey() ? assumed
+            : new Profile(assumed.name(), apiKey, schema.put("apiKey", apiKey), assumed.firstLevel(), true);
     }
 
-    private static Profile numbered(String name, int apiKey, int firstLevel, boolean provisional) {
+    private static Profile numbered(String name, int apiKey, int firstLevel) {
         ObjectNode schema = BUILT_IN.get(0).schema().deepCopy();
-        return new Profile(name, apiKey, schema.put("apiKey", apiKey), firstLevel, provisional);
+        return new Profile(name, apiKey, schema.put("apiKey", apiKey), firstLevel, false);
     }
 
     private static Profile resource(String name) {

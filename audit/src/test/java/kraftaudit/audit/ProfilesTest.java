@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kraftaudit.audit.cli.Ran;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +38,16 @@ class ProfilesTest {
 
     private String file(String json) throws Exception {
         return Files.writeString(folder.resolve("p.json"), json.replace('\'', '"')).toString();
+    }
+
+    @Test
+    void theNameOfAProfileChangesNothing() throws Exception {
+        String sample = Samples.folder("cluster-id-at-upgrade").toString();
+        String renamed = file("{'name':'ours','provisional':true,'apiKey':29,'firstLevel':33,'schema':"
+            + SCHEMA.replace("31", "29") + "}");
+        assertEquals(Ran.run("voters", sample, "--profile", "kip-1262-draft"), Ran.run("voters", sample, "--profile", renamed));
+        String fixed = Ran.run("voters", sample, "--profile", "key=29,level=33").flat();
+        assertTrue(fixed.contains("there is none under key 29; the log has one under key 30"), fixed);
     }
 
     @Test

@@ -6,7 +6,6 @@ import java.util.Optional;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.English;
-import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
@@ -62,7 +61,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
 
     private Optional<String> otherFormat() {
         Profile profile = report.analysis().profile();
-        return Profiles.replacedBy(profile).map(assumed -> "KIP-1262 is still a draft, so Kafka builds differ in how they store "
+        return profile.replaces().map(assumed -> "KIP-1262 is still a draft, so Kafka builds differ in how they store "
             + "the cluster id. The audit detected this build's format automatically (record type " + profile.apiKey() + ", "
             + "feature level " + profile.firstLevel() + ").");
     }

@@ -252,7 +252,7 @@ final class ClusterIdRules {
     private static void lookalikes(ClusterInput input, Verdict verdict) {
         verdict.examined(FileRules.records(input, false));
         Profile profile = input.profile();
-        if (Profiles.replacedBy(profile).filter(assumed -> assumed.apiKey() != profile.apiKey()).isPresent()) {
+        if (profile.replaces().filter(assumed -> assumed.apiKey() != profile.apiKey()).isPresent()) {
             recorded(input).stream().findFirst().ifPresent(first -> verdict.broken(first.where(),
                 "ClusterIdRecord " + first.value(), "", "was " + Lookalikes.found(profile).orElseThrow()));
         }

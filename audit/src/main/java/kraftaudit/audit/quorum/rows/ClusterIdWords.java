@@ -12,6 +12,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdCheck.Result;
@@ -171,11 +172,21 @@ public final class ClusterIdWords {
             .flatMap(facts -> facts.problem().stream()).forEach(problem -> problems.putIfAbsent(problem.kind(), problem));
         boolean idsDiffer = table.cluster().cluster().clusterIds().size() > 1;
         if (problems.isEmpty() || problems.size() == 1 && !idsDiffer) {
-            return problems.values().stream().findFirst().map(ClusterIdSentences::why);
+            return problems.values().stream().findFirst()
+                .map(problem -> ClusterIdSentences.why(problem) + otherKey(problem, table));
         }
         return Optional.of((idsDiffer ? ClusterIdSentences.DIFFERENT_IDS + "; " : "") + problems.values().stream()
             .map(problem -> ClusterIdSentences.where(problem) + ", " + ClusterIdSentences.why(problem))
             .collect(Collectors.joining("; ")));
+    }
+
+    /** A clause for a missing record, if the log has one under another key than that of the profile. */
+    private static String otherKey(ClusterIdProblem problem, CheckedLog table) {
+        return table.cluster().cluster().main().stream().filter(any -> problem.kind() == ClusterIdProblem.Kind.MISSING)
+            .flatMap(main -> main.state().events().only(Event.Lookalike.class))
+            .filter(record -> record.clusterId().filter(table.cluster().cluster().clusterIds()::contains).isPresent()).findFirst()
+            .map(record -> " under key " + table.cluster().analysis().profile().apiKey() + "; the log has one under key "
+                + record.apiKey()).orElse("");
     }
 
     /** A clause to append to a pass whose record may still be dropped, together with its level. */
