@@ -125,18 +125,26 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
 
     private static String lead(Triage triage, List<ClusterAnswers> clusters) {
         if (!triage.certain().isEmpty()) {
-            return lead(triage);
+            return lead(triage, "");
         }
-        return lead(triage) + DownNodes.sentence(clusters.stream().flatMap(one -> one.overview().nodeStates().stream()).toList())
-            .map(" "::concat).orElse("");
+        return lead(triage, undecided(clusters))
+            + DownNodes.sentence(clusters.stream().flatMap(one -> one.overview().nodeStates().stream()).toList())
+                .map(" "::concat).orElse("");
     }
 
-    private static String lead(Triage triage) {
+    /** A clause for an all-clear that would stand above an undecided cluster id check; otherwise empty. */
+    public static String undecided(List<ClusterAnswers> clusters) {
+        return clusters.stream().anyMatch(one -> one.kip1262().state() == Readiness.State.UNKNOWN)
+            ? ", but the cluster id check is undecided" : "";
+    }
+
+    /** @param undecided a clause that limits an all-clear */
+    private static String lead(Triage triage, String undecided) {
         List<Diagnosis> certain = triage.certain();
         if (triage.question().isEmpty()) {
-            return certain.isEmpty() ? Sources.allClear(triage.examined()) : certain.get(0).summary();
+            return certain.isEmpty() ? Sources.allClear(triage.examined(), undecided) : certain.get(0).summary();
         }
-        return certain.isEmpty() ? Sources.allClear(triage.examined(), ", if the cluster is running") + " "
+        return certain.isEmpty() ? Sources.allClear(triage.examined(), ", if the cluster is running" + undecided) + " "
             + ifCrashed("it", triage.question().get())
             : certain.get(0).summary() + " " + ifCrashed("the cluster", triage.question().get());
     }
@@ -192,6 +200,6 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
     /** Whether the metadata log was examined in full and nothing calls for a diagnosis. {@link #triage} has the other sources. */
     public boolean isAllClear() {
         return worst.orElse(Severity.NOTE) == Severity.NOTE && triage.diagnoses().isEmpty()
-            && clusters.stream().allMatch(cluster -> cluster.overview().coverage().isComplete());
+            && clusters.stream().allMatch(cluster -> cluster.overview().coverage().isComplete()) && undecided(clusters).isEmpty();
     }
 }

@@ -93,7 +93,7 @@ public record CaptureSummary(String capture, String problem, int exitCode, List<
             .filter(one -> one.clusterId().isEmpty() || one.clusterId().equals(cluster.clusterId())).toList();
         String headline = report.clusters().size() == 1 ? all.headline() : diagnoses.stream().findFirst()
             .map(DiagnosisEntry::summary).orElseGet(() -> Sources.allClear(all.triage().examined().stream()
-                .filter(one -> one.clusterId().equals(cluster.clusterId())).toList()));
+                .filter(one -> one.clusterId().equals(cluster.clusterId())).toList(), Answers.undecided(List.of(answers))));
         long undecided = cluster.outcomes().stream().filter(o -> o.outcome() instanceof Outcome.Undecided).count();
         return new Cluster(cluster.clusterId(), verdict, count(findings, Severity.VIOLATION), count(findings, Severity.IRREGULAR),
             count(findings, Severity.NOTE), undecided, cluster.cluster().copies().size(),
