@@ -65,7 +65,9 @@ public final class Script {
                 calls.addAll(task.lines());
                 parts.add(name + "() {\n  " + String.join("\n  ", task.lines()) + "\n}");
             }
-            cases.add("  " + number + ") parts " + String.join(" ", names) + " ;;");
+            boolean readsReceipts = tasks.stream().anyMatch(task -> task.lines().get(0).startsWith("all_verified"));
+            cases.add("  " + number + ") " + (readsReceipts ? "[ -t 0 ] || RECEIPTS=$(tr -d '\\r'); " : "") + "parts "
+                + String.join(" ", names) + " ;;");
         });
         Map<String, String> values = Map.of("STEPS", String.join("\n\n", parts), "CASES", String.join("\n", cases),
             "FUNCTIONS", String.join("\n\n", definitions(calls)),

@@ -27,7 +27,8 @@ import kraftaudit.reader.stored.RedactionMarks;
  *
  * <p>MODE is {@code real}, {@code dry}, or {@code verify}, which only succeeds if the disk shows that the step is done. In a
  * real run, {@code install}, {@code rescue} and {@code holds} verify their result too, and print nothing but the receipt.
- * The system property {@code log.dirs} lists all log directories of a node that has several.
+ * The system property {@code log.dirs} lists all log directories of a node that has several, and {@code inode}
+ * tells the directory from a copy of it.
  */
 public final class Fix {
     private static final int COMMAND = 7;
@@ -139,7 +140,7 @@ public final class Fix {
     }
 
     private String receipt() {
-        return "verified " + arguments.get(3);
+        return "verified " + arguments.get(3) + " (inode " + System.getProperty("inode", "unknown") + ")";
     }
 
     private String done(String result) {

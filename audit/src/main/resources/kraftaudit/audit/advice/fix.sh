@@ -42,7 +42,7 @@ parts() {
   [ -n "$here" ] || no 'no log directory of this step is here. Run it on a node that the step names, with DATA set to the log directory, or CONFIG to its server.properties. If the node has several log directories, the step may only concern another one'
 }
 
-DRY_RUN= VERIFY=
+DRY_RUN= VERIFY= RECEIPTS=
 if [ "${1:-}" = --dry-run ]; then DRY_RUN=yes; shift; fi
 [ $# -eq 1 ] || set -- ''
 CONFIG_AS_GIVEN=${CONFIG:-}

@@ -168,8 +168,14 @@ program() {
   mode=real
   [ -z "${DRY_RUN:-}" ] || mode=dry
   [ -z "${VERIFY:-}" ] || mode=verify
-  LC_ALL=C.UTF-8 "$java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dlog.dirs="${log_dirs:-}" -cp "$FIX/fix.jar" \
-    kraftaudit.audit.fix.Fix "$mode" "$PWD" "${OLD:-}" "$@" && return
+  # A copy of a log directory has the same files, but another inode, in whichever container either is mounted.
+  inode=$(ls -di . | tr -dc 0-9)
+  case ${5:-}:${RECEIPTS:-} in
+    release:*"verified $1 (inode $inode)"*) ;;
+    release:?*) no "verified.txt has no receipt from $PWD, only from a copy of it. $(new_receipts)" ;;
+  esac
+  LC_ALL=C.UTF-8 "$java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dlog.dirs="${log_dirs:-}" -Dinode="$inode" \
+    -cp "$FIX/fix.jar" kraftaudit.audit.fix.Fix "$mode" "$PWD" "${OLD:-}" "$@" && return
   [ $? = 4 ] || no 'fix.jar did not finish: copy the folder of the plan again, check for Java 17, and repeat this step'
   exit 1
 }
@@ -180,10 +186,16 @@ report_failure() {
   trap 'case $? in 0 | 3) ;; *) echo "failed $verifying" ;; esac' EXIT
 }
 
+new_receipts() {
+  echo 'Receipts of a practice run do not count. Begin a new verified.txt, and run the steps that print receipts again on all nodes'
+}
+
 # all_verified NAME... reads what the nodes printed when they verified their parts. Each name begins with its node.
 all_verified() {
   [ ! -t 0 ] || no 'this step reads the receipts of all nodes: end the command with < verified.txt'
-  said=$(tr -d '\r')
+  said=${RECEIPTS:-$(tr -d '\r')}
+  twice=$(echo "$said" | sed -n 's/.*: verified \([^ ]*\) (inode /\1 /p' | sort -u | sed 's/ .*//' | uniq -d)
+  [ -z "$twice" ] || no "do not start yet. verified.txt has receipts from two copies of one log directory. $(new_receipts)"
   # Within $( ), bash 3.2 needs both parentheses of a pattern.
   missing=$(for name in "$@"; do
     last=$said

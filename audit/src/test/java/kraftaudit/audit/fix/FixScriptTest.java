@@ -56,6 +56,21 @@ class FixScriptTest {
     }
 
     @Test
+    void theReceiptsOfAPracticeRunDoNotCount() throws Exception {
+        Path nodes = folder.resolve("nodes");
+        Files.move(nodes, folder.resolve("real"));
+        Samples.copy(folder.resolve("real"), nodes);
+        repair(1, 2, 3);
+        Files.move(nodes, folder.resolve("practice"));
+        Files.move(folder.resolve("real"), nodes);
+        fix(1, REPAIR + " > own.txt");
+        assertTrue(fix(1, RELEASE).contains("only from a copy of it") && Files.exists(block(1)));
+        repair(1, 2);
+        assertTrue(fix(1, VERDICT).contains("receipts from two copies of one log directory"));
+        assertTrue(fix(1, RELEASE).contains("STOPPED") && Files.exists(block(1)));
+    }
+
+    @Test
     void noControllerIsReleasedBeforeAllHaveTheSameLog() throws Exception {
         repair(3, 1);
         assertTrue(fix(1, VERDICT).contains("do not start yet. The repair was not verified on these nodes: 2"));
