@@ -28,8 +28,8 @@ import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 
 /**
- * The key and the first level of a provisional profile are guesses. If the files hold a ClusterIdRecord under other numbers, those
- * numbers replace the guess. Those of any other profile are never replaced.
+ * The key and the first level of a provisional profile are guesses. If the files hold a ClusterIdRecord under other numbers,
+ * those numbers replace the guess. Those of any other profile are never replaced.
  */
 final class FoundProfile {
 
