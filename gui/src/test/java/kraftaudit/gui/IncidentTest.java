@@ -23,6 +23,8 @@ import kraftaudit.audit.timeline.Item;
 import kraftaudit.production.Production;
 import kraftaudit.production.Quarter;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -58,9 +60,9 @@ class IncidentTest {
     @Slow
     @Test
     void aChangeWithoutAProofIsNotCalledProven() {
-        opened.open("dynamic-4.1");
-        opened.run(() -> opened.model().go(39));
-        assertTrue(opened.state().contains("Committed voters\n1, 2, 3\nacknowledged by a majority, offset 38"),
+        opened.open(Captures.unpacked(Samples.all().resolve("voter-changes.tar.xz")).toString());
+        opened.run(() -> opened.model().go(47));
+        assertTrue(opened.state().contains("Committed voters\n1, 2, 4\nacknowledged by a majority, offset 46"),
             opened.state());
     }
 

@@ -24,6 +24,7 @@ import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.audit.words.Zone;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -106,11 +107,11 @@ class SmallDisplayTest {
     /** The sample adds controllers 2 and 3, and removes 3 again. */
     @Test
     void eachSetOfVotersHasItsColour() {
-        opened.open("reconfiguration");
+        opened.open(Captures.unpacked(Path.of("../audit/src/test/packed/disk-replaced.tar.xz")).toString());
         List<Item> sets = opened.lane("voters").items().stream().filter(item -> Look.of(item, 0) == Look.VOTERS).toList();
         for (Palette palette : Palette.values()) {
             List<String> colours = sets.stream().map(set -> palette.fill(Look.VOTERS, set)).toList();
-            assertEquals(List.of(0, 1, 2, 1), colours.stream().map(colours::indexOf).toList());
+            assertEquals(List.of(0, 1, 0), colours.stream().map(colours::indexOf).toList());
         }
     }
 

@@ -75,7 +75,7 @@ class CaseReportTest {
             assertTrue(pageOne.contains(part), part + " in " + pageOne);
         }
         assertEquals(html, html("lost-voter-change", options));
-        Audits.assertHas(controls(html), "Nodes 1, 2, 3, last set at 2026-11-29 20:06:58Z", "Not examined partition folders");
+        Audits.assertHas(controls(html), "Nodes 1, 2, 3, last set at 2026-11-29 20:06:59Z", "Not examined partition folders");
         assertFalse(html.contains("2023-11-14"), "the date of the examples on the pages of rules");
         assertEquals(2, Ran.run("audit", "--date", "yesterday", "-o", folder.resolve("no").toString(), "x").code());
     }

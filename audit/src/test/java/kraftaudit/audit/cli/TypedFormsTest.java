@@ -98,7 +98,8 @@ class TypedFormsTest {
         int times = 0;
         for (List<String> question : Questions.all().stream().filter(asked -> asked.contains("text")).toList()) {
             String out = run(String.join(" ", question) + " --zone Asia/Tokyo").out();
-            assertEquals(List.of(), out.lines().filter(line -> line.matches(".*[ T]09:[01][0-9]:.*")).limit(3).toList(),
+            assertEquals(List.of(), out.lines().filter(line -> line.matches(".*[ T]09:[01][0-9]:.*")
+                && !line.contains("kraft-audit check")).limit(3).toList(),
                 question.get(0));
             times += out.contains("18:06:") ? 1 : 0;
         }

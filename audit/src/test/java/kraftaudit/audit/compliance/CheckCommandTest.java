@@ -220,9 +220,10 @@ class CheckCommandTest {
         Path days = folder.resolve("days");
         Quarter.write(days, Production.settings("small", "noOpMs=10000", "partitions=2000"), List.of(1, 2), IntStream.range(0, 2),
             day -> { });
-        Ran unpacked = check(days, "--format json");
+        Ran unpacked = check(days, "--accept unwitnessed=generated --format json");
         Stream.of(days.toFile().listFiles()).forEach(day -> Quarter.pack(day.toPath()));
         assertEquals("PASS", unpacked.json().get("verdict").asText());
-        assertEquals(unpacked.out(), check(days, "--format json").out().replaceAll("[0-9-]+\\.tar\\.gz/", ""));
+        assertEquals(unpacked.out(), check(days, "--accept unwitnessed=generated --format json").out()
+            .replaceAll("[0-9-]+\\.tar\\.gz/", ""));
     }
 }

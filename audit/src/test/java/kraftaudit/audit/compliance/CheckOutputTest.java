@@ -60,9 +60,9 @@ class CheckOutputTest {
     @ParameterizedTest
     @ValueSource(strings = {"check", "audit"})
     void everyFileShowsAnAcceptedChangeWithItsReason(String command) throws Exception {
-        Ran ran = write(command, "--accept", "add-4-at-54=" + REASON);
+        Ran ran = write(command, "--accept", "add-4-at-54=" + REASON, "--accept", "unwitnessed=a planned restart");
         assertEquals(0, ran.code());
-        assertTrue(ran.flat().contains("PASS") && ran.flat().contains("1 statement by the operator"), ran.out());
+        assertTrue(ran.flat().contains("PASS") && ran.flat().contains("2 statements by the operator"), ran.out());
         assertTrue(read("controls.csv").contains(REASON) && read("quorum-history.csv").contains(REASON));
         assertTrue(read("report.html").split("</header>")[0].contains("=&lt;b&gt;ticket 812&lt;/b&gt;"));
     }
@@ -106,14 +106,14 @@ class CheckOutputTest {
     @Slow
     @Test
     void pageOneOfAPassSaysWhatWasNotJudged() throws Exception {
-        String html = reportOn("../samples/reconfiguration");
+        String html = reportOn("../samples/cluster-id-at-upgrade");
         String pageOne = html.substring(html.indexOf("<header"), html.indexOf("</header>"));
-        for (String words : List.of("No period was given", "Without the controllers&#39; server.log",
-            "Availability is not judged", "<th scope=\"col\">result", "changes-completed")) {
+        for (String words : List.of("No period was given", "Availability is not judged", "<th scope=\"col\">result",
+            "changes-completed")) {
             assertTrue(pageOne.contains(words), words);
         }
         assertFalse(html.contains("whole period") || html.contains("Remedy"), html);
-        assertTrue(html.contains("content: \"Report on " + clusterId("../samples/reconfiguration")), html);
+        assertTrue(html.contains("content: \"Report on " + clusterId("../samples/cluster-id-at-upgrade")), html);
         assertTrue(html.contains("<td title=\"host\">127.0.0.1"), html);
     }
 

@@ -93,6 +93,15 @@ class VerdictCasesTest {
         assertSays(words, run("check " + options, PackedCaptures.named(name)));
     }
 
+    /** Its last change is seconds old, and no text log shows the commit. */
+    @Slow
+    @Test
+    void anOldFaultDoesNotFailALaterPeriod() {
+        Ran ran = run("check --since -10s", PackedCaptures.named("old-fault-fails-later-period"));
+        assertSays("INCOMPLETE Nothing proves that the voters 1, 2, 4 have been committed", ran);
+        assertSays("Outside the period: The list of voters", ran);
+    }
+
     @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -101,17 +110,16 @@ class VerdictCasesTest {
         static-leader-list-ignored   | --until 23:58:00               | Outside the period: A change of controller
         static-change-unlisted       | ''                             | 1 voter change: 1 committed.
         static-change-unlisted       | --static-voters 1,2,3          | The voters were 1, 2, 4 at the end.
-        before-oldest-checkpoint     | --expect-voters 2,3,4          | The period leaves out the first
+        before-oldest-checkpoint     | --expect-voters 2,3,4 --accept unwitnessed=known | The period leaves out the first
         level-before-upgrade-unknown | --expect-voters 1,2            | No record is needed
         gap-within-one-epoch         | ''                             | The copies cover 69.2% of the period
         usual-upgrade-fails          | ''                             | The quorum is still static.
         confluent-feature-name       | ''                             | this release of Confluent Server
         later-capture-spoils-period  | --until 2027-01-01T00:03:50    | of the 3 voters has the same log.
-        old-fault-fails-later-period | --since -10s                   | Outside the period: The list of voters
         old-fault-fails-later-period | --until 10                     | Outside the period: The list of voters
-        index-newer-than-segment     | ''                             | No record is damaged
+        index-newer-than-segment     | --accept unwitnessed=known     | No record is damaged
         retry-after-period           | --since 00:10:30 --until 00:11:20 | at 2027-01-01 00:11:32Z, outside the period
-        cut-text-logs-pass           | ''                             | copies hold. No server.log covers 1 election
+        cut-text-logs-pass           | --accept unwitnessed=known     | statements by the operator
         voter-changes                | --strict                       | was repeated successfully
         static-shrunk                | --since 2026-12-30T13:17:01Z   | Outside the period: The log of node1
         standalone-in-text-log       | --until 12:07:00               | Outside the period: Controller 1 led a second

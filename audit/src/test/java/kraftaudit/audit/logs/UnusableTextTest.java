@@ -114,7 +114,8 @@ class UnusableTextTest {
     void aQuietLoggerPreventsAPassOfADynamicQuorum(String dropped, @TempDir Path folder) throws IOException {
         String verdict = OWN.with(folder.resolve("copies"), text -> text.replaceAll(dropped, "")).run("check");
 
-        assertTrue(verdict.matches("INCOMPLETE [^.]*pod\\.log lacks the INFO lines of the logger org.apache.kafka.*"), verdict);
+        assertTrue(verdict.matches("INCOMPLETE A lost voter change may .*needs the INFO lines of the logger org.apache.kafka.*"),
+            verdict);
         assertTrue(verdict.contains("to INFO for future checks"), verdict);
     }
 
@@ -125,7 +126,7 @@ class UnusableTextTest {
             .with(folder.resolve("copies"), text -> text.replaceAll("(?m)^.*\\(org\\.apache\\.kafka\\.raft\\..*\n", ""));
         String verdict = quiet.run("check", "--since", "2027-01-04T18:50:22Z", "--until", "2027-01-04T18:51:10Z");
 
-        assertTrue(verdict.contains("INCOMPLETE No voter change was left unfinished A lost change may not show"), verdict);
+        assertTrue(verdict.contains("INCOMPLETE No voter change was left unfinished A lost voter change may not show"), verdict);
     }
 
     @Test

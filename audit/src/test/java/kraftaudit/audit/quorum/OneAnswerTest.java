@@ -31,6 +31,7 @@ import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -134,7 +135,7 @@ class OneAnswerTest {
         List<ClusterIdSpan> checks = audit.clusterIdCheck(cluster);
         List<QuorumSpan> main = spans.stream().filter(span -> span.branch().main()).toList();
         for (QuorumSpan span : main) {
-            boolean proven = below(cluster, span) == Status.PROVEN && span.status().orElse(Status.PROVEN) == Status.PROVEN;
+            boolean proven = answerAt(cluster, span).isProven() && span.status().orElse(Status.PROVEN) == Status.PROVEN;
             LongStream.rangeClosed(span.first(), span.last()).forEach(h -> assertEquals(
                 span.voters().filter(ids -> proven && !span.disputed()), Optional.ofNullable(committed.get(h))));
             assertEquals(List.of(span.clusterIdCheck()), checks.stream()
@@ -155,10 +156,9 @@ class OneAnswerTest {
         });
     }
 
-    /** The status of the records, which is PROVEN too if they can only no longer be lost. */
-    private static Status below(CaptureHistory cluster, QuorumSpan span) {
+    private static VoterAnswer answerAt(CaptureHistory cluster, QuorumSpan span) {
         return cluster.branches().stream().filter(branch -> BranchName.of(branch).equals(span.branch())).findFirst()
-            .flatMap(branch -> Watermarks.withoutLineage(cluster, branch).at(span.last())).orElseThrow().below();
+            .flatMap(branch -> Watermarks.withoutLineage(cluster, branch).at(span.last())).orElseThrow();
     }
 
     private static void assertDescribeAgrees(CaptureHistory cluster, QuorumSpan span, long h) {
@@ -172,7 +172,7 @@ class OneAnswerTest {
         }
         assertEquals(span.voters(), voters.flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())), "describe " + h);
         assertEquals(h > 0 && span.reached() == Status.PROVEN, answer.exposed(), "describe " + h);
-        assertEquals(below(cluster, span), answer.status().orElse(below(cluster, span)), "describe " + h);
+        assertEquals(answerAt(cluster, span).below(), answer.status().orElse(answerAt(cluster, span).below()), "describe " + h);
         if (h == span.last() && span.appended().isPresent()) {
             assertEquals(span.appended(), answer.current().voters().map(set -> List.copyOf(set.ids())), "describe " + h);
         }
