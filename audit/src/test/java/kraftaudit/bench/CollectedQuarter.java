@@ -40,7 +40,7 @@ public final class CollectedQuarter {
         double check = seconds(args[0], "check", collected.toString());
         System.out.printf(Locale.ROOT, "sha256sum %.1f s; check %.1f s (%.2f times)%n", hashing, check, check / hashing);
         double report;
-        try (TemporaryFolder work = TemporaryFolder.of(folder, "work-")) {
+        try (TemporaryFolder work = TemporaryFolder.ofOwner(folder, "work-")) {
             report = seconds(args[0], "check", "--output", work.path().resolve("report").toString(), collected.toString());
         }
         System.out.printf(Locale.ROOT, "check --output %.1f s (%.2f times)%n", report, report / hashing);

@@ -27,7 +27,7 @@ public final class QuarterCheck {
         Path folder = Files.createDirectories(Path.of(args[1]).toAbsolutePath());
         Path archives = DailyCaptures.ofThreeControllers(folder, args.length > 2 ? Integer.parseInt(args[2]) : 90);
         boolean passed;
-        try (TemporaryFolder work = TemporaryFolder.of(folder, "work-")) {
+        try (TemporaryFolder work = TemporaryFolder.ofOwner(folder, "work-")) {
             passed = measure(args[0], archives, work.path());
         }
         System.exit(passed ? 0 : 1);

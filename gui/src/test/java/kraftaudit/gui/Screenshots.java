@@ -51,7 +51,7 @@ public final class Screenshots {
         }
         Platform.setImplicitExit(false);
         double screen = Screen.getPrimary().getBounds().getWidth();
-        try (TemporaryFolder settings = TemporaryFolder.of(Path.of(System.getProperty("java.io.tmpdir")), "screenshots")) {
+        try (TemporaryFolder settings = TemporaryFolder.ofOwner(Path.of(System.getProperty("java.io.tmpdir")), "screenshots")) {
             for (String sample : List.of(args).subList(2, args.length)) {
                 List<String> parts = List.of(sample.split("#"));
                 for (Palette palette : Palette.values()) {

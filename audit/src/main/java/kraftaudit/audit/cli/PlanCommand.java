@@ -16,6 +16,7 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.diagnosis.Repairs;
 import kraftaudit.audit.diagnosis.VoterPlan;
+import kraftaudit.audit.files.Access;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.partitions.PlanSteps;
@@ -166,7 +167,7 @@ final class PlanCommand extends CaptureCommand {
         }
         boolean writes = made.loss().none() || AcceptedLoss.of(acceptLoss).bare();
         if (writes) {
-            try (OutputFolder writing = OutputFolder.openNew(folder.get(), input().paths())) {
+            try (OutputFolder writing = OutputFolder.openNew(folder.get(), Access.OWNER_ONLY, input().paths())) {
                 RecoveredFolders.writeWithShortPlan(writing, made);
                 writing.commit();
             }

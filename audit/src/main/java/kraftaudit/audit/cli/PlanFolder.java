@@ -1,9 +1,7 @@
 package kraftaudit.audit.cli;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +13,7 @@ import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.diagnosis.Diagnoser;
+import kraftaudit.audit.files.Access;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.repair.RepairActions;
@@ -42,7 +41,7 @@ final class PlanFolder {
                 mustBeTried(cluster);
             }
         }
-        try (OutputFolder writing = OutputFolder.openNew(folder, inputs)) {
+        try (OutputFolder writing = OutputFolder.openNew(folder, Access.USUAL, inputs)) {
             writing.write("PLAN.md", TriageText.markdown(answers, paths));
             writing.write("diagnoses.csv", TriageTables.diagnosesCsv(answers.triage(), false));
             writing.write("offsets.csv", offsets(report, answers.triage()));
@@ -50,12 +49,8 @@ final class PlanFolder {
                 writing.write(Script.NAME, answers.triage().script().get());
             }
             for (Attachment file : answers.triage().files()) {
-                writing.write(file.name(), out -> {
-                    if (!file.copied().isEmpty()) {
-                        ownerOnly(writing.unfinished().resolve(file.name()));
-                    }
-                    file.writeTo(out);
-                });
+                // Records of the metadata log can hold SCRAM keys and passwords.
+                writing.write(file.name(), file.copied().isEmpty() ? Access.USUAL : Access.OWNER_ONLY, file::writeTo);
             }
             writing.commit();
         }
@@ -75,13 +70,6 @@ final class PlanFolder {
             rows.computeIfAbsent(cluster.clusterId(), id -> new ArrayList<>()).addAll(OffsetTable.of(cluster.analysis(), steps));
         }
         return TriageTables.offsetsCsv(rows);
-    }
-
-    /** Records of the metadata log can hold SCRAM keys and passwords. */
-    private static void ownerOnly(Path file) throws IOException {
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        }
     }
 
     /** Whether something lies beside this folder under the usual name, such as an earlier plan. */

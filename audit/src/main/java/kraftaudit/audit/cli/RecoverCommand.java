@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.files.Access;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
@@ -126,7 +127,7 @@ final class RecoverCommand extends CaptureCommand {
         if (folder.isEmpty()) {
             return super.run(settings);
         }
-        try (OutputFolder opened = OutputFolder.openNew(folder.get(), input().paths())) {
+        try (OutputFolder opened = OutputFolder.openNew(folder.get(), Access.OWNER_ONLY, input().paths())) {
             writing = Optional.of(opened);
             return super.run(settings);
         }

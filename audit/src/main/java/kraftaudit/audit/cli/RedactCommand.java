@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.files.Access;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.process.ProgressLine;
@@ -44,7 +45,7 @@ final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
     private Path folder;
 
     @Option(names = "--without-text-logs",
-        description = "leave the text logs out; otherwise Kafka's entries are copied without possible secrets")
+        description = "leave the text logs out; otherwise Kafka's entries are copied with only their known words")
     private boolean withoutTextLogs;
 
     @Override
@@ -58,7 +59,8 @@ final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
         Pipe.Settings settings = input.settings();
         boolean isPacked = isPacked();
         Summary summary;
-        try (OutputFolder writing = OutputFolder.openNew(folder, input.paths()); Archives archives = input.archives();
+        try (OutputFolder writing = OutputFolder.openNew(folder, Access.OWNER_ONLY, input.paths());
+                Archives archives = input.archives();
                 ProgressLine line = new ProgressLine(spec.commandLine().getErr(), System::nanoTime)) {
             Capture capture = CaptureFinder.findWithTextLogsOrSettings(archives.given(input.paths()));
             summary = Redaction.write(capture, settings, !withoutTextLogs, writing,

@@ -24,12 +24,12 @@ import kraftaudit.reader.text.Sniffer;
 /**
  * The archives of one run, and the private temporary folder that they are unpacked to. The folder is created with the first
  * archive. Only its owner can access it, if the file system knows owners. It is deleted on {@link #close} and when Java
- * exits, even after Ctrl-C.
+ * exits, even after Ctrl-C. If Java is killed, the next run deletes it.
  */
 public final class Archives implements AutoCloseable {
     private final ArchiveLimits limits;
     private final Path parent;
-    private Optional<TemporaryFolder> folder = Optional.empty();
+    private Optional<UnpackingFolder> folder = Optional.empty();
     /** The folder of each unpacked archive, by the real path of the archive. */
     private final Map<Path, Path> known = new ConcurrentHashMap<>();
     /** By the folder of each unpacked archive. */
@@ -51,6 +51,7 @@ public final class Archives implements AutoCloseable {
     Archives(ArchiveLimits limits, Path parent) {
         this.limits = limits;
         this.parent = parent;
+        UnpackingFolder.removeAbandoned(parent);
     }
 
     private record Nesting(Budget budget, int depth) {
@@ -95,7 +96,7 @@ public final class Archives implements AutoCloseable {
         List<Path> series = ArchiveSeries.find(paths);
         if (series.size() > 1 && shared.isEmpty()) {
             emptyFolder();
-            shared = Optional.of(new SharedFiles(folder.orElseThrow()));
+            shared = Optional.of(new SharedFiles(folder.orElseThrow().folder()));
         }
         if (!series.isEmpty()) {
             ArchiveSeries.unpack(series, threads, this::once);
@@ -225,7 +226,7 @@ public final class Archives implements AutoCloseable {
         }
         Path to = emptyFolder();
         try {
-            PackedFile.unpack(archive, new UnpackedFolder(to, outer.budget(), names, folder.orElseThrow(), shared));
+            PackedFile.unpack(archive, new UnpackedFolder(to, outer.budget(), names, folder.orElseThrow().folder(), shared));
             if (!before.equals(FileState.of(archive))) {
                 throw new ArchiveRefused("changed while it was unpacked");
             }
@@ -249,17 +250,17 @@ public final class Archives implements AutoCloseable {
 
     private synchronized Path newFolder() throws IOException {
         if (folder.isEmpty()) {
-            folder = Optional.of(TemporaryFolder.ofOwner(parent, "kraft-audit-"));
+            folder = Optional.of(UnpackingFolder.createIn(parent));
         }
         count++;
-        Path next = folder.get().path().resolve(String.valueOf(count));
-        return folder.get().make(() -> Files.createDirectory(next));
+        Path next = folder.get().folder().path().resolve(String.valueOf(count));
+        return folder.get().folder().make(() -> Files.createDirectory(next));
     }
 
     /** Deletes the temporary folder with everything that was unpacked. */
     @Override
     public void close() {
         shared.ifPresent(SharedFiles::close);
-        folder.ifPresent(TemporaryFolder::close);
+        folder.ifPresent(UnpackingFolder::close);
     }
 }

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -26,15 +25,18 @@ public final class OutputFolder implements AutoCloseable {
     private final Path top;
     private final boolean there;
     private final boolean overwrite;
+    private final Access access;
     private final TemporaryFolder beside;
     private final Path writing;
     private final List<String> names = new ArrayList<>();
 
-    private OutputFolder(Path folder, Path top, boolean there, boolean overwrite, TemporaryFolder beside, Path writing) {
+    private OutputFolder(Path folder, Path top, boolean there, boolean overwrite, Access access, TemporaryFolder beside,
+        Path writing) {
         this.folder = folder;
         this.top = top;
         this.there = there;
         this.overwrite = overwrite;
+        this.access = access;
         this.beside = beside;
         this.writing = writing;
     }
@@ -47,15 +49,16 @@ public final class OutputFolder implements AutoCloseable {
      * @throws OutputRefused if the folder is inside the input, is not a folder, is not empty or cannot be written
      */
     public static OutputFolder open(Path folder, boolean overwrite, List<Path> inputs) throws OutputRefused {
-        return open(folder, overwrite, "is not empty; use --overwrite to write into it anyway", inputs);
+        return open(folder, overwrite, "is not empty; use --overwrite to write into it anyway", Access.USUAL, inputs);
     }
 
     /** Like {@link #open(Path, boolean, List)}, for a folder that must be new or empty. */
-    public static OutputFolder openNew(Path folder, List<Path> inputs) throws OutputRefused {
-        return open(folder, false, "is not empty; expected a new or empty folder", inputs);
+    public static OutputFolder openNew(Path folder, Access access, List<Path> inputs) throws OutputRefused {
+        return open(folder, false, "is not empty; expected a new or empty folder", access, inputs);
     }
 
-    private static OutputFolder open(Path folder, boolean overwrite, String notEmpty, List<Path> inputs) throws OutputRefused {
+    private static OutputFolder open(Path folder, boolean overwrite, String notEmpty, Access access, List<Path> inputs)
+        throws OutputRefused {
         Path whole = folder.toAbsolutePath().normalize();
         if (Files.exists(whole) && !Files.isDirectory(whole)) {
             throw OutputRefused.usage(folder, "is not a folder");
@@ -70,8 +73,8 @@ public final class OutputFolder implements AutoCloseable {
             if (!there && !Files.isDirectory(top.getParent())) {
                 throw OutputRefused.usage(folder, "is below a file");
             }
-            TemporaryFolder beside = TemporaryFolder.of(there ? whole : top.getParent(), PREFIX);
-            return new OutputFolder(folder, top, there, overwrite, beside,
+            TemporaryFolder beside = TemporaryFolder.of(there ? whole : top.getParent(), PREFIX, access);
+            return new OutputFolder(folder, top, there, overwrite, access, beside,
                 beside.path().resolve(top.relativize(whole).toString()));
         } catch (IOException failure) {
             throw OutputRefused.system(folder, failure);
@@ -138,11 +141,15 @@ public final class OutputFolder implements AutoCloseable {
 
     /** Like {@link #write(String, byte[])}, for files that are too long for memory. */
     public void write(String name, Content content) throws OutputRefused {
+        write(name, access, content);
+    }
+
+    /** The same, for a file with other permissions than the folder. */
+    public void write(String name, Access toFile, Content content) throws OutputRefused {
         Path file = writing.resolve(name);
         try {
-            beside.make(() -> Files.createDirectories(file.getParent()));
-            try (OutputStream out = beside.make(
-                () -> Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
+            beside.make(() -> Files.createDirectories(file.getParent(), access.ofFolder(file)));
+            try (OutputStream out = beside.make(() -> toFile.newFile(file))) {
                 content.writeTo(out);
             }
         } catch (IOException failure) {

@@ -9,8 +9,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -41,19 +39,16 @@ public final class TemporaryFolder implements AutoCloseable {
 
     /** Creates a folder that only its owner can access, if the file system knows owners. */
     public static TemporaryFolder ofOwner(Path parent, String prefix) throws IOException {
-        boolean owners = parent.getFileSystem().supportedFileAttributeViews().contains("posix");
-        FileAttribute<?>[] ownerAlone = owners
-            ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))}
-            : new FileAttribute<?>[0];
-        return open(() -> Files.createTempDirectory(parent, prefix, ownerAlone));
+        return open(() -> Files.createTempDirectory(parent, prefix, Access.OWNER_ONLY.ofFolder(parent)));
     }
 
-    /** Creates a folder with the usual access rights. */
-    public static TemporaryFolder of(Path parent, String prefix) throws IOException {
+    /** Creates a folder whose name has the id of the process. */
+    public static TemporaryFolder of(Path parent, String prefix, Access access) throws IOException {
         return open(() -> {
             for (int i = 0; i < MOST_NAMES; i++) {
                 try {
-                    return Files.createDirectory(parent.resolve(prefix + ProcessHandle.current().pid() + "-" + i));
+                    return Files.createDirectory(parent.resolve(prefix + ProcessHandle.current().pid() + "-" + i),
+                        access.ofFolder(parent));
                 } catch (FileAlreadyExistsException taken) {
                     // try the next number
                 }

@@ -6,8 +6,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -271,7 +269,6 @@ public final class RecoveredFolders {
         MessageDigest digest = sha256();
         long[] length = new long[1];
         folder.write(name, out -> {
-            ownerOnly(folder.unfinished().resolve(name));
             DigestOutputStream counted = new DigestOutputStream(out, digest) {
                 @Override
                 public void write(byte[] bytes, int from, int count) throws IOException {
@@ -285,16 +282,6 @@ public final class RecoveredFolders {
         });
         files.add(new RecoveryManifest.File(name.replace("/" + UNFINISHED + "/", "/" + METADATA_FOLDER + "/"), length[0],
             HexFormat.of().formatHex(digest.digest())));
-    }
-
-    /** The log holds SCRAM keys and passwords. A file and its folders are closed to others before its first byte is written. */
-    private void ownerOnly(Path file) throws IOException {
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            for (Path path = file; path.startsWith(folder.unfinished()); path = path.getParent()) {
-                Files.setPosixFilePermissions(path,
-                    PosixFilePermissions.fromString(path.equals(file) ? "rw-------" : "rwx------"));
-            }
-        }
     }
 
     private static MessageDigest sha256() {

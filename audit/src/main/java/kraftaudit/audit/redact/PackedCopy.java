@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import kraftaudit.audit.files.Access;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
@@ -16,6 +17,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 public final class PackedCopy {
     private static final Pattern NAME = Pattern.compile("(?is).+\\.(tar|tar\\.gz|tgz)");
     private static final int BLOCK = 1 << 16;
+    private static final int OF_GROUP_AND_OTHERS = 0b111_111;
 
     private PackedCopy() {
     }
@@ -30,7 +32,7 @@ public final class PackedCopy {
         String top = name.replaceFirst("(?i)\\.(tar|tar\\.gz|tgz)$", "/");
         Path part = folder.resolve(".unfinished");
         try (Stream<Path> tree = Files.walk(folder);
-                OutputStream file = new BufferedOutputStream(Files.newOutputStream(part), BLOCK);
+                OutputStream file = new BufferedOutputStream(Access.OWNER_ONLY.newFile(part), BLOCK);
                 TarArchiveOutputStream tar = new TarArchiveOutputStream(name.toLowerCase(Locale.ROOT).endsWith(".tar") ? file
                     : new GZIPOutputStream(file, BLOCK), "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
@@ -41,6 +43,7 @@ public final class PackedCopy {
                 TarArchiveEntry entry = new TarArchiveEntry(top + folder.relativize(member).toString().replace('\\', '/')
                     + (isFolder ? "/" : ""));
                 entry.setLastModifiedTime(Files.getLastModifiedTime(member));
+                entry.setMode(entry.getMode() & ~OF_GROUP_AND_OTHERS);
                 entry.setSize(isFolder ? 0 : Files.size(member));
                 tar.putArchiveEntry(entry);
                 if (!isFolder) {

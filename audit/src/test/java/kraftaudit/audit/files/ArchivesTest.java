@@ -64,7 +64,8 @@ class ArchivesTest {
 
     private static List<String> filesBelow(Path root) throws IOException {
         try (Stream<Path> walk = Files.walk(root)) {
-            return walk.filter(Files::isRegularFile).map(p -> root.relativize(p).toString()).sorted().toList();
+            return walk.filter(p -> Files.isRegularFile(p) && !p.endsWith("in-use.lock")).map(p -> root.relativize(p).toString())
+                .sorted().toList();
         }
     }
 

@@ -28,7 +28,7 @@ class TemporaryFolderTest {
     @Test
     void goesAwayWithAllThatIsInIt() throws Exception {
         Path path;
-        try (TemporaryFolder temporary = TemporaryFolder.of(folder, ".t-")) {
+        try (TemporaryFolder temporary = TemporaryFolder.of(folder, ".t-", Access.USUAL)) {
             path = temporary.path();
             temporary.make(() -> Files.createDirectories(path.resolve("a/b")));
             temporary.make(() -> Files.writeString(path.resolve("a/b/c"), "x"));
@@ -65,7 +65,7 @@ class TemporaryFolderTest {
 
     @Test
     void whatIsMovedStays() throws Exception {
-        try (TemporaryFolder temporary = TemporaryFolder.of(folder, ".t-")) {
+        try (TemporaryFolder temporary = TemporaryFolder.of(folder, ".t-", Access.USUAL)) {
             Files.writeString(temporary.path().resolve("x"), "x");
             temporary.moveTo(folder.resolve("final"));
         }
@@ -75,10 +75,11 @@ class TemporaryFolderTest {
 
     @Test
     void twoAtOnceHaveTwoNames() throws Exception {
-        try (TemporaryFolder one = TemporaryFolder.of(folder, ".t-"); TemporaryFolder other = TemporaryFolder.of(folder, ".t-")) {
+        try (TemporaryFolder one = TemporaryFolder.of(folder, ".t-", Access.USUAL);
+            TemporaryFolder other = TemporaryFolder.of(folder, ".t-", Access.USUAL)) {
             assertFalse(one.path().equals(other.path()));
         }
-        assertThrows(IOException.class, () -> TemporaryFolder.of(folder.resolve("nowhere"), ".t-"));
+        assertThrows(IOException.class, () -> TemporaryFolder.of(folder.resolve("nowhere"), ".t-", Access.USUAL));
     }
 
     /** Two runs write the same folder. The second one reports it, and the output of the first stays complete. */

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.files.Access;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.oracle.KafkaReplay;
 import kraftaudit.reader.event.Event;
@@ -32,7 +33,7 @@ final class FormerControllersTest {
         CaptureInput read = Pipe.load(List.of(capture), Pipe.Settings.defaults());
         RecoveryPlan plan = Planner.plan(read, read.clusters().get(0), new Request(WantedVoter.parse("1"), Optional.empty(),
             false, 10, 1_800_000_000_000L, () -> new DirectoryId(7, 7)));
-        try (OutputFolder writing = OutputFolder.openNew(folder.resolve("out"), List.of())) {
+        try (OutputFolder writing = OutputFolder.openNew(folder.resolve("out"), Access.OWNER_ONLY, List.of())) {
             RecoveredFolders.write(writing, plan);
             writing.commit();
         }

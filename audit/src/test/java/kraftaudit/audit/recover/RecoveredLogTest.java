@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.files.Access;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.oracle.KafkaReplay;
 import kraftaudit.reader.capture.CheckpointId;
@@ -46,7 +47,7 @@ final class RecoveredLogTest {
 
     private Path write(RecoveryPlan plan) throws Exception {
         Path output = Files.createTempDirectory(folder, "recovered").resolve("out");
-        try (OutputFolder writing = OutputFolder.openNew(output, List.of())) {
+        try (OutputFolder writing = OutputFolder.openNew(output, Access.OWNER_ONLY, List.of())) {
             RecoveredFolders.write(writing, plan);
             writing.commit();
         }
@@ -231,7 +232,7 @@ final class RecoveredLogTest {
         Files.delete(copy.resolve(LOG + "/00000000000000000000.log"));
         Path output = Files.createDirectories(folder.resolve("outputs"));
         RecoveryRefused refused = assertThrows(RecoveryRefused.class, () -> {
-            try (OutputFolder writing = OutputFolder.openNew(output.resolve("recovered"), List.of())) {
+            try (OutputFolder writing = OutputFolder.openNew(output.resolve("recovered"), Access.OWNER_ONLY, List.of())) {
                 RecoveredFolders.write(writing, plan);
             }
         });
