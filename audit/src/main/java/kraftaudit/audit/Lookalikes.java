@@ -3,6 +3,7 @@ package kraftaudit.audit;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.Profile;
 
 /** Describes records whose bytes fit another type. */
@@ -12,7 +13,9 @@ public final class Lookalikes {
 
     /** What a record looks like, and which key the profiles give to ClusterIdRecord. */
     public static String words(Event.Lookalike lookalike, Profile profile) {
-        String id = lookalike.clusterId().map(value -> "ClusterIdRecord " + value).orElse("");
+        // Any record with one string fits, and that string can be a secret.
+        String id = lookalike.clusterId().map(value -> DirectoryId.parse(value).isPresent() ? value : "(redacted)")
+            .map(value -> "ClusterIdRecord " + value).orElse("");
         String controller = lookalike.controllerId().isPresent()
             ? "UnregisterControllerRecord " + lookalike.controllerId().getAsInt() + ", which 4.4.0 writes under 29" : "";
         String found = !id.isEmpty() && !controller.isEmpty() ? "the bytes fit both " + id + " and " + controller

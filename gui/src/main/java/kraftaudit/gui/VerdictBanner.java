@@ -24,6 +24,7 @@ import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.answers.RecoverFrom;
 import kraftaudit.audit.answers.Undecided;
+import kraftaudit.audit.casefile.WithNotice;
 import kraftaudit.audit.diagnosis.Sources;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.HistoryCoverage;
@@ -56,7 +57,7 @@ final class VerdictBanner extends HBox {
             .ifPresent(first -> headline.getChildren().add(0, Paragraphs.badge(first, analysis)));
         FlowPane facts = new FlowPane(20, 2);
         if (answers.isOfRedactedCopy()) {
-            facts.getChildren().add(fact("Files", "a redacted copy", "Credentials and messages were removed. It is no backup."));
+            facts.getChildren().add(fact("Files", "a redacted copy", WithNotice.NOTICE));
         }
         facts.getChildren().addAll(facts(cluster.committedVoters()));
         // The timeline marks these in red, which an all-clear has to explain.

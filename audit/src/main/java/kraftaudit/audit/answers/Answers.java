@@ -105,14 +105,11 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         Set<String> sentences = new LinkedHashSet<>(List.of(lead(triage, clusters)));
         Unread.sentence(report.findings()).ifPresent(sentences::add);
         clusters.forEach(cluster -> CoverageWords.sentence(cluster.overview().coverage()).ifPresent(sentences::add));
-        boolean isOfRedactedCopy = RedactedCopy.is(report.capture());
-        if (isOfRedactedCopy) {
-            sentences.add(RedactedCopy.NOTICE);
-        }
+        RedactedCopy.notice(report.capture()).ifPresent(sentences::add);
         String headline = String.join(" ", sentences);
         return new Answers(headline, report.worst(), clusters, alone ? List.of() : FindingLine.of(report.sharedFindings()), told,
             triage, report.clusters().stream().flatMap(cluster -> nodeFacts(cluster, triage).stream()).distinct().toList(),
-            isOfRedactedCopy);
+            RedactedCopy.is(report.capture()));
     }
 
     /** They are about the present, so a period that ended before the trouble has none. */

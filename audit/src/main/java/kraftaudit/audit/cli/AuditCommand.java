@@ -295,9 +295,8 @@ final class AuditCommand extends CaptureCommand {
                 try (Archives archives = input().archives()) {
                     String prefix = "captures/" + capture.name() + "/";
                     Audited audited = audited(List.of(capture.path()), archives, alone, writing, prefix);
-                    if (RedactedCopy.is(audited.report().capture())) {
-                        redacted.add(capture.name());
-                    }
+                    RedactedCopy.notice(audited.report().capture())
+                        .ifPresent(notice -> redacted.add(capture.name() + ": " + notice));
                     return CaptureSummary.of(capture.name(), audited.report(), audited.code(), output().csvRaw());
                 }
             }, done -> {
@@ -308,7 +307,7 @@ final class AuditCommand extends CaptureCommand {
         }
         if (format == Format.CSV) {
             // The other formats have the notice in each capture's headline.
-            redacted.forEach(name -> warnAlways(name + ": " + RedactedCopy.NOTICE));
+            redacted.forEach(this::warnAlways);
         }
         return summaries;
     }

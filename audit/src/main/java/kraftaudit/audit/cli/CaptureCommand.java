@@ -54,7 +54,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     private PrintWriter out;
     private PrintWriter err;
     private Loader loader = Loader.FROM_FILES;
-    private boolean isOfRedactedCopy;
+    private Optional<String> redactionNotice = Optional.empty();
     private OriginalResult.Stored ofOriginal = OriginalResult.Stored.NOTHING;
 
     InputOptions input() {
@@ -116,7 +116,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     /** Whether the whole answer is about a redacted copy. */
     boolean isOfRedactedCopy() {
-        return isOfRedactedCopy;
+        return redactionNotice.isPresent();
     }
 
     CsvForm csvForm() {
@@ -128,7 +128,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     }
 
     private List<String> noticeOfRedaction() {
-        List<String> sentences = new ArrayList<>(List.of(RedactedCopy.NOTICE));
+        List<String> sentences = new ArrayList<>(redactionNotice.stream().toList());
         if (!tellsUnread()) {
             ofOriginal.results().forEach(result -> sentences.add(result.sentence()));
         }
@@ -262,7 +262,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     CaptureInput load(Capture capture, Pipe.Settings settings, boolean hashes) throws WrongUsage {
         long begun = System.nanoTime();
         if (RedactedCopy.is(capture) && !isGiven("--each")) {
-            isOfRedactedCopy = true;
+            redactionNotice = RedactedCopy.notice(capture);
             ofOriginal = OriginalResult.storedIn(capture);
             tellOfRedaction();
         }

@@ -91,7 +91,7 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
         + "damaged regions")
     private boolean hex;
 
-    @Option(names = "--show-secrets", description = "do not mask passwords, keys and SCRAM credentials")
+    @Option(names = "--show-secrets", description = "do not mask passwords, keys, SCRAM credentials and unknown records")
     private boolean showSecrets;
 
     private OutputStream out = OutputStream.nullOutputStream();
@@ -115,9 +115,7 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
             Capture capture = CaptureFinder.findAny(archives.given(given.paths()));
             capture.others().stream().filter(file -> file.kind() == FileKind.UNREADABLE && !output().quiet()).forEach(file ->
                 complain("Not read: " + file.name() + " (" + file.note() + ")."));
-            if (RedactedCopy.is(capture)) {
-                complain(RedactedCopy.NOTICE);
-            }
+            RedactedCopy.notice(capture).ifPresent(this::complain);
             Optional<Look> look = look(capture, given.locator());
             Optional<Period> offsets = period.ofOffsets();
             List<Analysis> clusters = status || committed || offsets.isEmpty()

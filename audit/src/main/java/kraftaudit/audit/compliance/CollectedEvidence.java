@@ -137,7 +137,7 @@ final class CollectedEvidence {
 
     /** Sentences for a period that has passed. */
     List<String> remarks(QuorumTable period) {
-        List<String> sentences = new ArrayList<>(RedactedCopy.is(capture) ? List.of(RedactedCopy.NOTICE) : List.of());
+        List<String> sentences = new ArrayList<>(RedactedCopy.notice(capture).stream().toList());
         long from = period.coverage().from();
         long until = period.coverage().inclusive(period.coverage().until());
         List<Seal> seals = inventory.seals(from, until);

@@ -17,7 +17,6 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Thrown;
@@ -34,7 +33,7 @@ public final class LogLines {
     /** Of the lines that continue an entry, this many are shown. A dump of Kafka's settings has about 350. */
     private static final int MOST_CONTINUED = 500;
 
-    private final Capture capture;
+    private final CaptureInput input;
     private final List<LogSource> sources = new ArrayList<>();
     private Index index;
 
@@ -51,10 +50,10 @@ public final class LogLines {
      * @param own the logs of the cluster's nodes
      */
     public LogLines(CaptureInput input, TextLogs own, Function<NodeLog, String> names) {
-        capture = input.capture();
+        this.input = input;
         Map<String, List<NodeLog>> owners = byFile(own);
         Set<String> owned = byFile(input.textLogs()).keySet();
-        for (CapturedFile file : capture.textLogs()) {
+        for (CapturedFile file : input.capture().textLogs()) {
             if (owners.containsKey(file.name()) || !owned.contains(file.name())) {
                 sources.add(new LogSource(file, owners.getOrDefault(file.name(), List.of()), names));
             }
@@ -99,7 +98,7 @@ public final class LogLines {
                 }
                 meter.stopIfCancelled();
             }
-            index = new Index(blocks, Masker.of(capture));
+            index = new Index(blocks, Masker.of(input));
         }
         return index;
     }
@@ -182,7 +181,7 @@ public final class LogLines {
         String wanted = filter.text().toLowerCase(Locale.ROOT);
         Predicate<String> has = text -> text.toLowerCase(Locale.ROOT).contains(wanted);
         return found -> level(found.entry()).compareTo(filter.level()) >= 0 && (wanted.isEmpty()
-            || texts(found.entry()).stream().anyMatch(has) && maskedLines(found.entry(), masker).stream().anyMatch(has));
+            || texts(found.entry()).stream().anyMatch(has) && masker.masked(lines(found.entry())).stream().anyMatch(has));
     }
 
     private static LogLevel level(Entry entry) {
@@ -207,15 +206,11 @@ public final class LogLines {
         return lines.isEmpty() ? List.of("") : lines;
     }
 
-    private static List<String> maskedLines(Entry entry, Masker masker) {
-        return masker.masked(lines(entry), Author.of(entry.origin(), entry.level(), entry.logger(), entry.message()));
-    }
-
     private static MaskedLine masked(Block.Found found, Masker masker) {
         Entry entry = found.entry();
-        List<String> lines = maskedLines(entry, masker);
+        List<String> lines = masker.masked(lines(entry));
         return new MaskedLine(found.position().line(), found.source().writerOf(entry), found.time(), level(entry), lines.get(0),
-            masker.masked(entry.logger()), lines.subList(1, lines.size()));
+            masker.logger(entry.logger()), lines.subList(1, lines.size()));
     }
 
     /** Counts the bytes that were read, and says whether to go on. */

@@ -7,12 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.OutputFolder;
@@ -26,8 +26,8 @@ final class Copy implements RedactedMonths.Target<OutputRefused> {
 
     private final OutputFolder folder;
     private final String prefix;
-    private final Map<Path, Written> byOriginal = new HashMap<>();
-    private final Set<String> names = new LinkedHashSet<>();
+    private final Map<Path, Written> byOriginal = new ConcurrentHashMap<>();
+    private final Set<String> names = new TreeSet<>();
 
     private record Written(Path file, Positions positions) {
     }
@@ -82,7 +82,7 @@ final class Copy implements RedactedMonths.Target<OutputRefused> {
     }
 
     /** Marks and text logs can be written a second time. */
-    private void makeRoom(String name) throws IOException {
+    private synchronized void makeRoom(String name) throws IOException {
         if (!names.add(name)) {
             Files.delete(folder.unfinished().resolve(name));
         }
@@ -103,7 +103,7 @@ final class Copy implements RedactedMonths.Target<OutputRefused> {
     }
 
     /** The names of all files so far, relative to the output folder. */
-    List<String> names() {
+    synchronized List<String> names() {
         return List.copyOf(names);
     }
 

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import kraftaudit.audit.loglines.NameForms;
 import kraftaudit.audit.loglines.ValueFinder;
 import kraftaudit.audit.redact.Removals.Removed;
+import kraftaudit.reader.text.KnownWords;
 
 /**
  * Decides what happens if a removed value is found in the copy. In a text log, it is replaced. Any other file has only names and
@@ -30,11 +32,16 @@ final class FinalSearch {
         spellings.forEach((spelling, removed) -> placeholders.put(spelling, removed.placeholder()));
     }
 
-    /** Searches these files, and returns the text logs among them in which {@link #placeholders} have to be put. */
-    List<String> logsWithValues(List<String> names, Set<String> logs) throws RedactionRefused {
-        Map<String, Set<String>> found = LeakSearch.in(folder, names, spellings.keySet(), progress);
-        for (String name : found.keySet().stream().filter(name -> !logs.contains(name)).toList()) {
-            for (String spelling : found.remove(name)) {
+    /**
+     * Searches these files, and returns the text logs among them in which {@link #placeholders} have to be put.
+     *
+     * @param words those that the text logs have kept. They cannot have a value with another word, unless it is made like a name
+     */
+    List<String> logsWithValues(List<String> names, Set<String> logs, KnownWords words) throws RedactionRefused {
+        Map<String, Set<String>> found = LeakSearch.in(folder, names.stream().filter(name -> !logs.contains(name)).toList(),
+            spellings.keySet(), progress);
+        for (String name : found.keySet()) {
+            for (String spelling : found.get(name)) {
                 // Replacing a name only in the text logs would hide nothing, and would show which name it is.
                 if (placeholders.remove(spelling) != null) {
                     object(spellings.get(spelling), name, "Hand over a report from `kraft-audit audit --output` instead. "
@@ -43,7 +50,8 @@ final class FinalSearch {
             }
         }
         finder = new ValueFinder(placeholders.keySet());
-        return found.keySet().stream().filter(log -> found.get(log).stream().anyMatch(placeholders::containsKey)).toList();
+        return List.copyOf(LeakSearch.in(folder, names.stream().filter(logs::contains).toList(), placeholders.keySet().stream()
+            .filter(value -> words.cover(value) || NameForms.hasOnlyWords(value)).toList(), progress).keySet());
     }
 
     /** By the spelling of each value that only text logs can still have. */
@@ -54,12 +62,6 @@ final class FinalSearch {
     String withoutValues(String text) {
         return new String(finder.replaceAll(Removals.asBytes(text), spelling -> spellings.get(spelling).isStrong()
             ? placeholders.get(spelling) : spelling).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-    }
-
-    /** For words of a text log, which have lost the weak values too. */
-    String asInLogs(String text) {
-        return new String(finder.replaceAll(Removals.asBytes(text), placeholders::get).getBytes(StandardCharsets.ISO_8859_1),
-            StandardCharsets.UTF_8);
     }
 
     void requireAbsent(List<String> logs) throws RedactionRefused {

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import kraftaudit.audit.loglines.SettingValues;
+import kraftaudit.audit.loglines.CaptureNames;
 import kraftaudit.audit.redact.Removals.Kind;
 import kraftaudit.audit.redact.Removals.Subject;
 import kraftaudit.audit.repair.BatchEncoder;
@@ -23,7 +23,7 @@ import kraftaudit.reader.record.Malformed;
 import kraftaudit.reader.record.MessageHead;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.reader.settings.SettingKeys;
+import kraftaudit.reader.text.KnownWords;
 
 /** Replaces what the decoder masks or does not know in the records of a sound batch. Everything else keeps its bytes. */
 final class RecordRedactor {
@@ -36,6 +36,7 @@ final class RecordRedactor {
     private final int clusterIdKey;
     private final Set<String> clusterIds;
     private final Removals removals;
+    private final KnownWords words;
     private final Cursor frame = new Cursor();
     private final Cursor value = new Cursor();
     private final DecodedRecord fields = new DecodedRecord();
@@ -46,18 +47,21 @@ final class RecordRedactor {
      * The bytes of a field in a value.
      *
      * @param bias what is added to their number in the varint before them
-     * @param isUrl whether only the secret parts of a URL are replaced
      */
-    private record Span(int position, byte[] content, int bias, Subject subject, boolean isUrl) {
+    private record Span(int position, byte[] content, int bias, Subject subject) {
     }
 
-    /** @param clusterIds those in the capture's meta.properties */
-    RecordRedactor(Schemas schemas, Profile profile, Set<String> clusterIds, Removals removals) {
+    /**
+     * @param clusterIds those in the capture's meta.properties
+     * @param words      gets the names that the records keep
+     */
+    RecordRedactor(Schemas schemas, Profile profile, Set<String> clusterIds, Removals removals, KnownWords words) {
         decoder = new Decoder(schemas, false);
         withProfile = schemas.with(profile);
         clusterIdKey = profile.apiKey();
         this.clusterIds = clusterIds;
         this.removals = removals;
+        this.words = words;
     }
 
     /**
@@ -194,7 +198,8 @@ final class RecordRedactor {
     }
 
     private Optional<byte[]> withoutSecrets(int start, int key) {
-        List<Span> spans = decoder.odd() || key == CONFIG ? spans(key) : List.of();
+        CaptureNames.addRecord(key, fields, words);
+        List<Span> spans = decoder.odd() ? spans(key) : List.of();
         if (spans.isEmpty()) {
             return Optional.empty();
         }
@@ -235,9 +240,7 @@ final class RecordRedactor {
 
     private Span span(int field, int bias, Subject subject) {
         byte[] content = fields.isMasked(field) ? fields.secret(field) : fields.bytes(field);
-        boolean isUrl = fields.isMasked(field) && fields.name(field).equals("value") && SettingKeys.isShown(text("name"))
-            && SettingValues.isHarmless(text("name"), new String(content, StandardCharsets.UTF_8));
-        return new Span((int) fields.position(field), content, bias, subject, isUrl);
+        return new Span((int) fields.position(field), content, bias, subject);
     }
 
     private Subject subject(int key, int field) {
@@ -255,7 +258,9 @@ final class RecordRedactor {
             default -> name;
         };
         String setting = new String(fields.secret(field), StandardCharsets.UTF_8);
-        return new Subject(removals.kindOf(text("name"), setting), text("name") + " of " + resource);
+        int ofKey = fields.field(DecodedRecord.ROOT, "name");
+        String called = fields.isMasked(ofKey) ? new String(fields.secret(ofKey), StandardCharsets.UTF_8) : fields.text(ofKey);
+        return new Subject(removals.kindOf(field == ofKey ? "" : called, setting), Removals.shownKey(called) + " of " + resource);
     }
 
     private String text(String field) {
@@ -267,7 +272,7 @@ final class RecordRedactor {
         int copied = start;
         for (Span span : spans) {
             int lengthAt = span.position() - new Bytes().unsigned(span.content().length + span.bias()).size();
-            byte[] placeholder = span.isUrl() ? url(span) : placeholder(span.content(), span.subject());
+            byte[] placeholder = placeholder(span.content(), span.subject());
             changed.write(value.bytes(), copied, lengthAt - copied);
             changed.unsigned(placeholder.length + span.bias()).writeBytes(placeholder);
             copied = span.position() + span.content().length;
@@ -286,11 +291,6 @@ final class RecordRedactor {
 
     private static Subject unknown(String what) {
         return new Subject(Kind.UNKNOWN, what);
-    }
-
-    private byte[] url(Span span) {
-        return SettingValues.withoutSecretsOfUrls(new String(span.content(), StandardCharsets.UTF_8),
-            part -> removals.removeFromUrl(part, span.subject().name(), place())).getBytes(StandardCharsets.UTF_8);
     }
 
     private byte[] placeholder(byte[] content, Subject subject) {

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,8 +33,9 @@ import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.node.VerifiedListing;
 import kraftaudit.reader.stored.RedactionMarks;
+import kraftaudit.reader.text.KnownWords;
 
-/** One run of {@code redact}. It copies one file after the other, so that the same input gets the same placeholders. */
+/** One run of {@code redact}. Values are numbered in the order of the files, so the same input gets the same placeholders. */
 public final class Redaction {
     private static final String LISTING = "kraft-audit-partitions.txt";
     private static final String LEFT_OUT = "kraft-audit redact left out the content of this ";
@@ -48,6 +51,7 @@ public final class Redaction {
     private final Removals removals;
     private final RedactedMonths months;
     private final Summary summary;
+    private final KnownWords words = KnownWords.ofKafka();
     private final Set<String> marks = new LinkedHashSet<>();
 
     private Redaction(Capture found, Pipe.Settings settings, boolean withTextLogs, OutputFolder folder, Pipe.Progress progress)
@@ -103,9 +107,12 @@ public final class Redaction {
         marks.add(RedactionMarks.SUMMARY);
         copy.addAtTop(RedactionMarks.SUMMARY, Summary.head(RedactionMarks.BEING_WRITTEN));
         mark(RedactionMarks.BEING_WRITTEN);
-        beginIfNeeded(guard);
+        boolean copiesTextLogs = withTextLogs && !capture.textLogs().isEmpty();
+        if (copiesTextLogs || summary.mayHaveLostEvidence()) {
+            guard.begin();
+        }
         copyMetadataLogs();
-        new SettingsCopies(copy, removals).copyAll(capture, files, clusterIds);
+        new SettingsCopies(copy, removals).copyAll(capture, files, clusterIds).forEach(words::add);
         listPartitionFolders();
         for (CapturedFile file : files) {
             standIn(file);
@@ -115,34 +122,30 @@ public final class Redaction {
                 .sorted(Comparator.comparing(one -> one.kind() == FileKind.COPY_NOTES)).toList()) {
             SmallFiles.copy(file, copy);
         }
-        Map<String, CapturedFile> logs = copyTextLogs(guard);
-        FinalSearch search = new FinalSearch(folder.unfinished(), removals, summary.alsoNames, progress::read);
-        List<String> searched = copy.names();
-        List<String> withValues = search.logsWithValues(searched.stream().filter(name -> !marks.contains(name)).toList(),
-            logs.keySet());
-        TextLogCopy again = new TextLogCopy(copy, removals, new LineKinds(), search.placeholders());
-        for (String name : withValues) {
-            again.copy(logs.get(name));
+        if (copiesTextLogs) {
+            guard.namesBesideRecords().forEach(words::add);
         }
+        Placeholders.OfRun editing = Placeholders.OfRun.of(words, removals);
+        Map<String, CapturedFile> logs = copyTextLogs(new TextLogCopy(copy, editing, Map.of()));
+        FinalSearch search = new FinalSearch(folder.unfinished(), removals, summary.alsoNames, progress::read);
+        Set<String> searched = new TreeSet<>(copy.names());
+        searched.removeAll(marks);
+        List<String> withValues = search.logsWithValues(List.copyOf(searched), logs.keySet(), words);
+        new TextLogCopy(copy, editing, search.placeholders())
+            .copyAll(withValues.stream().map(logs::get).toList(), settings.threads(), bytes -> { });
         search.requireAbsent(withValues);
         String firstLine = firstLine();
         mark(firstLine);
         months.writeTo(copy);
-        if (summary.mayHaveLostEvidence() || !withValues.isEmpty()) {
+        if (summary.mayHaveLostEvidence()) {
             summary.notShown = guard.notShown(folder.unfinished(), summary.lacksTextLogs);
         }
         if (summary.notShown.lacksResults()) {
             copy.addAtTop(RedactionMarks.ORIGINAL, search.withoutValues(Json.write(summary.notShown.stored())));
         }
         copy.addAtTop(RedactionMarks.SUMMARY, summary.note(firstLine, search));
-        search.requireAbsentFromOwn(Stream.concat(copy.names().stream().skip(searched.size()), marks.stream()).toList());
+        search.requireAbsentFromOwn(copy.names().stream().filter(name -> !searched.contains(name)).toList());
         return summary;
-    }
-
-    private void beginIfNeeded(VerdictGuard guard) {
-        if (summary.mayHaveLostEvidence()) {
-            guard.begin();
-        }
     }
 
     private List<CapturedFile> all(Predicate<FileKind> kinds) {
@@ -150,8 +153,8 @@ public final class Redaction {
     }
 
     private void copyMetadataLogs() throws IOException, OutputRefused {
-        BatchFiles batches = new BatchFiles(new RecordRedactor(settings.schemas(), settings.profile(), clusterIds, removals),
-            progress::read);
+        BatchFiles batches = new BatchFiles(new RecordRedactor(settings.schemas(), settings.profile(), clusterIds, removals,
+            words), progress::read);
         for (CapturedFile file : all(Reader.SCANNED::contains)) {
             copy.write(file, (out, positions) -> batches.copy(file, out, positions));
         }
@@ -224,19 +227,23 @@ public final class Redaction {
     }
 
     /** Returns the originals by the names of their copies. */
-    private Map<String, CapturedFile> copyTextLogs(VerdictGuard guard) throws IOException, OutputRefused {
-        TextLogCopy copier = new TextLogCopy(copy, removals, summary.lines, Map.of());
-        Map<String, CapturedFile> logs = new HashMap<>();
+    private Map<String, CapturedFile> copyTextLogs(TextLogCopy copier) throws IOException, OutputRefused {
+        List<CapturedFile> wanted = new ArrayList<>();
         for (CapturedFile log : withTextLogs ? capture.textLogs() : List.<CapturedFile>of()) {
-            beginIfNeeded(guard);
             if (TextLogCopy.onlyQuotesLog(log)) {
                 summary.lacksTextLogs = true;
                 summary.leftOut.add(log.name());
             } else {
-                copier.copy(log).ifPresent(name -> logs.put(name, log));
-                summary.copiedLogs.add(log.name());
+                wanted.add(log);
             }
-            progress.read(log.length());
+        }
+        Map<String, CapturedFile> logs = new HashMap<>();
+        for (TextLogCopy.Copied log : copier.copyAll(wanted, settings.threads(), progress::read)) {
+            log.name().ifPresent(name -> logs.put(name, log.original()));
+            summary.copiedLogs.add(log.original().name());
+            if (log.lacksOtherText()) {
+                summary.filesWithOtherText.add(log.original().name());
+            }
         }
         return logs;
     }

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -12,15 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.audit.loglines.Lookalikes;
 import kraftaudit.audit.loglines.Masker;
-import kraftaudit.audit.loglines.SettingValues;
+import kraftaudit.audit.loglines.NameForms;
 import kraftaudit.audit.loglines.ValueFinder;
 import kraftaudit.reader.Hashes;
 import kraftaudit.reader.settings.SettingKeys;
-import kraftaudit.reader.text.LogRewriter;
+import kraftaudit.reader.settings.SettingValues;
+import kraftaudit.reader.text.KnownWords;
 
 /**
  * What one run has removed. Values are numbered in the order in which they are first met, so a placeholder says which values are
@@ -29,23 +30,28 @@ import kraftaudit.reader.text.LogRewriter;
  * <p>Files are searched and masked as Latin-1, so the spellings of a value have one character for each byte.
  */
 final class Removals {
+    static final String UNKNOWN_KEY = "a key that Kafka does not define";
+
     private static final String PREFIX = "redacted-";
     private static final Pattern NUMBER_OR_SWITCH = Pattern.compile("(?i)[+-]?[0-9.]+|true|false");
     private static final Pattern WORD = Pattern.compile("[A-Za-z]{0,7}");
-    /** What names, addresses, paths and classes are made of: short words, perhaps in camel case, and numbers. */
-    private static final Pattern PART_OF_NAME =
-        Pattern.compile("[0-9]*|(?:[a-z]{1,13}|[A-Z]{1,10}s?|TLSv)[0-9]{0,3}|[a-z]{0,13}(?:[A-Z]{1,4}[a-z]{2,13}){1,9}");
-    private static final Pattern NO_WORD = Pattern.compile("[^A-Za-z0-9]+");
     /** The sizes and switches of a JVM. */
     private static final Pattern JVM_OPTIONS =
         Pattern.compile("[\"']?+(?:(?:-X(?:m[nsx]|ss|X:\\w++=)[0-9.]++[kKmMgG]?+|-XX:[+-]\\w++|-server)\\s*+)++[\"']?");
-    private static final Pattern KEY = Pattern.compile("[\\w.-]{1,120}");
-    /** Beyond this, a value in a text log is only hidden. A plug-in can print a new one in each line. */
+    /** The password of a URL or an address, the value of a parameter, or a string in JSON that is not the name of a field. */
+    private static final Pattern PART = Pattern.compile("(?<=:)(?!//)[^\\s@]{1,300}+(?=@)|(?<=[?&;][\\w.-]{1,60}=)[^\\s&;]++"
+        + "|(?<=[:\\[,] ?\")[^\"\\n]{1,4000}+(?=\"(?! ?:))");
+    private static final Pattern KEY =
+        Pattern.compile("[a-z0-9_-]++(?:\\.[a-z0-9_-]++){1,20}+|[A-Z0-9]++(?:_++[A-Z0-9]++){1,20}+");
+    private static final Pattern PART_OF_KEY = Pattern.compile("[^._]++");
+    private static final Pattern FIRST_WORD = Pattern.compile("[^\\s,;\"'(){}\\[\\]\\\\]++");
+    private static final Pattern TOO_COMMON = Pattern.compile("[A-Za-z]*|.{0,5}");
+    /** Beyond this, a value in a text log gets the number 0. A client can send a new one in each request. */
     private static final int MOST_VALUES = 200_000;
     private static final Pattern LIKE_NAME = Pattern.compile("[0-9]+|[A-Za-z]+(?:[._-][A-Za-z]+)*+");
 
     /** By the SHA-256 of the value, because unknown records can be many and long. */
-    private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
     private final Map<Subject, Tally> tallies = new LinkedHashMap<>();
     private final Map<String, Removed> spellings = new LinkedHashMap<>();
     private final Set<String> clusterIds;
@@ -107,7 +113,8 @@ final class Removals {
     }
 
     private String remove(byte[] value, Subject subject, String place, boolean isSearched) {
-        int number = numbers.computeIfAbsent(Hashes.sha256(value), any -> numbers.size() + 1);
+        int next = numbers.size() + 1;
+        int number = numbers.computeIfAbsent(Hashes.sha256(value), any -> next);
         Tally tally = tallies.computeIfAbsent(subject, any -> new Tally(place));
         tally.places++;
         if (tally.values.add(number) && isSearched) {
@@ -116,94 +123,43 @@ final class Removals {
         return PREFIX + number;
     }
 
-    /** Empty for a new value. A log repeats its values, and those of the settings, which need not be listed again. */
-    Optional<String> placeholderInLog(String value) {
+    /** Empty for a new value. Unlike the other methods, it can be called while another thread removes values. */
+    Optional<String> placeholderOf(String value) {
         return Optional.ofNullable(numbers.get(Hashes.sha256(value.getBytes(StandardCharsets.UTF_8))))
-            .map(known -> PREFIX + known).or(() -> Optional.of(Masker.MASK).filter(mask -> numbers.size() >= MOST_VALUES));
-    }
-
-    /** The dumps of plug-ins are full of the names of hosts and topics, which have to stay elsewhere. */
-    String removeFromLog(String key, String value, boolean isInDump, String place) {
-        Kind kind = kindOf(key, value);
-        boolean isSearched = !isOrdinary(value.strip()) && (kind.isSecret() || !isInDump);
-        return removeFromLog(value, new Subject(kind, nameOf(key)), place, isSearched);
-    }
-
-    private static String nameOf(String key) {
-        return KEY.matcher(key).matches() ? key : "a setting";
+            .map(known -> PREFIX + known);
     }
 
     /**
-     * Most values in the entries of a plug-in are words, names and ids that Kafka's entries have too. So under a key that is
-     * only a word, just the unusual parts are searched for, and they are no reason to refuse the run.
+     * The end of a value in a text log is not known, so its first word is taken for the secret. If that has an unknown word,
+     * every line loses it anyway. Otherwise it can also be a name, and so it is no reason to refuse the run.
      */
-    String removeFromPlugin(String key, String value, String place) {
-        Kind kind = kindOf(key, value);
-        boolean isSetting = kind == Kind.PASSWORD || key.contains(".");
-        List<String> unusual = ValueParts.words(value).stream().filter(word -> !isLikeName(word) && isUnusual(word)).toList();
-        if (!isSetting && unusual.isEmpty()) {
-            return LogRewriter.MARKER;
+    String removeFromLog(String key, String value, KnownWords words, String place) {
+        if (numbers.size() >= MOST_VALUES || placeholderOf(value).isPresent()) {
+            return placeholderOf(value).orElse(PREFIX + 0);
         }
-        String name = nameOf(key);
-        boolean isFirst = unusual.isEmpty() || value.indexOf(unusual.get(0)) <= 1;
-        Subject subject = new Subject(Kind.POSSIBLE, isFirst ? name : "the text after " + name);
-        String placeholder = isSetting ? removeFromLog(key, value, false, place)
-            : remove(value.getBytes(StandardCharsets.UTF_8), subject, place, false);
-        unusual.forEach(word -> add(asBytes(word), new Removed(subject, place, placeholder, false)));
-        return placeholder;
-    }
-
-    String removeLookalike(Lookalikes.Kind kind, String secret, String place) {
-        if (kind.isCertain()) {
-            return removeFromLog(secret, new Subject(Kind.PASSWORD, kind.name()), place, !isOrdinary(secret.strip()));
-        }
-        // It can be the name of a topic, which is no reason to refuse the run.
-        Subject subject = new Subject(Kind.POSSIBLE, kind.name());
-        String placeholder = remove(secret.getBytes(StandardCharsets.UTF_8), subject, place, false);
-        add(asBytes(secret), new Removed(subject, place, placeholder, false));
-        return placeholder;
-    }
-
-    private String removeFromLog(String value, Subject subject, String place, boolean isSearched) {
-        String placeholder = remove(value.getBytes(StandardCharsets.UTF_8), subject, place, isSearched);
-        if (isSearched) {
-            String whole = ValueParts.withoutPunctuation(value.strip());
-            boolean isPassword = subject.kind() == Kind.PASSWORD && !isOrdinary(whole);
-            ValueParts.inLog(value.strip()).stream().filter(part -> !isLikeName(part) || isPassword && part.equals(whole))
-                .forEach(part -> add(asBytes(part), new Removed(subject, place, placeholder, false)));
+        String first = FIRST_WORD.matcher(value).results().map(MatchResult::group).findFirst().orElse("");
+        Kind kind = key.startsWith("user_") ? Kind.PASSWORD : kindOf(key, first);
+        Subject subject = new Subject(kind == Kind.POSSIBLE && words.cover(first) ? Kind.SETTING : kind, shownKey(key));
+        String placeholder = remove(value.getBytes(StandardCharsets.UTF_8), subject, place, false);
+        if (kind == Kind.PASSWORD && words.cover(first) && !TOO_COMMON.matcher(first).matches()) {
+            add(asBytes(first), new Removed(subject, place, placeholder, false));
         }
         return placeholder;
     }
 
-    /** @param part the user and password of a URL, or its query */
-    String removeFromUrl(String part, String owner, String place) {
-        List<String> secrets = secretsInUrl(part);
-        Subject subject = new Subject(secrets.isEmpty() ? Kind.SETTING : Kind.PASSWORD, "the URL in " + owner);
-        String placeholder = remove(part, subject, place);
-        secrets.forEach(secret -> add(asBytes(secret), new Removed(subject, place, Masker.MASK, isUnusual(secret))));
-        return placeholder;
+    /** How the summary names a key. The known words of a plug-in's key are enough to find it in the original. */
+    static String shownKey(String key) {
+        if (SettingValues.isKnownKey(key)) {
+            return key;
+        }
+        return !KEY.matcher(key).matches() ? UNKNOWN_KEY
+            : PART_OF_KEY.matcher(key).replaceAll(part -> KnownWords.areKafkas(part.group()) ? part.group() : Masker.MASK);
     }
 
-    /** A JAAS value or a URL has its passwords inside. */
+    /** A JAAS value, a URL or a JSON object has its passwords inside. */
     private static List<String> passwordsIn(String text) {
-        List<String> passwords = new ArrayList<>(Masker.secretsIn(text));
-        SettingValues.withoutSecretsOfUrls(text, part -> {
-            passwords.addAll(secretsInUrl(part));
-            return "";
-        });
-        return passwords;
-    }
-
-    private static List<String> secretsInUrl(String part) {
-        return Stream.of(part.split("[&;]")).flatMap(Removals::secretInUrl).toList();
-    }
-
-    private static Stream<String> secretInUrl(String parameter) {
-        String[] sides = parameter.split("[:=]", 2);
-        String value = sides[sides.length - 1];
-        boolean isPassword = sides.length == 2 && (parameter.charAt(sides[0].length()) == ':' || Masker.namesSecret(sides[0]));
-        boolean isId = sides.length == 2 && sides[0].matches("(?i).*id");
-        return isPassword || !isId && !hasOnlyWords(value) ? Stream.of(value) : Stream.empty();
+        return Stream.concat(Masker.secretsIn(text).stream(), PART.matcher(text).results().map(MatchResult::group)
+            .filter(part -> text.contains(part + "@") || !NameForms.hasOnlyWords(part))).toList();
     }
 
     /** Only decides how a value is listed and searched for. It is removed in any case. */
@@ -212,21 +168,17 @@ final class Removals {
             return Kind.PASSWORD;
         }
         boolean isPublic = key.contains(".certificate") || key.endsWith(".jaas.config") && value.matches("(?s)[^=]*\\s[^=]*");
-        if (isPublic || SettingKeys.isShown(key) || value.strip().matches("\\$\\{[^}]*}")) {
+        if (isPublic || value.strip().matches("\\$\\{[^}]*}")) {
             return Kind.SETTING;
         }
-        if (SettingKeys.isPassword(key) || Masker.namesSecret(key)) {
+        if (SettingKeys.isPassword(key) || NameForms.isOfSecret(key) && !SettingKeys.isShown(key)) {
             return Kind.PASSWORD;
         }
         return isLikeName(value) && !key.startsWith("user_") ? Kind.SETTING : Kind.POSSIBLE;
     }
 
     private boolean isLikeName(String value) {
-        return clusterIds.contains(value) || hasOnlyWords(value) || JVM_OPTIONS.matcher(value).matches();
-    }
-
-    private static boolean hasOnlyWords(String value) {
-        return NO_WORD.splitAsStream(value).allMatch(PART_OF_NAME.asMatchPredicate());
+        return clusterIds.contains(value) || NameForms.hasOnlyWords(value) || JVM_OPTIONS.matcher(value).matches();
     }
 
     /** Whether a value is a number, a switch or a short word. Unless it is a credential, it is not searched for. */
@@ -254,10 +206,6 @@ final class Removals {
             }
         }
         inner.forEach(secret -> add(secret, new Removed(subject, place, Masker.MASK, isUnusual(secret))));
-        if (subject.kind() != Kind.SCRAM) {
-            ValueParts.fields(text).stream().filter(field -> !isLikeName(field))
-                .forEach(field -> add(field, new Removed(subject, place, Masker.MASK, isUnusual(field))));
-        }
     }
 
     private static boolean isUnusual(String value) {

@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.loglines.Masker;
-import kraftaudit.audit.loglines.SettingValues;
 import kraftaudit.audit.redact.Removals.Kind;
 import kraftaudit.audit.redact.Removals.Subject;
 import kraftaudit.reader.capture.ByteOrderMark;
@@ -37,7 +36,7 @@ import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.ComparableSettings;
 import kraftaudit.reader.settings.RedactedNodes;
-import kraftaudit.reader.settings.SettingKeys;
+import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.reader.stored.StoredFiles;
@@ -59,14 +58,19 @@ final class SettingsCopies {
     private final Removals removals;
     /** By the name of each file that may have settings. */
     private Map<String, String> texts = Map.of();
+    private final List<String> harmlessValues = new ArrayList<>();
 
     SettingsCopies(Copy copy, Removals removals) {
         this.copy = copy;
         this.removals = removals;
     }
 
-    /** @param files all of the capture's, because settings can refer to each other */
-    void copyAll(Capture capture, List<CapturedFile> files, Set<String> clusterIds) throws IOException, OutputRefused {
+    /**
+     * Returns the values that the copy has.
+     *
+     * @param files all of the capture's, because settings can refer to each other
+     */
+    List<String> copyAll(Capture capture, List<CapturedFile> files, Set<String> clusterIds) throws IOException, OutputRefused {
         texts = Masker.settingsOf(capture);
         List<CapturedFile> used = files.stream()
             .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList();
@@ -93,6 +97,7 @@ final class SettingsCopies {
         texts.forEach((name, text) -> Masker.secretsIn(text).stream()
             .filter(value -> !Removals.isOrdinary(value) && !isKnown(value)).forEach(value ->
                 removals.remove(value, new Subject(Kind.POSSIBLE, nameOf(value, name).orElse("a password in " + name)), name)));
+        return harmlessValues;
     }
 
     /** A guess can end with the quote around a longer value. */
@@ -103,7 +108,8 @@ final class SettingsCopies {
     /** The name under which a file has a value, as the user wrote it. */
     private Optional<String> nameOf(String value, String file) {
         Matcher assignment = ASSIGNMENT.matcher(texts.getOrDefault(file, ""));
-        List<String> names = assignment.results().filter(one -> one.group(2).contains(value)).map(one -> one.group(1)).toList();
+        List<String> names = assignment.results().filter(one -> one.group(2).contains(value))
+            .map(one -> Removals.shownKey(one.group(1))).toList();
         return names.isEmpty() || Removals.isOrdinary(value) ? Optional.empty() : Optional.of(String.join(" and ", names));
     }
 
@@ -165,28 +171,37 @@ final class SettingsCopies {
     private SortedMap<String, String> kept(CapturedFile file, ServerSettings settings, SortedMap<String, String> written) {
         SortedMap<String, String> values = new TreeMap<>(settings.values());
         written.forEach((key, value) -> add(file.name(), key, value.trim(), values));
+        values.replaceAll((key, value) -> shown(file.name(), key, value));
         return values;
     }
 
     private void add(String file, String key, String value, Map<String, String> values) {
-        if (values.containsKey(key)) {
-            if (Shape.isWithheld(values.get(key)) && !Shape.isWithheld(value)) {
+        String read = values.get(key);
+        if (read != null && Shape.isWithheld(read)) {
+            if (!Shape.isWithheld(value)) {
                 removals.remove(value, new Subject(removals.kindOf(key, value), "the unusual value of " + key), file);
             }
-        } else if (!ComparableSettings.isDefined(key, any -> false)) {
-            // A password on a line of its own reads as a key, so the summary only names what looks like a setting.
-            boolean isNamed = !value.isEmpty() && key.matches("[a-z][a-z0-9_-]*(\\.[a-z0-9_-]+)+");
+        } else if (read == null && !ComparableSettings.isDefined(key, any -> false)) {
+            // A password on a line of its own reads as a key.
             String secret = value.isEmpty() && !key.contains(".") ? key : value;
             removals.remove(secret, new Subject(removals.kindOf(value.isEmpty() ? "" : key, secret),
-                isNamed ? key : nameOf(value, file).orElse("a key that Kafka does not define")), file);
-        } else if (value.contains("${") || value.contains("{{")) {
+                key.contains(".") ? Removals.shownKey(key) : nameOf(value, file).orElse(Removals.UNKNOWN_KEY)), file);
+        } else if (read == null && (value.contains("${") || value.contains("{{"))) {
             removals.remove(value, new Subject(removals.kindOf(key, value), key), file);
             values.put(key, Shape.UNKNOWN);
-        } else if (value.isEmpty() || SettingKeys.isShown(key) && SettingValues.isHarmless(key, value)) {
-            values.put(key, SettingValues.withoutSecretsOfUrls(value, part -> removals.removeFromUrl(part, key, file)));
-        } else {
-            values.put(key, removals.remove(value, new Subject(removals.kindOf(key, value), key), file));
+        } else if (read == null) {
+            values.put(key, value);
         }
+    }
+
+    /** A reference has lost its content already. */
+    private String shown(String file, String key, String value) {
+        boolean isMark = value.isEmpty() || value.equals(Shape.UNKNOWN) || Shape.isWithheld(value);
+        if (isMark || SettingValues.isHarmless(key, value.replace(Shape.UNKNOWN, "0"))) {
+            harmlessValues.add(value);
+            return value;
+        }
+        return removals.remove(value, new Subject(removals.kindOf(key, value), key), file);
     }
 
     private static String escaped(String text) {

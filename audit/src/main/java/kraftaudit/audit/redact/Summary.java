@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.original.OriginalControl;
@@ -28,7 +27,7 @@ public final class Summary {
     /** Only for the screen: in the copy, they would tell which of its names is a password. */
     final List<String> alsoNames = new ArrayList<>();
     final List<String> copiedLogs = new ArrayList<>();
-    final LineKinds lines = new LineKinds();
+    final List<String> filesWithOtherText = new ArrayList<>();
     VerdictGuard.NotShown notShown = VerdictGuard.NotShown.NOTHING;
     long damagedRegions;
     long partitionFolders;
@@ -46,7 +45,7 @@ public final class Summary {
 
     /** False if the copy lacks only secrets of the metadata log, lengths and files that are never read. No answer needs them. */
     boolean mayHaveLostEvidence() {
-        boolean logsDiffer = lacksTextLogs || lines.hasMasked || !lines.leftOut().isEmpty();
+        boolean logsDiffer = lacksTextLogs || !copiedLogs.isEmpty();
         return logsDiffer || hasSettings || damagedRegions + partitionFolders > 0 || !months.isEmpty() || !unread.isEmpty()
             || removals.tallies().stream().anyMatch(entry -> entry.getKey().kind() == Removals.Kind.UNKNOWN);
     }
@@ -56,8 +55,8 @@ public final class Summary {
         Page page = new Page(style).line(0, 0, "Wrote a redacted copy to " + folder + ". It is no backup, so keep the original.");
         write(page, ON_SCREEN);
         if (!copiedLogs.isEmpty()) {
-            page.line(2, 2, Names.count(copiedLogs.size(), "text log") + ". " + RedactionMarks.SUMMARY + " lists the kinds "
-                + "of line that are not Kafka's own. Read one of each, or use --without-text-logs.");
+            page.line(2, 2, Names.count(copiedLogs.size(), "text log") + ", with only Kafka's own words, numbers and those "
+                + "names.");
         }
         if (!notShown.controls().isEmpty()) {
             page.blank().line(0, 2, "The copy cannot show why the original does not pass `check`, so it will not pass either.");
@@ -77,13 +76,8 @@ public final class Summary {
         Page page = new Page(Style.PLAIN);
         write(page, Integer.MAX_VALUE);
         if (!copiedLogs.isEmpty()) {
-            kinds(page, "Kinds of line that are not Kafka's own, and were kept; read one of each", lines.kept(),
-                search::asInLogs);
             page.heading("Files that were taken as text logs");
             copiedLogs.forEach(name -> page.line(2, 6, name));
-            kinds(page, "Lines that were left out", lines.leftOut(), UnaryOperator.identity());
-            kinds(page, "Kafka's own lines that kraft-audit does not know, and kept, by logger", lines.keptOfKafka(),
-                search::asInLogs);
         }
         StringBuilder note = new StringBuilder(head(firstLine));
         for (Compliance.Control control : notShown.controls()) {
@@ -92,18 +86,11 @@ public final class Summary {
         return note + "\n" + search.withoutValues(page.toString().stripLeading());
     }
 
-    private static void kinds(Page page, String heading, List<LineKinds.Kind> kinds, UnaryOperator<String> shown) {
-        if (!kinds.isEmpty()) {
-            page.heading(heading);
-            kinds.forEach(kind -> page.line(2, 6, Names.number(kind.count) + " x " + kind.name(shown)
-                + " (" + kind.place + ")"));
-        }
-    }
-
     private void write(Page page, int most) {
         List<Map.Entry<Subject, Tally>> secrets = removals.tallies().stream().filter(entry -> entry.getKey().kind().isSecret())
             .sorted(Comparator.comparing(entry -> entry.getKey().kind())).toList();
-        page.heading(secrets.isEmpty() ? "No secret was found" : "Secrets to rotate if the original has leaked");
+        page.heading(secrets.isEmpty() ? "No setting or record has a secret"
+            : "Secrets to rotate if the original has leaked");
         for (Map.Entry<Subject, Tally> entry : secrets.subList(0, Math.min(most, secrets.size()))) {
             Tally tally = entry.getValue();
             page.line(2, 6, entry.getKey().kind().words() + ": " + entry.getKey().name() + " ("
@@ -114,7 +101,7 @@ public final class Summary {
         }
         List<String> notSearched = new ArrayList<>();
         addList(notSearched, "Text that is not a log entry was left out unread, so look for further secrets in the original of",
-            lines.filesWithOtherText(), most);
+            filesWithOtherText, most);
         notSearched.forEach(sentence -> page.line(2, 6, sentence));
         List<String> omissions = omissions(most);
         if (!omissions.isEmpty()) {
@@ -145,6 +132,10 @@ public final class Summary {
         }
         if (unwantedLogs > 0) {
             omissions.add(Names.count(unwantedLogs, "text log"));
+        }
+        if (!copiedLogs.isEmpty()) {
+            omissions.add("in text logs: unknown words, what plug-ins have logged, requests, and details at DEBUG and TRACE. A "
+                + "secret among them is not listed above");
         }
         addList(omissions, "values that are not known to be harmless, but do not look like secrets", named(Removals.Kind.SETTING),
             most);

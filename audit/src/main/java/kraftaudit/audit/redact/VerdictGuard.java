@@ -5,12 +5,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.loglines.CaptureNames;
 import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
@@ -26,6 +30,7 @@ final class VerdictGuard implements AutoCloseable {
     private final Judgement.Judge judge;
     private final FutureTask<Judgement> ofOriginal;
     private final Thread ahead;
+    private final CompletableFuture<Set<String>> names = new CompletableFuture<>();
 
     /** @param commands those whose {@code --fail-on} sees less in the copy */
     record NotShown(OriginalResult.Stored stored, List<String> commands, List<Compliance.Control> controls) {
@@ -39,15 +44,34 @@ final class VerdictGuard implements AutoCloseable {
     VerdictGuard(Capture original, Pipe.Settings settings, Judgement.Judge judge) {
         this.settings = settings;
         this.judge = judge;
-        ofOriginal = new FutureTask<>(() -> judge(original));
+        ofOriginal = new FutureTask<>(() -> {
+            try {
+                CaptureInput input = load(original);
+                names.complete(CaptureNames.besideRecords(input));
+                return judge.of(input);
+            } catch (IOException unreadable) {
+                throw new UncheckedIOException(unreadable);
+            } finally {
+                // A failure is reported with the judgement.
+                names.complete(Set.of());
+            }
+        });
         ahead = SecondThread.daemons("original").newThread(ofOriginal);
     }
 
-    /** Begins to judge the original while it is still being copied, which uses only one processor. */
+    /** Begins to judge the original while it is still being copied. */
     void begin() {
         if (settings.threads() > 1 && ahead.getState() == Thread.State.NEW) {
             ahead.start();
         }
+    }
+
+    /** Waits until the original has been read, and returns the names that its text logs may keep. */
+    Set<String> namesBesideRecords() {
+        if (ahead.getState() == Thread.State.NEW) {
+            ofOriginal.run();
+        }
+        return names.join();
     }
 
     @Override
@@ -90,17 +114,13 @@ final class VerdictGuard implements AutoCloseable {
 
     private Judgement judge(Path copy) throws IOException {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
-            return judge(CaptureFinder.findWithTextLogsOrSettings(archives.given(List.of(copy))));
+            return judge.of(load(CaptureFinder.findWithTextLogsOrSettings(archives.given(List.of(copy)))));
         } catch (NothingFound | ArchiveRefused nothingCouldBeRead) {
             return Judgement.NOTHING;
         }
     }
 
-    private Judgement judge(Capture capture) {
-        try {
-            return judge.of(Pipe.load(capture, settings, Pipe.Progress.NONE));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+    private CaptureInput load(Capture capture) {
+        return Pipe.load(capture, settings, Pipe.Progress.NONE);
     }
 }

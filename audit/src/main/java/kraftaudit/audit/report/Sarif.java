@@ -119,9 +119,8 @@ public final class Sarif {
     private ObjectNode invocation() {
         ObjectNode invocation = object().put("executionSuccessful", !report.hasDefect());
         ArrayNode notifications = NODES.arrayNode();
-        if (RedactedCopy.is(report.capture())) {
-            notifications.addObject().put("level", "warning").set("message", text(RedactedCopy.NOTICE));
-        }
+        RedactedCopy.notice(report.capture())
+            .ifPresent(notice -> notifications.addObject().put("level", "warning").set("message", text(notice)));
         for (RuleOutcome outcome : report.outcomes()) {
             if (!outcome.undecided().isEmpty()) {
                 ObjectNode notification = notifications.addObject();

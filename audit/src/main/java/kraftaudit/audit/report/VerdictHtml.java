@@ -31,10 +31,9 @@ final class VerdictHtml {
         page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft compliance report for " + ids,
             "Report on " + ids + caseFile.date().map(date -> ", " + date).orElse(""));
         page.open("header", "flowing").element("h1", "Compliance report on a Kafka controller quorum");
-        if (verdicts.stream().flatMap(verdict -> verdict.history().cluster().cluster().copies().stream())
-                .anyMatch(copy -> RedactedCopy.is(copy.scan().directory()))) {
-            page.element("p", RedactedCopy.NOTICE);
-        }
+        verdicts.stream().flatMap(verdict -> verdict.history().cluster().cluster().copies().stream())
+            .flatMap(copy -> RedactedCopy.notice(copy.scan().directory()).stream()).findFirst()
+            .ifPresent(notice -> page.element("p", notice));
         verdicts.forEach(this::summary);
         picture.ifPresent(svg -> {
             page.open("figure").raw(CoverageBar.svg(verdicts.get(0).history().coverage()).orElse("")).raw(svg);

@@ -77,8 +77,8 @@ class DumpCasesTest {
             assertEquals("looks like a ClusterIdRecord " + id + "; " + where, note(cluster));
             assertEquals("{\"controllerId\":73491043}", both.get("payload").toString());
         }
-        assertEquals("the bytes fit both ClusterIdRecord abc and UnregisterControllerRecord 73491043, which 4.4.0 writes under "
-            + "29; " + where, note(both));
+        assertEquals("the bytes fit both ClusterIdRecord (redacted) and UnregisterControllerRecord 73491043, which 4.4.0 "
+            + "writes under 29; " + where, note(both));
         assertEquals(draft ? "CLUSTER_ID_RECORD" : "UNREGISTER_CONTROLLER_RECORD", both.get("type").asText());
     }
 
@@ -115,7 +115,7 @@ class DumpCasesTest {
         Path file = log(data(60, 6, hex("01 84 04 00 61626300"), hex("01 c9 01 00 00"), hex("01 03 09 ff"), hex("02 14 00 00"),
             DataValues.noOp()),
             Batches.control(65, 6, TIME, Control.raw(99, hex("000000"))));
-        List<String> lines = Dumped.fine("--from", 60, file).lines();
+        List<String> lines = Dumped.fine("--from", 60, "--show-secrets", file).lines();
         assertEquals("  60 @4647+15 unknown type 516 v0, 4 bytes: 61626300", lines.get(2));
         assertEquals("  61 @4662+12 unknown type 201 v0, 1 byte: 00", lines.get(3));
         assertEquals("  62 @4674+11 unknown version 9 of PARTITION_RECORD, 1 byte: ff", lines.get(4));
@@ -127,7 +127,7 @@ class DumpCasesTest {
         assertEquals(516, unknown.get("apiKey").asInt());
         assertEquals("UNKNOWN(516)", unknown.get("type").asText());
         assertTrue(unknown.get("payload").isNull());
-        assertEquals("{\"outcome\":\"UNKNOWN_TYPE\",\"messageLength\":4,\"message\":\"61626300\"}",
+        assertEquals("{\"outcome\":\"UNKNOWN_TYPE\",\"messageLength\":4,\"message\":\"(redacted)\"}",
             unknown.get("undecoded").toString());
     }
 
@@ -148,7 +148,7 @@ class DumpCasesTest {
         assertEquals("  60 @4647+16 FORK_RECORD v0 {\"note\":\"abc\"}", lines.get(2));
         assertEquals("  61 @4663+14 NO_OP_RECORD v1 {\"reason\":\"hi\"}", lines.get(3));
         assertEquals("  62 @4677+11 NO_OP_RECORD v0 {}", lines.get(4));
-        assertEquals("  63 @4688+11 unknown version 2 of NO_OP_RECORD, 1 byte: 00", lines.get(5));
+        assertEquals("  63 @4688+11 unknown version 2 of NO_OP_RECORD, 1 byte: (redacted)", lines.get(5));
         assertEquals(List.of(60L), Dumped.json("--type", "fork", "--schemas", schemas, file).offsets());
         assertEquals(List.of(60L), Dumped.json("--type", "516", file).offsets());
     }

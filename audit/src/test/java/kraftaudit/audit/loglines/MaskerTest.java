@@ -8,13 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import kraftaudit.reader.text.EntryReader;
+import kraftaudit.reader.text.KnownWords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MaskerTest {
     private static final String SECRET = "Zq7x";
-    private final Masker masker = new Masker(List.of());
+    private final Masker masker = masker("");
+
+    private static Masker masker(String settings) {
+        KnownWords words = KnownWords.ofKafka();
+        words.add("acme.orders CustomerOrderEventsProcessedDailyV2 VG5lEsC52nx4_pX68Ms5pQ /data1/orders0");
+        return new Masker(words, List.of(settings));
+    }
+
+    private String masked(String line) {
+        return masker.masked(List.of(line)).get(0);
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {
@@ -47,26 +58,21 @@ class MaskerTest {
         "Using password Zq7xZq7x for user bob", "{acme.a: b, log.dirs: /x, pin: Zq7x}",
         "signed with wJalrXUtnFEMI/K7MDENG/bPxRfiCYZq7xAMPLEKEY"})
     void aCredentialIsMasked(String line) {
-        String masked = masker.masked(line);
+        String masked = masked(line);
         assertFalse(masked.contains(SECRET), masked);
         assertTrue(masked.contains(Masker.MASK), masked);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"listener password: %s", "Error for topic token: %s", "group 'secret': %s", "user_bob=%s",
-        "Loaded user_bob: %s", "{user_bob=%s}", "user_svc-1=%s", "Connect to jdbc:sqlserver://db:1433;user=a;password=%s",
-        "jdbc:mysql://db/x?password=%s&ssl=true", "sb://bus/;password=%s", "Loaded acme.x: %s", "Loaded 'acme.x': %s",
-        "listener password is %s", "group password '%s'", "jdbc:sqlserver://db;pwd=a;b %s", "Loaded (plain) user_bob=(%s)"})
-    void aSecretOfOrdinaryWordsIsMasked(String form) {
-        for (String secret : List.of("horse", "correct horse", "Correct horse battery", "1 horse")) {
-            String masked = masker.masked(form.formatted(secret));
-            assertFalse(masked.contains("horse"), masked);
+    @ValueSource(strings = {"listener password: %s", "group 'secret': %s", "user_bob=\"%s\"", "{\"password\":\"%s\"}",
+        "Connect to jdbc:sqlserver://db:1433;user=a;password=%s", "jdbc:mysql://db/x?password=%s&ssl=true", "\tplugin.x = %s",
+        "configProps {log.dirs=/x, code=%s}", "Loaded 'acme.x': %s", "Map(ssl.key.password -> %s)", "-Dacme.x=%s",
+        "AlterableConfig(name='pin', configOperation=0, value='%s')", "saltedPassword=[%s]", "\tnum.io.threads = 8 %s"})
+    void aSettingLosesAValueOfKnownWords(String form) {
+        for (String secret : List.of("welcome", "correct, welcome", "1} welcome", "a=welcome")) {
+            String masked = masked(form.formatted(secret));
+            assertFalse(masked.contains("welcome"), masked);
         }
-    }
-
-    @Test
-    void aNumberIsOnlyHarmlessInAMapOfTopics() {
-        assertEquals("user_bob=(hidden)", masker.masked("user_bob=1234, user_eve=5678"));
     }
 
     @ParameterizedTest
@@ -74,17 +80,15 @@ class MaskerTest {
         "\tdelegation.token.expiry.time.ms = 864",
         "\tpassword.encoder.iterations = 4096", "Basic authentication failed", "listeners = PLAINTEXT://127.0.0.1:9092",
         "Latest set of voters is ReplicaKey(id=4, directoryId=VG5lEsC52nx4_pX68Ms5pQ) at offset 29",
-        "renamed to /var/lib/kafka/data1/orders-0.0f8fad5bd9cb469fa16570867728950e-delete",
         "RequestHeader(apiKey=FETCH, apiVersion=18, clientId=raft-client-4) principal=User:CN=kafka-4",
         "Truncating partition user_orders-0 with TruncationState(offset=5)", "Principal = User:password is Denied",
         "\tlisteners = TOKEN://a:1,PASSWORD://b:2", "listener.security.protocol.map=TOKEN:SSL", "voters 1@A://a:1,2@A://b:2",
         "configProps {ssl.keystore.location=/a/b.p12, ssl.keystore.type=PKCS12}", "for partitions {my.token-0=5}",
         "Error for topic user_orders: it does not exist", "Deleting topic acme.orders: 3 partitions", "topic password is deleted",
-        "Error for topic token: java.io.IOException: closed", "Listener TOKEN: SASL_SSL", "Fetch of user_orders-0: failed",
-        "Listener PASSWORD is unused",
+        "Fetch of user_orders-0: failed", "Listener PASSWORD is unused",
         "voters 1@token:9093", "Cannot reach kafka-1.example.com: Connection refused", "{user_orders-0=NONE, user_a=[0, 1]}",
         "{user_orders=5, user_events=VG5lEsC52nx4_pX68Ms5pQ}", "user_orders: 3 partitions",
-        "Map(token -> Set(0, 1))", "java.net.UnknownHostException: kafka-1.example.com: Name or service not known",
+        "java.net.UnknownHostException: kafka-1.example.com: Name or service not known",
         "supportedFeatures={kraft.version: 0-1, metadata.version: 7-25}", "Could not read /x/meta.properties: 5",
         "voters 1@a.example:9093,2@b.example:9093", "{\"log.dirs\": \"/x\", \"password\": null}", "password is not set",
         "Created topic CustomerOrderEventsProcessedDailyV2",
@@ -92,7 +96,7 @@ class MaskerTest {
         "Rolled new log segment /var/lib/kafka/data/orders0/00000000000000000042.log",
         "\tat org.apache.kafka.common.security.plain.internals.PlainSaslServer.evaluateResponse(PlainSaslServer.java:108)"})
     void anOrdinaryLineStays(String line) {
-        assertEquals(line, masker.masked(line));
+        assertEquals(line, masked(line));
     }
 
     @ParameterizedTest
@@ -100,33 +104,27 @@ class MaskerTest {
         "sasl.jaas.config=a.Module required username=\"a\" \\\n  password=\"Zq7x\";", "  user_bob=\"Zq7x\";",
         "- name: KAFKA_SSL_KEY_PASSWORD\n  value: Zq7x\n"})
     void aSecretOfTheSettingsIsMaskedWhereverItStands(String settings) {
-        assertEquals("For input string: \"(hidden)\"", new Masker(List.of(settings)).masked("For input string: \"Zq7x\""));
+        assertEquals(List.of("For input string: \"(hidden)\""),
+            masker(settings.replace(SECRET, "4711")).masked(List.of("For input string: \"4711\"")));
     }
 
     @Test
     void aShortSecretIsNotMaskedInsideAName() {
-        assertEquals("(hidden). (kafka.server.KafkaRaftServer)",
-            new Masker(List.of("ssl.key.password=kafka")).masked("kafka. (kafka.server.KafkaRaftServer)"));
+        assertEquals(List.of("(hidden). (kafka.server.KafkaRaftServer)"),
+            masker("ssl.key.password=kafka").masked(List.of("kafka. (kafka.server.KafkaRaftServer)")));
     }
 
     @Test
-    void aValueIsMaskedOverSeveralLinesAndTheNextSettingStays() {
-        assertEquals(List.of("configProps {pin=(hidden)", Masker.MASK, "(hidden), log.dirs=/x} failed"),
-            masker.masked(List.of("configProps {pin={", SECRET, SECRET + "}, log.dirs=/x} failed"), Author.KAFKA));
+    void aValueIsMaskedOverSeveralLinesUntilTheStackTrace() {
+        assertEquals(List.of("configProps {code=(hidden)", Masker.MASK, "java.io.IOException: it failed"),
+            masker.masked(List.of("configProps {code={", "1234}} failed", "java.io.IOException: it failed")));
     }
 
     @Test
     void theWindowShowsTheOtherLinesOfAnEntry() {
         List<String> lines = List.of("Config values: ", "\tnode.id = 1", " (kafka.server.KafkaConfig)", "  some other text");
 
-        assertEquals(lines, masker.masked(lines, Author.KAFKA));
-    }
-
-    @Test
-    void aPrivateKeyIsMaskedToItsEnd() {
-        assertEquals(List.of("-----BEGIN RSA PRIVATE KEY-----", Masker.MASK, Masker.MASK, "next"),
-            masker.masked(List.of("-----BEGIN RSA PRIVATE KEY-----", SECRET, "-----END RSA PRIVATE KEY-----", "next"),
-                Author.KAFKA));
+        assertEquals(lines, masker.masked(lines));
     }
 
     @ParameterizedTest
@@ -134,7 +132,7 @@ class MaskerTest {
         "\"a.b\":\"c\",", ":", "password ", "<token>", "a.b=", "config {", "name='", ", a.b=c", "a:1 ", "a.b.CError: "})
     void theLongestLineTakesLittleTime(String piece) {
         String line = piece.repeat(EntryReader.LONGEST_LINE / piece.length());
-        assertTimeoutPreemptively(Duration.ofSeconds(5), () -> masker.masked(line));
-        assertTimeoutPreemptively(Duration.ofSeconds(5), () -> masker.masked(List.of(line), Author.PLUGIN));
+        assertTimeoutPreemptively(Duration.ofSeconds(5), () -> masked(line));
+        assertTimeoutPreemptively(Duration.ofSeconds(5), () -> masker.logger(line));
     }
 }

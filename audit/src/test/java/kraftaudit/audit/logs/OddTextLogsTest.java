@@ -71,7 +71,7 @@ class OddTextLogsTest {
             Caused by: com.example.FluxException: the capacitor is empty
             \t... 3 more
             """);
-        assertTrue(ran.flat().startsWith("Node 2 failed to start at 2026-03-28 02:00:01 with FluxException: the capacitor is "
+        assertTrue(ran.flat().startsWith("Node 2 failed to start at 2026-03-28 02:00:01 with FluxException: the (hidden) is "
             + "empty."),
             ran.out());
         assertTrue(ran.flat().contains("Kafka 4.1.0"), ran.out());

@@ -24,6 +24,7 @@ import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.reader.text.KnownWords;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Damaging;
@@ -50,8 +51,8 @@ class DamageStaysVisibleTest {
         for (int round = 0; round < Sweep.of(3000); round++) {
             CapturedFile original = segment("original", damaged(sound, random));
             ByteArrayOutputStream copy = new ByteArrayOutputStream();
-            new BatchFiles(new RecordRedactor(Schemas.builtIn(), profile, Set.of(), new Removals(Set.of())), bytes -> { })
-                .copy(original, copy, new Positions());
+            new BatchFiles(new RecordRedactor(Schemas.builtIn(), profile, Set.of(), new Removals(Set.of()), KnownWords.ofKafka()),
+                bytes -> { }).copy(original, copy, new Positions());
 
             assertFalse(copy.toString(StandardCharsets.ISO_8859_1).contains("Hazel"));
             List<String> before = regions(original);

@@ -11,12 +11,14 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
-import kraftaudit.reader.text.Level;
+import kraftaudit.reader.text.ShortLog;
 import kraftaudit.written.Batches;
+import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Slow;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,29 +51,35 @@ class KeptByStructureTest {
 
     @Test
     void aRefusedChangeKeepsOnlyHarmlessValues() throws IOException {
-        String refused = "validation of configProps {pin=%s, ssl.keystore.location=/a/b.p12, a.json=%s, log.dirs=/x} failed";
+        String refused = "validation of configProps {code=%s, ssl.keystore.location=/a/b.p12, a.json=%s";
 
-        assertEquals(PlantedNode.line(refused.formatted("redacted-1", "redacted-2\n(left out)\n(left out)")),
-            logOf(PlantedNode.line(refused.formatted(SECRET, "{\n \"id\": \"ZqMadeUp02x\"\n}"))));
+        assertEquals(PlantedNode.line(refused.formatted("redacted-1", "redacted-2\n (left out)\n(left out)")),
+            logOf(PlantedNode.line(refused.formatted("1234", "{\n \"id\": \"admin\"\n}} failed"))));
+    }
+
+    @Test
+    void aRefusedSettingKeepsItsKeyAndTheReason() throws IOException {
+        String refused = PlantedNode.line("Invalid value ssl.key.password=%s for configuration num.io.threads: Not a number");
+
+        assertEquals(refused.formatted("redacted-1"), logOf(refused.formatted("admin 1234")));
     }
 
     @Test
     void aValueThatOnlyALogShowsIsAlsoRemovedFromEarlierLines() throws IOException {
-        String lines = PlantedNode.line("could not use %1$s") + PlantedNode.line("configProps {pin=%1$s}");
+        String lines = PlantedNode.line("could not use %1$s") + PlantedNode.line("configProps {ssl.key.password=%1$s");
 
-        assertEquals(lines.formatted("redacted-1"), logOf(lines.formatted(SECRET)));
+        assertEquals(lines.formatted("redacted-1"), logOf(lines.formatted("admin-secret")));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Settings {\"password\":\"%s\"}", "Authorization: Bearer %s", "sent Bearer %s", "password is %s now",
-        "Config(user: bob, password: %s)", "{'password': '%s'}", "acme.unseal: %s", "Cookie: a=b; sid=%s", "<token>%s</token>",
-        "jdbc:oracle:thin:scott/%s@db", "https:\\/\\/u:%s@h", "password=[%s]", "--password %s --verbose",
-        "listener password: %s", "user_bob=%s", "Connect to jdbc:sqlserver://db;password=%s failed",
+    @ValueSource(strings = {"Settings {\"password\":\"%s\"}", "Config(user: bob, password: %s)", "{'password': '%s'}",
+        "password=[%s]", "listener password: %s", "user_bob=\"%s\"", "Connect to jdbc:sqlserver://db;password=%s failed",
         "x\njava.lang.RuntimeException: password: %s\n\tat a.B.c(B.java:1)"})
-    void whatIsHiddenInOneLineIsRemovedFromTheOthersAndListed(String form) throws IOException {
-        String summary = copyOf(Map.of("server.log", START + PlantedNode.line(form.formatted(SECRET))
-            + PlantedNode.line("Rejected " + SECRET))).get("REDACTED.txt");
+    void aPasswordInOneLineIsRemovedFromTheOthersAndListed(String form) throws IOException {
+        String summary = copyOf(Map.of("server.log", START + PlantedNode.line(form.formatted("48291377"))
+            + PlantedNode.line("Rejected 48291377"))).toString();
 
+        assertFalse(summary.contains("48291377"), summary);
         assertTrue(summary.contains("Secrets to rotate") && summary.contains("1 value, first in server.log:"), summary);
     }
 
@@ -84,34 +92,60 @@ class KeptByStructureTest {
     }
 
     @Test
-    void theLastLineOfAPrivateKeyIsLeftOut() throws IOException {
-        String key = PlantedNode.line("-----BEGIN PRIVATE KEY-----\n%s");
+    void aPassphraseOfTheSettingsLeavesNoneOfItsKnownWords() throws IOException {
+        Map<String, String> copy = copyOf(Map.of("server.log", START + PlantedNode.line("Rejected correct horse 42 twice"),
+            "server.properties", "node.id=1\nprocess.roles=broker\nssl.key.password=correct horse 42\n"));
 
-        assertEquals(key.formatted("(left out)"), logOf(key.formatted(SECRET + "-----END PRIVATE KEY-----")));
+        assertEquals(START + PlantedNode.line("Rejected redacted-1 twice"), copy.get("server.log"));
     }
 
     @Test
-    void theWordsAfterAJdbcUrlStayIfItsPasswordHasEnded() throws IOException {
-        String line = PlantedNode.line("Connect to jdbc:sqlserver://db:1433;%s failed");
+    void aPluginKeepsOnlyItsLoggerExceptionClassesAndFrames() throws IOException {
+        String trace = "\tat com.acme.auth.OAuth2Handler.lambda$fetchToken$0(OAuth2Handler.java:31) ~[acme-auth-1.2.jar:?]\n";
+        String log = "[2026-12-30 07:28:55,001] ERROR %1$s (com.acme.auth.Handler)\njava.io.IOException: %1$s\n" + trace
+            + PlantedNode.line("Failed") + "Caused by: com.acme.AuthException: %1$s\n" + trace;
 
-        assertEquals(line.formatted("redacted-1"), logOf(line.formatted("password=" + SECRET + ";user=a")));
+        assertEquals(log.formatted("(left out)"), logOf(log.formatted("admin logs in with 123456")));
     }
 
     @Test
-    void anEntryThatDiffersOnlyInItsDigitsIsTreatedLikeTheFirst() throws IOException {
+    void theEntriesThatCollectWritesIntoAShortLogStay() throws IOException {
+        String entry = "[2026-12-30 07:28:55,001] INFO %s (%s)\n";
+        String log = ShortLog.HEADER + "\n" + START
+            + entry.formatted("controller.quorum.fetch.timeout.ms = 9000", ShortLog.OWN_LOGGER)
+            + entry.formatted("A client could have written the next entry", ShortLog.DOUBT_LOGGER);
+
+        assertEquals(log, copyOf(Map.of("server.log", log)).get("server.log"));
+    }
+
+    @Test
+    void theNamesOfRecordsFilesSettingsAndKnownMessagesStay() throws IOException {
+        PlantedNode.empty().segment(0, Batches.data(0, 1, 1, DataValues.topic("invoices7", new Uuid(3, 3))))
+            .write(folder.resolve("original/acmehost9"));
+        String log = START + PlantedNode.line("acmehost9 has invoices7-0 with id " + new Uuid(3, 3) + " and /etc/x9y9/k.p12")
+            + PlantedNode.line("Connection to node 2 (kafka-2.acme.example/10.0.0.2:9093) could not be established")
+                .replace("INFO", "WARN");
+        Map<String, String> copy = copyOf(Map.of("server.log", log + PlantedNode.line("client x8y8"),
+            "server.properties", "node.id=1\nprocess.roles=broker\nssl.keystore.location=/etc/x9y9/k.p12\n"));
+
+        assertEquals(log + PlantedNode.line("client hidden-1"), copy.get("server.log"));
+    }
+
+    @Test
+    void anEntryThatDiffersOnlyInItsDigitsIsCheckedAgain() throws IOException {
         String lines = PlantedNode.line("[RaftManager id=1] Wrote size=0") + PlantedNode.line("[RaftManager id=1] Wrote size=%s")
-            + PlantedNode.line("set a.pin=%s") + PlantedNode.line("set a.pin=%s") + PlantedNode.line("at 12")
-            + PlantedNode.line("at 34");
+            + PlantedNode.line("uses sha256 at 12") + PlantedNode.line("uses %s at 34") + PlantedNode.line("uses sha512 at 56");
 
-        assertEquals(lines.formatted(0, "redacted-1", "redacted-2"), logOf(lines.formatted(7, 1234, 5678)));
+        assertEquals(lines.formatted(0, "hidden-1"), logOf(lines.formatted(7, "sha731")));
     }
 
     @Test
-    void onlyDigitsAreAlikeForTheFastPath() {
-        for (char next = 1; next < 0x200; next++) {
-            assertEquals(next >= '0' && next <= '9', PlainEntries.fingerprint(Level.INFO, "", "at 0 and")
-                == PlainEntries.fingerprint(Level.INFO, "", "at " + next + " and"), "character " + (int) next);
-        }
+    void valuesAreNumberedInTheOrderOfTheFiles() throws IOException {
+        String line = PlantedNode.line("set ssl.key.password=%s");
+        Map<String, String> copy = copyOf(Map.of("a.log", START.repeat(20_000) + line.formatted(1),
+            "b.log", START + line.formatted(2) + line.formatted(1)));
+
+        assertEquals(START + line.formatted("redacted-2") + line.formatted("redacted-1"), copy.get("b.log"));
     }
 
     @Test
@@ -126,16 +160,16 @@ class KeptByStructureTest {
 
     @Test
     void theLinesOfTwoContainersCanAlternateInsideAValue() throws IOException {
-        String log = "a-1 | " + PlantedNode.line("configProps {pin=%s\nb-1 | " + START + "a-1 | %s} failed");
+        String log = "a-1 | " + PlantedNode.line("configProps {code=%s\nb-1 | " + START + "a-1 | %s");
 
-        assertEquals(log.formatted("redacted-1", "(left out)"), logOf(log.formatted(SECRET, "ZqMadeUp02x")));
+        assertEquals(log.formatted("redacted-1", "(left out)"), logOf(log.formatted("1234", "5678} failed")));
     }
 
     @Test
     void anExportWithWholeEntriesKeepsItsLineNumbers() throws IOException {
         String record = "{\"command\":\"ZqMadeUp03x\",\"line\":\"%s\"}\n";
         String start = record.formatted(START.strip());
-        String refused = record.formatted(PlantedNode.line("configProps {pin=" + SECRET + "\\nZqMadeUp02x} failed").strip());
+        String refused = record.formatted(PlantedNode.line("configProps {code=" + SECRET + "\\nZqMadeUp02x} failed").strip());
 
         List<String> lines = copyOf(Map.of("export.log", start + refused + start)).get("export.log").lines().toList();
         assertEquals(List.of(3, START.strip()), List.of(lines.size(), lines.get(2)));
@@ -149,39 +183,25 @@ class KeptByStructureTest {
     }
 
     @Test
-    void theSummaryListsSecretsApartFromOtherValuesAndGroupsUnknownLines() throws IOException {
-        String summary = copyOf(Map.of("server.log", START + PlantedNode.line("Greeting one") + PlantedNode.line("Farewell two"),
+    void theSummaryListsSecretsApartFromOtherValues() throws IOException {
+        String summary = copyOf(Map.of("server.log", START,
             "kafka.env", "KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker\nKAFKA_SSL_KEYSTORE_TYPE=PKCS12\n"
                 + "KAFKA_HEAP_OPTS=\"-Xmx256m -XX:+UseG1GC\"\n"
                 + "KAFKA_PLUGIN_HOST=kafka-1:9092\nKAFKA_PLUGIN_PIN=" + SECRET + "\n")).get("REDACTED.txt");
 
         String toRotate = summary.substring(summary.indexOf("Secrets to rotate"), summary.indexOf("Left out"));
-        assertTrue(toRotate.contains("plugin.pin") && !toRotate.contains("plugin.host"), summary);
+        assertTrue(toRotate.contains("plugin.(hidden)") && !toRotate.contains("plugin.host"), summary);
         assertFalse(toRotate.contains("heap"), summary);
         assertFalse(summary.contains("keystore"), summary);
-        assertTrue(summary.contains("3 x INFO BrokerServer (server.log:1)"), summary);
     }
 
     @Test
-    void theSummaryNamesFilesWithUnreadTextAndHasTheLinesOfPluginsFirst() throws IOException {
+    void theSummaryNamesFilesWithUnreadText() throws IOException {
         String script = "+ curl -u deploy:" + SECRET + "\n" + START;
-        String summary = copyOf(Map.of("a.log", script, "b.log", script, "server.log", START + PlantedNode.line("Greeting")
-            + "[2026-12-30 07:28:55,001] INFO Ready (com.acme.Plugin)\n".repeat(2))).get("REDACTED.txt").replaceAll("\\s+", " ");
+        String summary = copyOf(Map.of("a.log", script, "b.log", script, "server.log", START)).get("REDACTED.txt")
+            .replaceAll("\\s+", " ");
 
-        assertTrue(summary.contains("look for further secrets in the original of: a.log, b.log Still"), summary);
-        assertTrue(summary.matches(".*2 x INFO Plugin: Ready.*4 x INFO BrokerServer.*"), summary);
-    }
-
-    @Test
-    void theLinesOfAPluginAreOnlyAlikeIfTheirWordsAre() throws IOException {
-        String line = "[2026-12-30 07:28:55,001] INFO %s (com.acme.Plugin)\n";
-        String summary = copyOf(Map.of("server.log", START + line.formatted("Connect to a1 in 5 ms")
-            + line.formatted("Connect to b2 in 17 ms") + line.formatted("Connect with ZqMadeUpWord and a1")
-            + line.formatted("password: ZqMadeUpWord and a1"))).get("REDACTED.txt");
-
-        assertTrue(summary.contains("2 x INFO Plugin: Connect to ... in ... ms ... (server.log:2)"), summary);
-        assertTrue(summary.contains("1 x INFO Plugin: Connect with ... (server.log:4)"), summary);
-        assertTrue(summary.contains("1 x INFO Plugin: password: ... (server.log:5)"), summary);
+        assertTrue(summary.contains("look for further secrets in the original of: a.log, b.log Left out"), summary);
     }
 
     @Test
@@ -211,12 +231,12 @@ class KeptByStructureTest {
     }
 
     @Test
-    void aUrlKeepsItsHostAndPathAndNoReportShowsTheRest() throws IOException {
+    void aUrlWithAUserOrAQueryIsRemovedAndNoReportShowsIt() throws IOException {
         String url = "https://svc:" + SECRET + "@idp:8443/keys?client_secret=ZqMadeUp02x";
         Path original = PlantedNode.empty().segment(0, Batches.data(0, 1, 1,
             PlantedNode.config("sasl.oauthbearer.jwks.endpoint.url", url))).write(folder.resolve("original"));
 
-        assertTrue(copyOf(Map.of()).get(PlantedNode.SEGMENT).contains("https://redacted-1@idp:8443/keys?redacted-2"));
+        assertTrue(copyOf(Map.of()).get(PlantedNode.SEGMENT).contains("redacted-1"));
         for (String command : List.of("dump", "changes", "state")) {
             assertFalse(Run.of(command, "--format", "json", original).out().contains("ZqMadeUp"), command);
         }

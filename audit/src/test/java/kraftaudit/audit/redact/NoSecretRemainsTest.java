@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -219,6 +220,29 @@ class NoSecretRemainsTest {
         Run.redact(folder.resolve("original"), folder.resolve("copy"));
 
         assertEquals(PlantedNode.line("loaded") + "(left out)\n".repeat(3), Files.readString(folder.resolve("copy/server.log")));
+    }
+
+    @Test
+    void onlyItsOwnerCanReadACopy() throws IOException {
+        Path original = new PlantedNode(WORD).write(folder.resolve("original"));
+        Path outputs = Files.createDirectory(folder.resolve("outputs"));
+        Run.redact(original, outputs.resolve("copy"));
+        Run.redact(original, outputs.resolve("copy.tar.gz"));
+
+        try (Stream<Path> files = Files.walk(outputs)) {
+            for (Path file : files.skip(1).toList()) {
+                assertEquals("------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).substring(3));
+            }
+        }
+    }
+
+    @Test
+    void unknownKeysStayApartInTheState() {
+        Path original = PlantedNode.empty().segment(0, Batches.data(0, 1, 1, PlantedNode.config(WORD + "a", "1"),
+            PlantedNode.config(WORD + "b", "1"), PlantedNode.config(WORD + "a", null))).write(folder.resolve("original"));
+
+        assertEquals(1, Run.of("state", "--format", "csv", original).out().lines().filter(row -> row.contains("(redacted key "))
+            .count());
     }
 
     @Test

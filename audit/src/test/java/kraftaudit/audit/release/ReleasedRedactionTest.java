@@ -52,6 +52,21 @@ class ReleasedRedactionTest {
         assertEquals(0, Ran.run("voters", "--fail-on", "irregular", copy).code());
     }
 
+    @Test
+    void onlyAnOlderCopyHasToBeRedactedAgain(@TempDir Path folder) {
+        String current = folder.resolve("copy").toString();
+        Ran.run("redact", "src/test/packed/scram-on-controllers.tar.xz", "--output", current);
+
+        for (String command : List.of("audit", "voters", "check", "dump")) {
+            for (String copy : List.of(COPY, RELEASED.resolve("redacted-b4ed937b.tar.xz").toString(), current)) {
+                Ran ran = Ran.run(command, copy);
+                String said = ran.flat() + ran.err().replaceAll("\\s+", " ");
+                assertTrue(said.contains("This is a redacted copy"), command + " " + copy);
+                assertEquals(!copy.equals(current), said.contains("redact the original again"), command + " " + copy);
+            }
+        }
+    }
+
     private static List<String> summaries(String copies) throws Exception {
         return Ran.run("audit", "--format", "json", copies).json().findValuesAsText("summary");
     }

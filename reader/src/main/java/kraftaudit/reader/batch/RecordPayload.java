@@ -8,7 +8,6 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Cursor;
 import kraftaudit.reader.record.Decoder;
 import kraftaudit.reader.record.JsonBytes;
-import kraftaudit.reader.record.Malformed;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 
@@ -64,22 +63,13 @@ public final class RecordPayload {
 
     /** Whether the record's bytes should not be shown because they contain, or may contain, a secret. */
     public boolean holdsSecrets() {
-        if (showSecrets || outcome == Decoder.Outcome.UNKNOWN_TYPE) {
-            return false;
-        }
-        return outcome == Decoder.Outcome.DECODED ? decoder.masked()
-            : schemas.hasSecrets(record.key() == Batches.NO_KEY ? keyOfOtherFrame() : record.key());
+        return !showSecrets && (outcome != Decoder.Outcome.DECODED || decoder.masked() || hasUnknownBytes());
     }
 
-    /** The key that the value has if only its frame version is wrong. */
-    private int keyOfOtherFrame() {
-        try {
-            Cursor value = record.value();
-            value.uvarint("frameVersion");
-            return value.uvarint("apiKey");
-        } catch (Malformed none) {
-            return Batches.NO_KEY;
-        }
+    /** Kafka writes no headers, and a key only in control records. A newer control record has further fields. */
+    private boolean hasUnknownBytes() {
+        return record.unread() > 0
+            || !record.isUsual() && (record.frame().headers != 0 || record.frame().keyLength > (record.isControl() ? 4 : 0));
     }
 
     /** Appends up to {@code most} bytes of the message as hexadecimal digits. */

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.reader.settings.Caveats;
 import kraftaudit.reader.settings.ComparableSettings;
+import kraftaudit.reader.settings.HarmlessKeys;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.SettingValue;
 import kraftaudit.reader.settings.Shape;

@@ -22,8 +22,10 @@ import kraftaudit.reader.deployment.InputFiles;
 import kraftaudit.reader.deployment.NotReadable;
 import kraftaudit.reader.identity.ServerSettings.Form;
 import kraftaudit.reader.settings.ComparableSettings;
+import kraftaudit.reader.settings.HarmlessKeys;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.RedactedNodes;
+import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.reader.stored.StoredFiles;
@@ -142,7 +144,7 @@ final class SettingsReadings {
     private static SortedMap<String, String> kept(Map<String, String> settings) {
         SortedMap<String, String> kept = new TreeMap<>(settings);
         kept.keySet().removeIf(key -> !HarmlessKeys.contains(key));
-        kept.replaceAll(Shape::kept);
+        kept.replaceAll(SettingValues::kept);
         return kept;
     }
 }

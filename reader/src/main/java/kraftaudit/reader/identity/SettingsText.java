@@ -10,6 +10,7 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.settings.HarmlessKeys;
 
 /** Reads the text of a properties file as Kafka does. */
 final class SettingsText {

@@ -1,9 +1,11 @@
 package kraftaudit.reader.record;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import kraftaudit.reader.record.RecordSchema.Field;
 import kraftaudit.reader.record.RecordSchema.Secret;
 import kraftaudit.reader.record.RecordSchema.Struct;
+import kraftaudit.reader.settings.SettingValues;
 
 /**
  * Reads a message in the flexible encoding of Kafka's protocol and reports its fields to a {@link FieldVisitor}:
@@ -32,7 +34,8 @@ final class MessageReader {
     /** Start and end, in the array, of the tagged fields of the structures being read; -1 for a missing field. */
     private int[] tags = new int[64];
     private int tagsTop;
-    private boolean hideNamed;
+    /** The name of the setting whose value comes next. */
+    private String setting = "";
 
     /** @param showSecrets whether {@link Secrets} are reported */
     MessageReader(boolean showSecrets) {
@@ -225,7 +228,7 @@ final class MessageReader {
                 out.name("tag");
                 out.number(tag & 0xffffffffL);
                 out.name("bytes");
-                if (layout.secret && !showSecrets) {
+                if (!showSecrets) {
                     mask(in, length, out);
                 } else {
                     out.bytes(in.bytes(), in.index(), length);
@@ -334,18 +337,15 @@ final class MessageReader {
     }
 
     private void text(Field field, Cursor in, int length, FieldVisitor out) {
-        if (hidden(field) || field.secret == Secret.NAMED && !showSecrets && Secrets.isUrlWithSecret(in, length)) {
+        if (isSecret(field, in, length)) {
             mask(in, length, out);
         } else if (!out.text(in.bytes(), in.index(), length)) {
             invalidText = true;
         }
-        if (field.secret == Secret.NAME) {
-            hideNamed = !showSecrets && Secrets.isSecretSetting(in, length);
-        }
     }
 
     private void content(Field field, Cursor in, int length, FieldVisitor out) {
-        if (hidden(field)) {
+        if (isSecret(field, in, length)) {
             mask(in, length, out);
         } else {
             out.bytes(in.bytes(), in.index(), length);
@@ -357,8 +357,16 @@ final class MessageReader {
         out.masked(in.bytes(), in.index(), length);
     }
 
-    private boolean hidden(Field field) {
-        return field.secret == Secret.ALWAYS && !showSecrets || field.secret == Secret.NAMED && hideNamed;
+    private boolean isSecret(Field field, Cursor in, int length) {
+        if (showSecrets || field.secret == Secret.NEVER) {
+            return false;
+        }
+        String text = new String(in.bytes(), in.index(), length, StandardCharsets.UTF_8);
+        if (field.secret == Secret.NAME) {
+            setting = text;
+            return !SettingValues.isKnownKey(text);
+        }
+        return field.secret == Secret.ALWAYS || !SettingValues.isHarmless(setting, text);
     }
 
     private static boolean isZero(byte[] bytes, int uuidAt) {

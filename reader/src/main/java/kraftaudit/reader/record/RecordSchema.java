@@ -22,15 +22,12 @@ public final class RecordSchema {
     public final int version;
     final String source;
     public final Struct struct;
-    /** Whether any field is masked, at any depth. */
-    final boolean secret;
 
     private RecordSchema(String name, int version, String source, Struct struct) {
         this.name = name;
         this.version = version;
         this.source = source;
         this.struct = struct;
-        this.secret = struct.secret();
     }
 
     /** How a field is encoded. */
@@ -110,16 +107,6 @@ public final class RecordSchema {
 
         boolean isForeign(int tag) {
             return foreign.contains(tag);
-        }
-
-        private boolean secret() {
-            for (Field field : fields) {
-                if (field.secret == Secret.ALWAYS || field.secret == Secret.NAMED || field.struct != null
-                    && field.struct.secret()) {
-                    return true;
-                }
-            }
-            return false;
         }
     }
 

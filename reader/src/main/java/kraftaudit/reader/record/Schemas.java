@@ -161,18 +161,6 @@ public final class Schemas {
         return OptionalInt.of(highest);
     }
 
-    /** Whether any version of a key has masked fields. */
-    public boolean hasSecrets(int key) {
-        for (int version = 0; version <= highestVersion(key).orElse(-1); version++) {
-            for (RecordSchema layout : layouts(key, version)) {
-                if (layout.secret) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
     /** The layouts that a record of this key and version can have, newest first; empty if the key or version is unknown. */
     public List<RecordSchema> layouts(int key, int version) {
         Long both = (long) key << 32 | version & 0xffffffffL;

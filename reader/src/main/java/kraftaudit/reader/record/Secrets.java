@@ -1,17 +1,13 @@
 package kraftaudit.reader.record;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import kraftaudit.reader.record.RecordSchema.Field;
 import kraftaudit.reader.record.RecordSchema.Kind;
 import kraftaudit.reader.record.RecordSchema.Secret;
-import kraftaudit.reader.settings.SettingKeys;
+import kraftaudit.reader.settings.SettingValues;
 
-/**
- * Which values are printed only on request. For settings the rule is Kafka's: a value is secret unless Kafka defines the
- * setting, with another type than PASSWORD. Plug-ins can keep credentials under any name.
- */
+/** Which fields of records are printed only on request. {@link SettingValues} decides about settings. */
 final class Secrets {
     /** Replaces a masked value. Kafka's own {@code RecordRedactor} uses the same word. */
     static final String MASK = "(redacted)";
@@ -26,11 +22,6 @@ final class Secrets {
     private Secrets() {
     }
 
-    /** Whether the value of a setting with this name is masked. An example is {@code listener.name.internal.ssl.keystore.key}. */
-    static boolean isSecretSetting(String name) {
-        return !SettingKeys.isShown(name);
-    }
-
     private static boolean hasOne(List<String> parts, String text) {
         for (String part : parts) {
             if (text.contains(part)) {
@@ -38,17 +29,6 @@ final class Secrets {
             }
         }
         return false;
-    }
-
-    /** Like {@link #isSecretSetting(String)}, for a name in the next {@code length} bytes of a cursor, which does not move. */
-    static boolean isSecretSetting(Cursor name, int length) {
-        return isSecretSetting(new String(name.bytes(), name.index(), length, StandardCharsets.UTF_8));
-    }
-
-    /** Whether the next {@code length} bytes of a cursor are a URL with a user or a query, either of which can hold a secret. */
-    static boolean isUrlWithSecret(Cursor value, int length) {
-        String text = new String(value.bytes(), value.index(), length, StandardCharsets.ISO_8859_1);
-        return text.contains("://") && hasOne(List.of("@", "?", "#", ";"), text);
     }
 
     /**

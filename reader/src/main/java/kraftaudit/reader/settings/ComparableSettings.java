@@ -83,7 +83,7 @@ public record ComparableSettings(Map<String, SettingValue> values, Set<String> p
         if (defaults(key).anyMatch(usual -> normal(key, usual).equals(value))) {
             return SettingValue.DEFAULT;
         }
-        return isHarmless && Shape.kept(key, value).equals(value) ? SettingValue.plain(value) : SettingValue.secret(value);
+        return isHarmless && SettingValues.isHarmless(key, value) ? SettingValue.plain(value) : SettingValue.secret(value);
     }
 
     /** Whether a value is Kafka's default in some release. */

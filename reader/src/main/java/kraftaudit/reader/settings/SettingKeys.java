@@ -4,27 +4,28 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import kraftaudit.reader.settings.Definition.Type;
 
 /** The types of all settings of brokers, topics and clients' metrics, which {@code samples/harness/config-types} writes. */
 public final class SettingKeys {
     /** What comes before a setting for one listener, or for one SASL mechanism of a listener. */
-    private static final Pattern OF_LISTENER = Pattern.compile("^listener\\.name\\.[^.]*\\.([^.]+\\.(?=(connections\\.max"
+    private static final Pattern OF_LISTENER = Pattern.compile("^listener\\.name\\.[\\w-]*\\.([\\w-]+\\.(?=(connections\\.max"
         + "\\.reauth\\.ms|sasl\\.jaas\\.config|sasl\\.login\\.class|sasl\\.(login|server)\\.callback\\.handler\\.class)$))?");
-    private static final Set<String> SHOWN = new HashSet<>();
-    private static final Set<String> PASSWORDS = new HashSet<>();
+    private static final Map<String, Type> TYPES = new HashMap<>();
 
     static {
         try (InputStream in = SettingKeys.class.getResourceAsStream("/kraftaudit/reader/record/config-types")) {
             for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
-                (line.contains(" PASSWORD") ? PASSWORDS : SHOWN).add(line.substring(0, line.indexOf(' ')));
+                String[] cells = line.strip().split(" ");
+                TYPES.merge(cells[0], Type.valueOf(cells[1]), (one, other) -> one.compareTo(other) > 0 ? one : other);
             }
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
-        SHOWN.removeAll(PASSWORDS);
     }
 
     private SettingKeys() {
@@ -32,14 +33,19 @@ public final class SettingKeys {
 
     /** Whether Kafka defines the setting, with another type than PASSWORD. */
     public static boolean isShown(String key) {
-        return SHOWN.contains(key) || SHOWN.contains(withoutListener(key));
+        return type(key).filter(type -> type != Type.PASSWORD).isPresent();
     }
 
     public static boolean isPassword(String key) {
-        return PASSWORDS.contains(withoutListener(key));
+        return type(key).equals(Optional.of(Type.PASSWORD));
+    }
+
+    /** If releases differ, it is the later one in the order of the types, so PASSWORD prevails. */
+    static Optional<Type> type(String key) {
+        return Optional.ofNullable(TYPES.get(withoutListener(key)));
     }
 
     public static String withoutListener(String key) {
-        return OF_LISTENER.matcher(key).replaceFirst("");
+        return key.startsWith("listener.name.") ? OF_LISTENER.matcher(key).replaceFirst("") : key;
     }
 }

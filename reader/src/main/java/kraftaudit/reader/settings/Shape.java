@@ -29,7 +29,6 @@ public record Shape(String separators, List<String> entries) {
 
     private static final int LONGEST_ENTRY = 1000;
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{[^}]{0,500}+}");
-    private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[^.]+\\.");
     private static final String NAME = "[a-z0-9_.-]+";
     private static final String ADDRESS = "\\[?[a-z0-9_.%:-]*]?:-?[0-9]+";
     private static final String CONTROLLER = "([a-z0-9_.%-]*://)?" + ADDRESS;
@@ -48,6 +47,12 @@ public record Shape(String separators, List<String> entries) {
     /** A space is only taken for a part of a path if the path goes on after it. */
     private static final Shape PATHS = list("[^ =#;]+", "[^=#;]*[^ =#;/]/[^ =#;]*");
     private static final Shape LISTENERS = list(NAME + "://" + ADDRESS);
+    /** The user, the query and the fragment of a URL can be credentials. */
+    private static final Shape URL = single("file:/[a-z0-9_./-]*", "https?://" + NAME + "(:[0-9]+)?(/[a-z0-9_./-]*)?");
+    /** By the ending of the key. */
+    private static final Map<String, Shape> BY_ENDING = Map.of(".location", PATHS, ".file", PATHS, ".url", URL, ".issuer", URL,
+        ".throttled.replicas", list("[0-9]+:[0-9]+", "[*]"), "match", list("client_[a-z_]+=[^ =]*"),
+        "metrics", list("[a-z0-9_.*-]+"), ".offset.reset", single("earliest", "latest", "by_duration:p[0-9dthms.]+"));
     private static final Map<String, Shape> SPECIAL = Map.of("listeners", LISTENERS, "advertised.listeners", LISTENERS,
         "controller.quorum.voters", list("[+-]?[0-9]+@" + CONTROLLER + "@*"),
         "controller.quorum.bootstrap.servers", list(CONTROLLER),
@@ -77,7 +82,7 @@ public record Shape(String separators, List<String> entries) {
 
     /** The shape of a setting, also as the setting of one listener. */
     public static Shape of(String key) {
-        return BY_KEY.computeIfAbsent(OF_LISTENER.matcher(key).replaceFirst(""), Shape::find);
+        return BY_KEY.computeIfAbsent(SettingKeys.withoutListener(key), Shape::find);
     }
 
     private static Shape find(String key) {
@@ -87,11 +92,13 @@ public record Shape(String separators, List<String> entries) {
         if (key.matches("(.*\\.)?log\\.dirs?|.*\\.class\\.path")) {
             return PATHS;
         }
+        return BY_ENDING.keySet().stream().filter(key::endsWith).findAny().map(BY_ENDING::get).orElseGet(() -> ofType(key));
+    }
+
+    private static Shape ofType(String key) {
         List<Definition> definitions = Definitions.all().stream().filter(definition -> definition.name().equals(key)).toList();
-        if (definitions.isEmpty()) {
-            return WORDS;
-        }
-        Definition.Type type = definitions.get(definitions.size() - 1).type();
+        Definition.Type type = definitions.isEmpty() ? SettingKeys.type(key).orElse(Definition.Type.LIST)
+            : definitions.get(definitions.size() - 1).type();
         List<String> choices = definitions.stream().flatMap(definition -> definition.limit("in").stream())
             .flatMap(allowed -> Stream.of(allowed.toLowerCase(Locale.ROOT).split(","))).distinct().toList();
         if (!choices.isEmpty()) {
@@ -107,8 +114,8 @@ public record Shape(String separators, List<String> entries) {
         };
     }
 
-    /** What may be kept of a value: all of it, or a mark. Each reference in it becomes {@link #UNKNOWN}. */
-    public static String kept(String key, String written) {
+    /** The value if it has the shape of its key, or else a mark. Each reference in it becomes {@link #UNKNOWN}. */
+    static String kept(String key, String written) {
         String value = REFERENCE.matcher(written.trim()).replaceAll(Matcher.quoteReplacement(UNKNOWN));
         if (value.equals(WITHHELD) || of(key).fits(value.replace(UNKNOWN, "0"))) {
             // Kafka ignores an @ after the port of a voter.
@@ -148,7 +155,7 @@ public record Shape(String separators, List<String> entries) {
         return value.equalsIgnoreCase(WITHHELD) || value.equals(MALFORMED);
     }
 
-    private boolean fits(String value) {
+    boolean fits(String value) {
         String plain = value.toLowerCase(Locale.ROOT).replaceAll("\\s", " ").replace('\\', '/');
         String[] parts = separators.isEmpty() ? new String[] {plain} : plain.split("[" + separators + "]");
         return Stream.of(parts).map(String::trim).allMatch(entry -> entry.isEmpty() || isEntry(entry));

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The files that {@code redact} adds to its copy, so that the copy is never taken for the original. */
@@ -18,7 +20,8 @@ public final class RedactionMarks {
     public static final String SUMMARY = "REDACTED.txt";
     /** Lies beside the summary if the audit of the original has results that the copy cannot show. */
     public static final String ORIGINAL = "kraft-audit-original.json";
-    public static final String FIRST_WORDS = "kraft-audit redact 1 ";
+    /** The number is that of the rules by which the copy was written. */
+    public static final String FIRST_WORDS = "kraft-audit redact 2 ";
     /** A file with this ending stands for one that could not be read, and has the reason. */
     public static final String UNREAD = ".kraft-audit-unread";
     /** A file with this ending stands for a symbolic link. */
@@ -31,9 +34,9 @@ public final class RedactionMarks {
     public static final String NO_SETTINGS = SETTINGS + "not copied: ";
     /** Begins a line about a fault of the original settings. The key, what was expected and what was found follow, with tabs. */
     public static final String FAULT = SETTINGS + "fault:\t";
-    private static final String UNFINISHED = FIRST_WORDS + "unfinished";
+    private static final Pattern OF_ANY_RELEASE = Pattern.compile("kraft-audit redact [0-9]+ (unfinished)?");
     /** The first line until the copy is complete. Only the process that writes the copy may read it before that. */
-    public static final String BEING_WRITTEN = UNFINISHED + " " + System.nanoTime();
+    public static final String BEING_WRITTEN = FIRST_WORDS + "unfinished " + System.nanoTime();
     private static final int LONGEST = 1 << 20;
 
     private RedactionMarks() {
@@ -48,12 +51,18 @@ public final class RedactionMarks {
     /** The summary of the copy that a file or folder belongs to. */
     public static Optional<Path> summaryAbove(Path inside) {
         return Stream.iterate(inside.toAbsolutePath(), Objects::nonNull, Path::getParent).map(folder -> folder.resolve(SUMMARY))
-            .filter(summary -> firstLine(summary).startsWith(FIRST_WORDS)).findFirst();
+            .filter(summary -> OF_ANY_RELEASE.matcher(firstLine(summary)).lookingAt()).findFirst();
     }
 
     /** Whether a note or a summary with this first line is from another run that has not finished. */
     public static boolean isUnfinished(String firstLine) {
-        return firstLine.startsWith(UNFINISHED) && !firstLine.equals(BEING_WRITTEN);
+        Matcher mark = OF_ANY_RELEASE.matcher(firstLine);
+        return mark.lookingAt() && mark.group(1) != null && !firstLine.equals(BEING_WRITTEN);
+    }
+
+    /** Whether a release before 0.8.0 wrote this first line. Those searched text for the forms of secrets, and missed some. */
+    public static boolean isOutdated(String firstLine) {
+        return firstLine.startsWith("kraft-audit redact 1 ");
     }
 
     public static String firstLine(Path file) {

@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Writes a text log again with only the parts that {@link EntryReader} understands, as an {@link Editor} changes them. Each line
@@ -26,9 +26,6 @@ public final class LogRewriter {
     public static final String MARKER = "(left out)";
 
     private static final int MOST_WRITERS = 10_000;
-    private static final Pattern FRAME =
-        Pattern.compile("\\s*+(?:at [^\\s(]++\\([\\w$.: -]*+\\)(?: ~?\\[\\S*+)?|\\.\\.\\. [0-9]++ [a-z ]++)\\s*+");
-    private static final Pattern BEFORE_EXCEPTION = Pattern.compile("^\\s*+(?:Suppressed: )?");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS");
 
     private final Supplier<Editor> editors;
@@ -38,7 +35,6 @@ public final class LogRewriter {
     private Layout layout;
     private long number;
     private long written;
-    private boolean keptForm = true;
 
     /** Decides about the lines of one writer, in their order. Where a method returns null, the line becomes a marker. */
     public interface Editor {
@@ -49,10 +45,16 @@ public final class LogRewriter {
          */
         String entry(long line, Entry.Origin origin, Level level, String logger, String message, boolean isWhole);
 
-        /** The first line of an exception. */
-        String exception(long line, String text);
+        /** The first line of an exception, up to the end of its class and from there on. */
+        String exception(long line, String type, String message);
 
-        boolean keepsFrame();
+        String frame(String text);
+
+        /** What a wrapper or a layout has put before a message. It never returns null. */
+        String margin(String text);
+
+        /** A logger, and what else a layout has put after a message. It never returns null. */
+        String logger(String text);
 
         /** Any other line that is not blank, without the logger if it ends with one. */
         String other(long line, String text, boolean hasLogger);
@@ -70,10 +72,9 @@ public final class LogRewriter {
 
     /**
      * @param out takes each line without its line break
-     * @return false if it changed the form of a line or shortened it, beyond what the editors asked for
      * @throws IOException if the log cannot be read to its end, after the whole lines before that were written
      */
-    public static boolean rewrite(InputStream log, Supplier<Editor> editors, Consumer<String> out) throws IOException {
+    public static void rewrite(InputStream log, Supplier<Editor> editors, Consumer<String> out) throws IOException {
         Peeked in = new Peeked(log, Export.SAMPLE);
         Optional<Export> export = Export.of(in.beginning());
         LogRewriter rewriter = new LogRewriter(editors, out);
@@ -82,7 +83,6 @@ public final class LogRewriter {
         } else {
             rewriter.rewrite(new Lines(in));
         }
-        return export.isEmpty() && rewriter.keptForm;
     }
 
     /** Whether the file is in the form of a log system, such as CSV or a web page. This reads its beginning. */
@@ -145,12 +145,15 @@ public final class LogRewriter {
         return wrapped.text().length() == line.length() ? text : wrapper(line, wrapped) + text;
     }
 
-    /** What stood before the text. A wrapper that was more than a prefix gets the form of a container runtime or a journal. */
     private String wrapper(String line, Wrapped wrapped) {
+        return current.editor().margin(prefix(line, wrapped));
+    }
+
+    /** What stood before the text. A wrapper that was more than a prefix gets the form of a container runtime or a journal. */
+    private String prefix(String line, Wrapped wrapped) {
         if (!line.startsWith("{") && !line.isEmpty() && line.endsWith(wrapped.text())) {
-            return line.substring(0, line.length() - wrapped.text().length());
+            return Wrapped.withoutColours(line.substring(0, line.length() - wrapped.text().length()));
         }
-        keptForm = false;
         Writer writer = current.writer();
         Stamp stamp = wrapped.stamp();
         String time = stamp.hasOffset() ? TIME.format(Instant.ofEpochMilli(stamp.utc()).atOffset(ZoneOffset.UTC)) + "Z " : "";
@@ -189,7 +192,6 @@ public final class LogRewriter {
         if (text.length() < Lines.LONGEST - Lines.LONGEST / 16) {
             return text;
         }
-        keptForm = false;
         int logger = Heads.loggerAtEnd(text);
         return text.substring(0, Lines.LONGEST / 2) + " " + MARKER + (logger < 0 ? "" : text.substring(logger - 1));
     }
@@ -209,7 +211,7 @@ public final class LogRewriter {
         int end = from + head.text().length();
         boolean isWhole = !head.logger().isEmpty() && text.indexOf(head.logger(), end) >= 0;
         String message = current.editor().entry(number, head.origin(), head.level(), head.logger(), head.text(), isWhole);
-        return message.equals(head.text()) ? text : text.substring(0, from) + message + text.substring(end);
+        return current.editor().margin(text.substring(0, from)) + message + current.editor().logger(text.substring(end));
     }
 
     private Head head(String text) {
@@ -222,7 +224,6 @@ public final class LogRewriter {
     }
 
     private String asJson(Head head) {
-        keptForm = false;
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         Stamp stamp = head.stamp();
         if (stamp.isKnown()) {
@@ -233,7 +234,8 @@ public final class LogRewriter {
         StringBuilder message = new StringBuilder(current.editor().entry(number, head.origin(), head.level(), head.logger(),
             head.text(), head.rest().isEmpty()));
         head.rest().forEach(further -> message.append('\n').append(continued(further)));
-        return json.put("level", head.level().name()).put("logger", head.logger()).put("message", message.toString()).toString();
+        return json.put("level", head.level().name()).put("logger", current.editor().logger(head.logger()))
+            .put("message", message.toString()).toString();
     }
 
     /** A marker is indented like its line, so that it continues an entry only if that did. */
@@ -242,19 +244,19 @@ public final class LogRewriter {
         if (text.isBlank()) {
             return text;
         }
-        if (FRAME.matcher(text).matches()) {
-            return editor.keepsFrame() ? text : "\t" + MARKER;
+        if (Thrown.isFrame(text)) {
+            return Objects.requireNonNullElse(editor.frame(text), "\t" + MARKER);
         }
-        boolean mayBeException = text.contains("Exception") || text.contains("Error") || text.contains("Caused by")
-            || text.contains("Throwable");
-        if (mayBeException && Thrown.parse(BEFORE_EXCEPTION.matcher(text).replaceFirst("")).isPresent()) {
-            return Optional.ofNullable(editor.exception(number, text)).orElse("\t" + MARKER);
+        int message = Thrown.startOfMessage(text);
+        if (message >= 0) {
+            return Objects.requireNonNullElse(editor.exception(number, text.substring(0, message), text.substring(message)),
+                "\t" + MARKER);
         }
         int logger = Heads.loggerAtEnd(text);
         boolean hasLogger = logger > 0 && Part.isQualifiedLogger(Heads.loggerFrom(text, logger).replace("$", ""));
         String before = hasLogger ? text.substring(0, logger - 1) : text;
         String kept = editor.other(number, before, hasLogger);
-        return (kept == null ? marker(before) : kept) + text.substring(before.length());
+        return (kept == null ? marker(before) : kept) + editor.logger(text.substring(before.length()));
     }
 
     /** An unread line about the quorum keeps a verdict from passing, and the progress of a script is expected. */

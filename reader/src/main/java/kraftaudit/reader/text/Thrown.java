@@ -2,6 +2,7 @@ package kraftaudit.reader.text;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * One exception of a stack trace.
@@ -14,6 +15,9 @@ public record Thrown(String type, String message, List<String> frames) {
     private static final String CAUSED_BY = "Caused by: ";
     private static final List<String> OF_KAFKA = List.of("at kafka.", "at org.apache.kafka.");
     private static final int LONGEST_NAME = 100;
+    private static final Pattern FRAME =
+        Pattern.compile("\\s*+(?:at [^\\s(]++\\([\\w$.: -]*+\\)(?: ~?\\[\\S*+)?|\\.\\.\\. [0-9]++ [a-z ]++)\\s*+");
+    private static final Pattern BEFORE_EXCEPTION = Pattern.compile("^\\s*+(?:Suppressed: )?");
 
     /** The name of the class without its package. */
     public String simpleType() {
@@ -45,6 +49,18 @@ public record Thrown(String type, String message, List<String> frames) {
             end++;
         }
         return frame.substring(start, end);
+    }
+
+    public static boolean isFrame(String line) {
+        return FRAME.matcher(line).matches();
+    }
+
+    /** The position after the class, if the line begins an exception at any depth of a stack trace; otherwise -1. */
+    public static int startOfMessage(String line) {
+        boolean mayBeOne = line.contains("Exception") || line.contains("Error") || line.contains("Caused by")
+            || line.contains("Throwable");
+        return !mayBeOne ? -1 : parse(BEFORE_EXCEPTION.matcher(line).replaceFirst(""))
+            .map(thrown -> line.indexOf(thrown.type()) + thrown.type().length()).orElse(-1);
     }
 
     /** Reads a line such as {@code java.io.IOException: Broken pipe}, with or without {@code Caused by:}. */

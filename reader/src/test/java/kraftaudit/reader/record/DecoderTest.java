@@ -268,7 +268,6 @@ class DecoderTest {
             json.truncate(0);
             assertEquals(Outcome.DECODED, masking.data(cursor(one[0]), json));
             assertEquals(one[1], json.toString());
-            assertEquals(one[0].startsWith("01 04 00") || one[0].startsWith("01 0b"), masking.layout().secret);
         }
         assertEquals("{\"resourceType\":4,\"resourceName\":\"1\",\"name\":\"ssl.key.password\",\"value\":\"open\"}",
             data(config("ssl.key.password", "05" + hex("open"))));

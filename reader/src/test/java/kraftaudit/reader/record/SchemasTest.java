@@ -112,7 +112,7 @@ class SchemasTest {
     void theSecretFieldsOfReleasedRecordsAreThese() {
         Schemas schemas = Schemas.builtIn();
         String secrets = schemas.typeNames().keySet().stream().flatMap(key -> schemas.layouts(key, 0).stream())
-            .filter(l -> l.secret)
+            .filter(l -> !secrets(l.struct).isEmpty())
             .map(l -> l.source + " " + l.name + secrets(l.struct)).collect(Collectors.joining("\n"));
         assertEquals("""
             newest ConfigRecord name=NAME value=NAMED

@@ -3,10 +3,11 @@ package kraftaudit.replay.catalogue;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kraftaudit.reader.text.KnownWords;
 
 /**
  * Makes an exception message fit to be shown. Exceptions quote bad settings and requests, so only what is known to be harmless
- * stays: ordinary words, short numbers, names of classes and settings, paths, addresses and partitions. Values in quotes, in
+ * stays: {@link KnownWords}, short numbers, and the names of classes, paths, addresses and partitions. Values in quotes, in
  * braces and after an equals sign are replaced, and so is the word after one that announces a credential. The opening of a known
  * message stays whole.
  */
@@ -19,7 +20,9 @@ public final class Cleaner {
     private static final Pattern HARMLESS = Pattern.compile(String.join("|",
         "[A-Za-z]?[a-z]{0,24}(?:['/-][a-z]{1,16}){0,3}", "[A-Z]{2,5}s?|I/O|[A-Z]+(?:_[A-Z]+){1,8}",
         "SCRAM-SHA-(?:256|512)|GSSAPI|OAUTHBEARER|PLAINTEXT|CONTROLLER|METADATA|KRaft|SSLEngine",
-        "[A-Za-z][a-z]{1,20}(?:[A-Z][a-z]{1,20}){1,8}", "-?[0-9]{1,12}(?:\\.[0-9]{1,3}){0,3}(?:ms|s|-IV[0-9])?", QUALIFIED_NAME,
+        "[A-Za-z][a-z]{1,20}(?:[A-Z][a-z]{1,20}){1,8}", "-?[0-9]{1,12}(?:\\.[0-9]{1,3}){0,3}(?:ms|s|-IV[0-9])?", QUALIFIED_NAME));
+    /** A class, a path, a file, an address or a partition can have any words. */
+    private static final Pattern CHOSEN_NAME = Pattern.compile(String.join("|", "(?:[a-z]+\\.){2,12}(?:[A-Z]+[a-z]+\\$?){1,9}",
         "(?:[A-Z]:\\\\|\\.?/)[\\w.+-]{1,255}(?:[/\\\\][\\w.+-]{1,255}){1,30}/?",
         "(?:[\\w.-]{1,100}[/\\\\]){0,10}[\\w.-]{1,100}\\.(?:properties|conf|yaml|jks|p12|pem|keytab)",
         "[a-z0-9.-]{0,100}/?[a-z0-9.-]{1,100}:[0-9]{2,5}", "[a-z_][a-z_.-]{0,100}-[0-9]{1,4}"));
@@ -113,6 +116,12 @@ public final class Cleaner {
             return HIDDEN;
         }
         String core = parts.group(2);
+        if (CHOSEN_NAME.matcher(core).matches()) {
+            return word;
+        }
+        if (!KnownWords.areKafkas(core.replaceFirst("=.*", "").replace('#', '.'))) {
+            return HIDDEN;
+        }
         if (!sensitive && KNOWN.matcher(core).matches()) {
             return word;
         }
@@ -124,7 +133,7 @@ public final class Cleaner {
         if (equals < 0) {
             return HARMLESS.matcher(core).matches() || IS_NAME.matcher(core + ")").matches() ? word : HIDDEN;
         }
-        if (ZOOKEEPER_CODE.matcher(core).matches()) {
+        if (ZOOKEEPER_CODE.matcher(core).matches() && KnownWords.areKafkas(core)) {
             return word;
         }
         String key = core.substring(0, equals);

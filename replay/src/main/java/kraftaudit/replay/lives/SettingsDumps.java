@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.ComparableSettings;
-import kraftaudit.reader.settings.Shape;
+import kraftaudit.reader.settings.SettingValues;
 
 /** Takes the harmless keys from the dumps of settings in one file. */
 final class SettingsDumps {
@@ -52,7 +52,8 @@ final class SettingsDumps {
         lastKeys = lastKeys.equals(printed.keySet()) ? lastKeys : Set.copyOf(printed.keySet());
         printed.values().removeIf("null"::equals);
         SortedMap<String, String> kept = new TreeMap<>();
-        KEYS.stream().filter(printed::containsKey).forEach(key -> kept.put(key, Shape.kept(key, printed.get(key)).intern()));
+        KEYS.stream().filter(printed::containsKey)
+            .forEach(key -> kept.put(key, SettingValues.kept(key, printed.get(key)).intern()));
         lastDump = dump;
         lastSettings = kept.isEmpty() ? Optional.empty() : Optional.of(new ServerSettings(kept, ServerSettings.Form.TEXT_LOG,
             Collections.emptySortedMap(), Optional.empty(), ComparableSettings.of(printed, lastKeys, HARMLESS::contains)));

@@ -11,6 +11,7 @@ import kraftaudit.reader.record.DecodedRecord;
 /** Turns fields of records into {@link Value}s. Only their shape matters, so fields that later releases add are shown too. */
 final class Shapes {
     private static final int DIGEST = 12;
+    private static final int KEY_DIGEST = 4;
 
     private Shapes() {
     }
@@ -32,6 +33,11 @@ final class Shapes {
         }
         return in.isNumber(at) && in.fraction(at) == in.number(at) && !in.text(at).contains(".")
             ? new Value.Number(in.number(at)) : new Value.Text(in.text(at));
+    }
+
+    /** The key of a setting. Masked keys have to stay apart, so each gets the beginning of its hash. */
+    static String key(DecodedRecord in, int at) {
+        return in.isMasked(at) ? "(redacted key " + digest(in.secret(at)).substring(0, KEY_DIGEST) + ")" : in.text(at);
     }
 
     /** An array of node ids, which may be empty. */

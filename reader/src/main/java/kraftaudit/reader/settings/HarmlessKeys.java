@@ -1,4 +1,4 @@
-package kraftaudit.reader.identity;
+package kraftaudit.reader.settings;
 
 import java.util.Collections;
 import java.util.List;
@@ -7,13 +7,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kraftaudit.reader.settings.Definition;
-import kraftaudit.reader.settings.Definitions;
 
 /** The settings whose values cannot hold a credential. All others are dropped while a file is read. */
-final class HarmlessKeys {
+public final class HarmlessKeys {
     /** The keys that every release of {@code collect} has copied. */
-    static final Set<String> ALWAYS_COLLECTED = Set.of("node.id", "broker.id", "process.roles", "log.dir", "log.dirs",
+    public static final Set<String> ALWAYS_COLLECTED = Set.of("node.id", "broker.id", "process.roles", "log.dir", "log.dirs",
         "metadata.log.dir", "listeners", "advertised.listeners", "controller.listener.names", "inter.broker.listener.name",
         "controller.quorum.voters", "controller.quorum.bootstrap.servers", "min.insync.replicas",
         "unclean.leader.election.enable", "log.segment.bytes", "log.cleanup.policy", "log.retention.ms", "log.retention.minutes",
@@ -26,9 +24,9 @@ final class HarmlessKeys {
         "broker.rack", "cluster.id", "control.plane.listener.name", "early.start.listeners", "max.connections.per.ip.overrides",
         "metrics.recording.level", "replica.selector.class", "sasl.mechanism.controller.protocol",
         "sasl.mechanism.inter.broker.protocol");
-    private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[^.]+\\.(.+)");
+    private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[\\w-]+\\.(.+)");
 
-    static final SortedSet<String> ALL = find();
+    public static final SortedSet<String> ALL = find();
 
     private HarmlessKeys() {
     }
@@ -46,7 +44,7 @@ final class HarmlessKeys {
     }
 
     /** Also true for the value that such a setting has on one listener. */
-    static boolean contains(String key) {
+    public static boolean contains(String key) {
         Matcher ofListener = OF_LISTENER.matcher(key);
         return ALL.contains(ofListener.matches() ? ofListener.group(1) : key);
     }
