@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,7 +34,23 @@ public final class PlantedSecrets {
     private static final List<String> BETWEEN = List.of(" ", ", ", ",", "=", "} ", "\"", "'", "')", "\n", "\n\t", " -> ", ", a=",
         "\\", " (b) ", ";", "\u00fc", "\n\n", "://", ", b.c=");
 
+    private static final String OAUTH = "sasl.enabled.mechanisms=OAUTHBEARER\nlistener.name.sasl.oauthbearer.sasl.jaas.config="
+        + "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId=a clientSecret=\"%s\";\n"
+        + "listener.name.sasl.oauthbearer.sasl.login.callback.handler.class="
+        + "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler\nsasl.oauthbearer.token.endpoint.url=";
+    private static final String TLS = "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL:SSL\n";
+    private static final String JAAS = "listener.name.sasl.plain.sasl.jaas.config=" + PLAIN;
+    /** Mistakes with which Kafka does not start: lines of its settings, or else arguments of the JVM. */
+    private static final List<String> MISTAKES = List.of(OAUTH + "https://kafka:%s#1@127.0.0.1:1/token",
+        OAUTH + "kafka:%s@127.0.0.1/token", JAAS + "user_bob=%s %s;", JAAS + "user_bob=\"%s\"%s\";", "num.io.threads=8 %s",
+        TLS + "ssl.keystore.location=/etc/k.p12ssl.key.password=%s\nssl.keystore.password=%s",
+        TLS + "ssl.keystore.type=%s\nssl.keystore.location=/etc/k.p12\nssl.keystore.password=%s",
+        "advertised.listeners=PLAINTEXT://svc:%s@127.0.0.1:1", "listener.security.protocol.map=PLAINTEXT:%s",
+        "process.roles=broker,controller%s", "controller.quorum.voters=1@svc:%s@127.0.0.1:1",
+        "-Djavax.net.ssl.keyStorePassword=%s %s", "-XX:%s");
+
     private final Random random;
+    private final Properties working = new Properties();
     private final Path folder;
     private final int port;
     private final List<String> passwordKeys;
@@ -59,6 +76,7 @@ public final class PlantedSecrets {
             node.destroy();
             node.waitFor();
         }
+        run.failToStart();
         System.exit(run.judge(args[4]) ? 0 : 1);
     }
 
@@ -98,13 +116,14 @@ public final class PlantedSecrets {
         Path node = Files.createDirectories(folder.resolve("original/node1"));
         Properties settings = new Properties();
         keys(20).forEach(key -> settings.put(key, secret("file: " + key)));
-        settings.putAll(Map.of("node.id", "1", "process.roles", "broker,controller", "log.dirs", node + "/data",
+        working.putAll(Map.of("node.id", "1", "process.roles", "broker,controller", "log.dirs", node + "/data",
             "listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + (port + 1)
                 + ",SASL://127.0.0.1:" + (port + 2),
             "controller.listener.names", "CONTROLLER", "controller.quorum.voters", "1@127.0.0.1:" + (port + 1),
             "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL:SASL_PLAINTEXT",
             "sasl.enabled.mechanisms", "PLAIN", "log.cleaner.dedupe.buffer.size", "2000000",
             "listener.name.sasl.plain.sasl.jaas.config", PLAIN + "user_bob=\"" + canary("file: JAAS") + "\";"));
+        settings.putAll(working);
         settings.put("sasl.oauthbearer.jwks.endpoint.url", url("file: URL"));
         try (Writer out = Files.newBufferedWriter(node.resolve("server.properties"), StandardCharsets.ISO_8859_1)) {
             settings.store(out, null);
@@ -118,6 +137,26 @@ public final class PlantedSecrets {
         String file = node + "/server.properties";
         java(node, "kafka.tools.StorageTool", "format", "-t", "q1Sh-9_ISia_zwGINzRvyQ", "-c", file).waitFor();
         return java(node, "kafka.Kafka", file);
+    }
+
+    /** For about half of the starts, the settings are not among the files, so that only the log has the secrets. */
+    private void failToStart() throws IOException, InterruptedException {
+        for (int i = 0; i < MISTAKES.size(); i++) {
+            String mistake = MISTAKES.get(i);
+            String filled = Pattern.compile("%s").matcher(mistake).replaceAll(any -> canary("failed start: " + mistake));
+            Path start = Files.createDirectories(folder.resolve("original/start" + i));
+            Path file = random.nextBoolean() ? start.resolve("server.properties") : folder.resolve(i + ".properties");
+            try (Writer out = Files.newBufferedWriter(file, StandardCharsets.ISO_8859_1)) {
+                working.store(out, null);
+                out.write(filled.startsWith("-") ? "" : filled + "\n");
+            }
+            Process node = java(start, Stream.concat(filled.startsWith("-") ? Stream.of(filled.split(" ")) : Stream.empty(),
+                Stream.of("kafka.Kafka", file.toString())).toArray(String[]::new));
+            if (!node.waitFor(1, TimeUnit.MINUTES)) {
+                System.out.println("did not exit: " + mistake);
+                node.destroyForcibly().waitFor();
+            }
+        }
     }
 
     private String url(String purpose) {
