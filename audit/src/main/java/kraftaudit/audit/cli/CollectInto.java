@@ -82,6 +82,7 @@ final class CollectInto {
             finished.completeOnTimeout(null, LONGEST_PAUSE.toSeconds(), TimeUnit.SECONDS).join();
         }));
         try {
+            collector.watchElections();
             long pause = 0;
             while (!stop.await(pause, TimeUnit.NANOSECONDS)) {
                 long begun = System.nanoTime();

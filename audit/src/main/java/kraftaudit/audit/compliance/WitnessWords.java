@@ -66,6 +66,7 @@ record WitnessWords(TextLogs logs) {
             case OWN_VOTE -> "the old leader's own vote in an election";
             case TEXT_LOG -> "the old leader's text log at an election";
             case TAIL -> "the old leader's untruncated log after an election";
+            case COLLECTED_TERM -> "the old leader's collector at an election";
             case RUNNING_NODE -> "a node that kept running through a pause of the log";
             case WATCHED_LOGS -> "collected or dated copies from a pause of the log";
         };

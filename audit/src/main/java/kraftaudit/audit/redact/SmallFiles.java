@@ -38,7 +38,7 @@ final class SmallFiles {
             + "|tail) .*|(?:partition\\.metadata|leader-epoch-checkpoint) (?:(?:" + TOPIC_ID + "|[0-9 ?]*)\\|)*+"),
         FileKind.COPY_NOTES, line("kraft-audit collect [0-9]+|(?:host|directory) .*|/.* read \\S+| (?:at|lock|file|failed|space"
             + "|inodes|user|up-since|top|log|folder|empty|missing|unformatted|followed-since|newest-record"
-            + "|quorum-state-written)(?: .*)?"));
+            + "|quorum-state-written|watched|term-end)(?: .*)?"));
     private static final Pattern LINE = Pattern.compile("[^\\r\\n]+");
     private static final Pattern NOTED_LENGTH = Pattern.compile("( (?:log |top )?file )([0-9]{1,18}) ([^/]+)");
     private static final int LONGEST = 256 << 20;

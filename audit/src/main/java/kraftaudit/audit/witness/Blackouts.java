@@ -27,6 +27,7 @@ public final class Blackouts {
 
     private final Analysis analysis;
     private final Branch main;
+    private final Collected collected = new Collected();
 
     private Blackouts(Analysis analysis, Branch main) {
         this.analysis = analysis;
@@ -90,23 +91,13 @@ public final class Blackouts {
     }
 
     private boolean wasWatched(int node, Handover pause) {
-        List<CopyDates> copies = analysis.cluster().series().of(node).stream().filter(this::isOnMain).map(CopyDates::of).toList();
-        return wasFollowed(copies, pause) || copies.stream().anyMatch(copy -> wasTakenJustBeforeEnd(copy, pause));
+        List<CopyHistory> copies = analysis.cluster().series().of(node).stream().filter(this::isOnMain).toList();
+        return collected.watchedThroughout(copies, pause) || copies.stream().filter(CopyDates::isDisk)
+            .anyMatch(copy -> wasTakenJustBeforeEnd(CopyDates.of(copy), pause));
     }
 
     private boolean isOnMain(CopyHistory copy) {
         return copy.held().divergence(main.held()).isEmpty();
-    }
-
-    private static boolean wasFollowed(List<CopyDates> copies, Handover pause) {
-        List<CopyDates> collected = copies.stream().filter(copy -> copy.followedSince().isPresent()).toList();
-        return collected.stream().anyMatch(copy -> copy.followedSince().get().toEpochMilli() <= pause.lastRecord()
-                && holds(copy, pause.offset() - 1))
-            && collected.stream().anyMatch(copy -> holds(copy, pause.offset()));
-    }
-
-    private static boolean holds(CopyDates copy, long offset) {
-        return copy.copy().held().epochAt(offset).isPresent();
     }
 
     /** A copy from earlier in the pause can be the very backup that was restored later. */

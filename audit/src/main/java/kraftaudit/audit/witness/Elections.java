@@ -13,6 +13,7 @@ import kraftaudit.audit.watermarks.Elected;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
+import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
@@ -36,6 +37,7 @@ public final class Elections {
     private final Branch main;
     private final Map<Integer, Elected> leaders;
     private final LoggedTerms logged;
+    private final Collected collected = new Collected();
     private final long lastRecord;
 
     private Elections(Analysis analysis, Branch main, List<BlindSpot> blindSpots) {
@@ -86,6 +88,9 @@ public final class Elections {
             && ids(election.grantingVoters()).containsAll(writers)) {
             return Optional.of(Witness.OWN_VOTE);
         }
+        if (writers.stream().anyMatch(node -> collected.hasWholeTerm(copiesOf(node, handover).toList(), handover))) {
+            return Optional.of(Witness.COLLECTED_TERM);
+        }
         return Optional.of(Witness.TAIL).filter(tail -> writers.size() == 1
             && copiesOf(writers.get(0), handover).anyMatch(copy -> hasWholeTail(copy, handover)));
     }
@@ -97,7 +102,6 @@ public final class Elections {
             .flatMap(set -> set.voters().stream()).allMatch(voter -> voter.id() != leader || VoterDisks.isOf(voter, copy.id())));
     }
 
-    /** A node only truncates its log as a follower in a later epoch, and it stores that epoch before it fetches. */
     private boolean hasWholeTail(CopyHistory copy, Handover handover) {
         Optional<QuorumState> state = copy.scan().quorumState().flatMap(FileReading::value);
         boolean endsInTerm = copy.held().lastEpoch().equals(OptionalInt.of(handover.oldEpoch()))
@@ -107,10 +111,19 @@ public final class Elections {
         }
         int epoch = state.get().leaderEpoch();
         if (epoch == handover.oldEpoch()) {
-            return wasTakenAfter(copy, handover);
+            return wasTakenAfter(copy, handover) && !mayHaveWokenUp(copy, handover);
         }
-        boolean hasFollowedNobody = epoch == handover.oldEpoch() + 1 && state.get().leaderId().isEmpty();
-        return hasFollowedNobody || epoch > handover.oldEpoch() && copy.held().endOffset() > handover.offset();
+        return state.get().hasFollowedNobodyAfter(handover.oldEpoch())
+            || epoch > handover.oldEpoch() && copy.held().endOffset() > handover.offset();
+    }
+
+    /** A silent leader may only be frozen. It can then write again after the copy, before it hears of its successor. */
+    private boolean mayHaveWokenUp(CopyHistory copy, Handover handover) {
+        int node = copy.id().nodeId().orElseThrow();
+        boolean wasStopped = CopyDates.isDisk(copy) && analysis.cluster().options().wasStopped(node)
+            || CopyDates.of(copy).notes().filter(notes -> notes.kafka() == CopyNotes.Kafka.STOPPED).isPresent();
+        return !wasStopped
+            && copiesOf(node, handover).anyMatch(later -> later.held().lastEpoch().orElse(-1) > handover.oldEpoch());
     }
 
     /** A copy from the leader's last seconds would lack what it wrote next. */

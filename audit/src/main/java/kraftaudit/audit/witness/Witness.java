@@ -10,6 +10,8 @@ public enum Witness {
     TEXT_LOG,
     /** A copy of the old leader was taken after its term, and before it had truncated anything. */
     TAIL,
+    /** The old leader's collector saw where its log ended when its term was over, and has every record up to there. */
+    COLLECTED_TERM,
     /** A node ran through the blackout and went on with the next leader. With another log, it would have halted. */
     RUNNING_NODE,
     /** Collectors or dated copies saw the logs of a majority of the voters throughout the blackout. */

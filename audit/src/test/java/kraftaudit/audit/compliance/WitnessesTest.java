@@ -79,9 +79,8 @@ class WitnessesTest {
     /** The pause lasts from second 9 to second 610. A copy from its beginning can be the backup that was restored. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        12 notes=unknown:660 followed=5; 3              | ''
-        1 notes=unknown:660 followed=5; 23              | blackout-at-10
-        123 notes=unknown:660 followed=620              | blackout-at-10
+        123 notes=unknown:660 followed=5                | blackout-at-10
+        123; 1 0-10 notes=free:605 in=before            | blackout-at-10
         123; 12 0-10 notes=free:605 in=before           | ''
         123; 123 0-10 notes=free:20 in=before           | blackout-at-10
         """)
@@ -102,6 +101,8 @@ class WitnessesTest {
         lead 2 epoch 2 by 2 3; noop 5  | 23; 1 0-10 notes=free:20     | ''        | ''
         lead 2 epoch 2 by 2 3; noop 70 | 23; 1 0-10 notes=held:9      | ''        | election-at-10
         lead 2 epoch 2 by 2 3; noop 70 | 23; 1 0-10                   | ''        | ''
+        lead 2 epoch 2 by 2 3; noop 70 | 123; 1 0-10 notes=free:20 in=before | '' | ''
+        lead 2 epoch 2 by 2 3; noop 70 | 123; 1 0-10 notes=held:20 in=before | '' | election-at-10
         lead 2 epoch 2 by 2 3; noop 70 | 23; 1 0-9                    | ''        | election-at-10
         lead 2 epoch 2 by 2 3; noop 5  | 23; 1 0-10 state=2:2         | --stopped | election-at-10
         lead 2 epoch 2 by 2 3; noop 5  | 23; 1 0-10 state=-1:2        | ''        | ''

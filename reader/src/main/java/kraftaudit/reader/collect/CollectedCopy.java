@@ -13,13 +13,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.BatchHeader;
-import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.CheckpointId;
-import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.folder.SoundBatches;
 import kraftaudit.reader.folder.SoundBatches.Batch;
-import kraftaudit.reader.identity.IdentityFiles;
 
 /**
  * One log directory in the destination. Its segments have the bytes of Kafka's, at the same positions, except that the first one
@@ -114,6 +111,11 @@ final class CollectedCopy {
         return inSource(files.segments().lastKey(), length);
     }
 
+    /** Where the last batch begins in Kafka's log. */
+    Position lastBatch() {
+        return inSource(files.segments().lastKey(), length - tail.length);
+    }
+
     long endOffset() {
         return lastRecord.map(CheckpointId::endOffset).orElse(files.segments().lastKey());
     }
@@ -189,10 +191,9 @@ final class CollectedCopy {
         if (base == 0 || state.quorumState().isEmpty()) {
             return false;
         }
-        Path file = directory.resolve(NodeState.QUORUM_STATE);
         try (SoundBatches batches = new SoundBatches(files.segment(base), base)) {
             int firstEpoch = batches.next().map(Batch::epoch).orElse(-1);
-            return IdentityFiles.quorumState(new CapturedFile(file, "", FileKind.QUORUM_STATE, Files.size(file), "")).value()
+            return NodeState.quorumStateIn(directory)
                 .filter(own -> own.dataVersion() == 0 && own.leaderId().equals(state.nodeId()) && own.leaderEpoch() == firstEpoch)
                 .isPresent();
         }
@@ -285,7 +286,8 @@ final class CollectedCopy {
     void truncateAfter(Located kept) throws IOException {
         Path notes = directory.resolve(CollectedNotes.FILE);
         if (Files.exists(notes)) {
-            destination.record(notes, CollectedNotes.withoutNewestRecord(notes));
+            Instant lastKept = NewestRecord.of(files.segment(kept.segment()), kept.batch()).time();
+            destination.record(notes, CollectedNotes.truncatedAfter(notes, lastKept));
         }
         while (files.segments().lastKey() > kept.segment()) {
             Files.delete(files.segments().pollLastEntry().getValue());

@@ -23,19 +23,23 @@ public final class CollectedNotes {
     private CollectedNotes() {
     }
 
-    /** Whether Kafka was running stays unknown, because the collector does not look at its lock. */
-    static byte[] of(Path source, Instant since, Instant now, Optional<NewestRecord> newest, NodeState state) {
+    /** Whether Kafka was running stays unknown, because a round does not look at its lock. */
+    static byte[] of(Path source, Instant since, Instant now, CollectedCopy copy, Sightings seen) {
+        NodeState state = copy.state();
         String look = " at " + now + "\n lock unknown\n";
         // The hash ties the time to one version of quorum-state, because the two files are not replaced or copied in one step.
         String written = state.quorumState()
             .map(text -> STATE + Seal.hashOf(text) + " " + state.quorumStateTime().orElseThrow().toInstant() + "\n").orElse("");
         return ("kraft-audit collect 1\nhost " + host() + "\ndirectory " + source.toString().replace('\n', '?') + "\n"
-            + look + look + " followed-since " + since + "\n" + written
-            + newest.map(record -> NEWEST + record.text() + "\n").orElse("")).getBytes(StandardCharsets.UTF_8);
+            + look + look + " followed-since " + since + "\n" + written + seen.text()
+            + copy.newest().map(record -> NEWEST + record.text() + "\n").orElse("")).getBytes(StandardCharsets.UTF_8);
     }
 
-    static byte[] withoutNewestRecord(Path notes) throws IOException {
-        return Seal.textOf(notes).orElse("").replaceAll("(?m)^" + NEWEST + ".*\n", "").getBytes(StandardCharsets.ISO_8859_1);
+    /** The notes of a copy that loses the records after a time. It then no longer shows what was watched after that time. */
+    static byte[] truncatedAfter(Path notes, Instant lastKept) throws IOException {
+        String text = Seal.textOf(notes).orElse("");
+        return (text.replaceAll("(?m)^(" + NEWEST + "| watched | term-end ).*\n", "") + Sightings.in(text).until(lastKept).text())
+            .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** What the notes in a copy's folder show of its node's status. */
@@ -59,6 +63,15 @@ public final class CollectedNotes {
         }
         String state = Seal.textOf(copy.quorumState().get().file().path()).orElse("");
         return value(textOf(copy), STATE + Seal.hashOf(state) + " ", Instant::parse);
+    }
+
+    /** Nothing for any other copy, or one of a release before 0.8.0. */
+    public static Sightings sightings(DirectoryScan copy) {
+        try {
+            return Sightings.in(textOf(copy));
+        } catch (IOException unreadable) {
+            return Sightings.NONE;
+        }
     }
 
     private static String textOf(DirectoryScan copy) throws IOException {

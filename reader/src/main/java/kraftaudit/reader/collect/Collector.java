@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.collect.LastRound.Node;
 import kraftaudit.reader.collect.Notice.Kind;
 import kraftaudit.reader.stored.StoredFiles;
@@ -44,6 +45,7 @@ public final class Collector implements AutoCloseable {
     private Instant textLogsRead = Instant.EPOCH;
     /** It lasts until the text logs are read again. */
     private Optional<Notice> textLogFailure = Optional.empty();
+    private Optional<StateChanges> stateChanges = Optional.empty();
     private boolean hasWarned;
     private boolean hasMissedTextLogs;
     private boolean follows;
@@ -128,6 +130,30 @@ public final class Collector implements AutoCloseable {
         }
         follows = true;
         return round(HASHED_PER_ROUND, now);
+    }
+
+    /** From the next round on, it also notices between two rounds that a node stops being the leader. */
+    public void watchElections() {
+        try {
+            stateChanges = Optional.of(new StateChanges(destination.root().getFileSystem().newWatchService()));
+        } catch (IOException failure) {
+            cannotWatch(failure);
+        }
+    }
+
+    private void watch(Path directory, DirectoryFollower follower) {
+        try {
+            if (stateChanges.isPresent()) {
+                stateChanges.get().watch(directory, follower.terms());
+            }
+        } catch (IOException failure) {
+            cannotWatch(failure);
+        }
+    }
+
+    private void cannotWatch(IOException failure) {
+        notices.add(new Notice(Kind.EVENT, "warning: the system does not report changes of quorum-state ("
+            + SystemReason.of(failure) + "), so `check` will need text logs for more elections"));
     }
 
     /** A round that includes the text logs, however recently they were read. */
@@ -215,6 +241,7 @@ public final class Collector implements AutoCloseable {
             try {
                 CollectedCopy copy = follower.collect(nodes.get(name).newest(), now);
                 nodes.put(name, nodes.get(name).caughtUp(copy.newest(), now));
+                watch(directory, follower);
                 return destination.monthOf(copy.directory());
             } catch (IOException failure) {
                 if (attempt == ATTEMPTS || failure instanceof Space.NoRoom) {
@@ -286,6 +313,10 @@ public final class Collector implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        destination.close();
+        try (destination) {
+            if (stateChanges.isPresent()) {
+                stateChanges.get().close();
+            }
+        }
     }
 }

@@ -42,6 +42,7 @@ final class DirectoryFollower {
     private final Consumer<Notice> notices;
     private final JournalWriter journal;
     private final CheckpointKeeper checkpoints;
+    private final TermWatcher terms;
     private final String progressFile;
     /** The damage that is not in the journal yet. */
     private final Map<Path, Long> damage = new TreeMap<>();
@@ -68,7 +69,12 @@ final class DirectoryFollower {
         this.notices = notices;
         journal = new JournalWriter(destination);
         checkpoints = new CheckpointKeeper(destination, notices, this::noteDamage);
+        terms = new TermWatcher(source);
         progressFile = "directory-" + UUID.nameUUIDFromBytes(source.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    TermWatcher terms() {
+        return terms;
     }
 
     /** Returns the copy, which has caught up with Kafka. */
@@ -156,7 +162,7 @@ final class DirectoryFollower {
                 if (!coversItsMonth(copy)) {
                     checkpoints.keepDaily(copy, log);
                 }
-                writeNotes(copy, now);
+                noteRound(copy, now);
                 turnMonth(copy, now);
             }
             case RESTARTED -> begin(log.segments().higherKey(copy.end().segment()), now);
@@ -174,7 +180,8 @@ final class DirectoryFollower {
             Path unfinished = destination.cleared("copy");
             Position origin = copy.writeExcerpt(unfinished);
             // Readers order the copies of a node by the times in their notes.
-            writeNotes(new CollectedCopy(destination, unfinished, origin), now.plusMillis(1));
+            writeNotes(new CollectedCopy(destination, unfinished, origin), Sightings.NONE.after(now, Map.of()),
+                now.plusMillis(1));
             switchTo(publish(unfinished, open, Reason.NEW_MONTH, now), origin, now);
         }
     }
@@ -234,7 +241,7 @@ final class DirectoryFollower {
             throw changed();
         }
         since = now;
-        writeNotes(copy, now);
+        noteRound(copy, now);
         if (result == Result.CAUGHT_UP) {
             checkpoints.keepDaily(copy, log);
         }
@@ -365,9 +372,13 @@ final class DirectoryFollower {
         }
     }
 
-    private void writeNotes(CollectedCopy copy, Instant now) throws IOException {
-        Path file = copy.directory().resolve(CollectedNotes.FILE);
-        destination.record(file, CollectedNotes.of(source, since, now, copy.newest(), copy.state()));
+    private void noteRound(CollectedCopy copy, Instant now) throws IOException {
+        Sightings before = Sightings.in(Seal.textOf(copy.directory().resolve(CollectedNotes.FILE)).orElse(""));
+        writeNotes(copy, before.after(now, terms.afterRound(copy)), now);
+    }
+
+    private void writeNotes(CollectedCopy copy, Sightings seen, Instant now) throws IOException {
+        destination.record(copy.directory().resolve(CollectedNotes.FILE), CollectedNotes.of(source, since, now, copy, seen));
     }
 
     private IOException changed() {

@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Properties;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.identity.IdentityFiles;
+import kraftaudit.reader.identity.QuorumState;
 
 /**
  * The two small files that say whose log this is, and in which epoch the node is.
@@ -33,6 +37,12 @@ record NodeState(Map<Object, Object> identity, String meta, Optional<String> quo
             : Optional.of(Files.getLastModifiedTime(directory.resolve(QUORUM_STATE)));
         String meta = text(directory.resolve(META_PROPERTIES)).orElse("");
         return new NodeState(keys(meta), meta, state, time);
+    }
+
+    /** Empty if the file is missing or cannot be read. */
+    static Optional<QuorumState> quorumStateIn(Path directory) {
+        Path file = directory.resolve(QUORUM_STATE);
+        return IdentityFiles.quorumState(new CapturedFile(file, "", FileKind.QUORUM_STATE, file.toFile().length(), "")).value();
     }
 
     /** Whether a later state is of the same disk. Kafka can add a key, as it does with directory.id in an upgrade to 3.7. */

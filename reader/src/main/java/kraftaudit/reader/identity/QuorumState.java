@@ -19,4 +19,9 @@ public record QuorumState(int dataVersion, OptionalInt leaderId, int leaderEpoch
     public QuorumState {
         currentVoters = List.copyOf(currentVoters);
     }
+
+    /** A node only truncates its log as a follower, and it stores the leader and the epoch before it fetches. */
+    public boolean hasFollowedNobodyAfter(int epoch) {
+        return leaderEpoch == epoch || leaderEpoch == epoch + 1 && leaderId.isEmpty();
+    }
 }
