@@ -53,17 +53,21 @@ public final class Shortener {
             held.add(LogRewriter.MARKER + " [RaftManager ...]");
         }
         part(ShortLog.CAUSE, isFatal ? line : "").ifPresent(held::add);
-        if (!entry.isEmpty() && line.contains("controller.")) {
-            ShortLog.SETTING.pattern().matcher(line).results().forEach(setting -> {
-                keepLatest();
-                held.add(time(entry) + " INFO " + setting.group() + " (" + ShortLog.OWN_LOGGER + ")");
-            });
-        }
+        keepSettings(line);
         if (endsId || reach < 0) {
             release(endsId);
         }
         if (part(ShortLog.COORDINATOR, line).filter(context -> context.endsWith("]")).isPresent()) {
             reach = Entry.LONGEST_CLIENT_TEXT;
+        }
+    }
+
+    private void keepSettings(String line) {
+        if (!entry.isEmpty() && line.contains("controller.")) {
+            ShortLog.SETTING.pattern().matcher(line).results().forEach(setting -> {
+                keepLatest();
+                held.add(time(entry) + " INFO " + setting.group() + " (" + ShortLog.OWN_LOGGER + ")");
+            });
         }
     }
 
