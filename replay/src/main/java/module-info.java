@@ -4,6 +4,7 @@ module kraftaudit.replay {
     requires transitive kraftaudit.reader;
 
     exports kraftaudit.replay;
+    exports kraftaudit.replay.quorum.evidence;
     exports kraftaudit.replay.access;
     exports kraftaudit.replay.cluster;
     exports kraftaudit.replay.copy;

@@ -37,6 +37,7 @@ import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -187,7 +188,7 @@ public final class KraftAudit implements AutoCloseable {
         Analysis present = capture.analysis(cluster);
         Analysis then = Generations.analysisOf(present.lineage().inUseAt(time.toEpochMilli()), present);
         ClusterReport report = report(then == present ? capture : Generations.only(capture, List.of(then)), then.cluster());
-        return QuorumAnswers.of(report).atTime(time.toEpochMilli()).stream().map(QuorumAnswers::released).toList();
+        return QuorumHistory.of(report.analysis().quorum()).atTime(time.toEpochMilli()).stream().map(QuorumAnswers::released).toList();
     }
 
     /** Every change of the voters with its outcome, the oldest first. Truncated and aborted ones show only in text logs. */

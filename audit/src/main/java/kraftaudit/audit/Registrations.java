@@ -3,12 +3,12 @@ package kraftaudit.audit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * The registrations of controllers and brokers on a branch. If records are missing, the next checkpoint supplies those
@@ -40,11 +40,6 @@ public record Registrations(List<Registration> all, List<Registration> current, 
      */
     public record Registration(boolean controller, int node, String copy, RecordAt at, boolean logged, long from, long to,
         List<Endpoint> endpoints, Map<String, VersionRange> features) {
-        /** Its record. */
-        public Where where() {
-            return logged ? Where.record(copy, at) : Where.inCheckpoint(copy, at);
-        }
-
         /** Its record, such as {@code at offset 31}. */
         public String source() {
             return logged ? "at offset " + from : "in the checkpoint that ends at " + (from + 1);
@@ -81,7 +76,7 @@ public record Registrations(List<Registration> all, List<Registration> current, 
     }
 
     /** The registrations on the main branch, which the cluster must have. They are found once. */
-    public static Registrations of(Analysis analysis) {
-        return analysis.derived(Registrations.class, self -> of(self.cluster(), self.cluster().main().orElseThrow()));
+    public static Registrations of(QuorumEvidence quorum) {
+        return quorum.derived(Registrations.class, self -> of(self.cluster(), self.cluster().main().orElseThrow()));
     }
 }

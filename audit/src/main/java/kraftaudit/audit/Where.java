@@ -49,6 +49,11 @@ public record Where(String copy, OptionalLong offset, OptionalInt epoch, Optiona
             Optional.of(at.place()), false);
     }
 
+    /** The record of a registration. */
+    public static Where of(Registrations.Registration node) {
+        return node.logged() ? record(node.copy(), node.at()) : inCheckpoint(node.copy(), node.at());
+    }
+
     /** Where a step begins. */
     public static Where cause(Cause cause) {
         return new Where(cause.copy(), OptionalLong.of(cause.offset()), cause.epoch() < 0 ? OptionalInt.empty()

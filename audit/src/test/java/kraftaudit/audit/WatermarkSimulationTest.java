@@ -24,7 +24,7 @@ import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.Committed;
 import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
-import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.VoterAnswer;
@@ -223,7 +223,7 @@ class WatermarkSimulationTest {
 
     private static List<QuorumAnswer> asAnswered(CaptureHistory cluster, long time) throws IOException {
         ClusterReport report = new ClusterReport(cluster, List.of(), List.of(), PartitionLeaders.UNKNOWN);
-        return QuorumAnswers.of(report).atTime(time).stream()
+        return QuorumHistory.of(report.analysis().quorum()).atTime(time).stream()
             .filter(answer -> answer.branch().isPresent() && answer.outside().isEmpty()).toList();
     }
 

@@ -320,7 +320,7 @@ final class CaptureView extends BorderPane implements Links {
             exploration.showPeriod();
         }
         if (model.cursor().get() == ClusterViewModel.NONE) {
-            ChangeVerdicts.ofMain(model.report().analysis()).map(ChangeVerdicts::endOfPresentVoters).filter(end -> end > 0)
+            ChangeVerdicts.ofMain(model.report().analysis().quorum()).map(ChangeVerdicts::endOfPresentVoters).filter(end -> end > 0)
                 .ifPresent(end -> model.cursor().set(model.clamped(end)));
         }
     }

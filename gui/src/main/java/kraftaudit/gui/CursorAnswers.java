@@ -6,7 +6,6 @@ import java.util.Optional;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.watermarks.Stall;
@@ -30,7 +29,7 @@ final class CursorAnswers {
 
     CursorAnswers(ClusterViewModel model) {
         this.model = model;
-        history = QuorumAnswers.of(model.report());
+        history = QuorumHistory.of(model.report().analysis().quorum());
     }
 
     /**
@@ -53,7 +52,7 @@ final class CursorAnswers {
      */
     Optional<Stall> stallAt(long cursor) {
         boolean isAboutTime = model.viewport().get().axis() == Axis.TIME && cursor == model.cursor().get();
-        return Stalls.of(model.report().analysis()).at(cursor, isAboutTime ? model.cursorTime() : Long.MAX_VALUE)
+        return Stalls.of(model.report().analysis().quorum()).at(cursor, isAboutTime ? model.cursorTime() : Long.MAX_VALUE)
             .filter(stall -> model.branchAtCursor().filter(Branch::isMain).isPresent());
     }
 

@@ -44,7 +44,7 @@ final class Paragraphs extends VBox {
     /** The name of an urgency, in its colour. */
     static Label badge(Diagnosis diagnosis, Analysis analysis) {
         Urgency urgency = diagnosis.urgency();
-        if (urgency == Urgency.UNCERTAIN && ChangeVerdicts.ongoingStall(analysis)
+        if (urgency == Urgency.UNCERTAIN && ChangeVerdicts.ongoingStall(analysis.quorum())
             .filter(stall -> diagnosis.time().equals(OptionalLong.of(stall.record().timestamp()))).isPresent()) {
             return badge("STALLED", "stalled");
         }

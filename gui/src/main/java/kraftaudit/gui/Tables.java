@@ -163,7 +163,7 @@ final class Tables {
     }
 
     private static List<Column<ChangeEntry>> changeColumns(Exploration exploration) {
-        long stalledAt = ChangeVerdicts.ongoingStall(exploration.explorer().analysis()).map(stall -> stall.record().offset())
+        long stalledAt = ChangeVerdicts.ongoingStall(exploration.explorer().analysis().quorum()).map(stall -> stall.record().offset())
             .orElse(Long.MAX_VALUE);
         return List.of(
             Column.time("Time", row -> row.at().timestamp()),

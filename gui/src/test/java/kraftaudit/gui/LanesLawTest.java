@@ -36,7 +36,6 @@ import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
@@ -104,7 +103,7 @@ class LanesLawTest {
 
     private void compare(Explorer explorer, ClusterReport report) throws IOException {
         Timeline timeline = explorer.timeline();
-        QuorumHistory history = QuorumAnswers.of(report);
+        QuorumHistory history = QuorumHistory.of(report.analysis().quorum());
         for (Lane lane : timeline.lanes()) {
             for (Item bar : lane.items()) {
                 for (long time : timesIn(lane, bar)) {

@@ -41,6 +41,7 @@ import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.ClusterState;
@@ -213,6 +214,12 @@ public final class Analysis {
     @SuppressWarnings("exports")
     public Lineage lineage() {
         return all.lineage().orElseGet(() -> derived(Lineage.class, self -> Lineage.of(cluster, textLogs)));
+    }
+
+    /** What the answers about the quorum are read from. It is the same for every period. */
+    public QuorumEvidence quorum() {
+        return derived(QuorumEvidence.class, self -> new QuorumEvidence(cluster, lineage(),
+            neighbours().stream().map(Analysis::lineage).toList(), textLogs, settings(), profile));
     }
 
     /** One for each log of this cluster that has copies, the present last. A restore or a wipe begins a new one. */

@@ -7,10 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Attempt.Fate;
-import kraftaudit.audit.answers.Reconfiguration.Kind;
-import kraftaudit.audit.answers.Reconfiguration.Outcome;
-import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.audit.reconfiguration.NodeReplay.Abort;
 import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.reader.event.VersionRange;
@@ -30,8 +26,8 @@ final class AbortedAdditions {
     }
 
     /** @param aborts those of each node in their order. The tries of one request become one attempt */
-    static List<Attempt> of(CaptureHistory cluster, List<Abort> aborts) {
-        List<Attempt> attempts = new ArrayList<>();
+    static List<QuorumChange> of(CaptureHistory cluster, List<Abort> aborts) {
+        List<QuorumChange> attempts = new ArrayList<>();
         int first = 0;
         for (int next = 1; next <= aborts.size(); next++) {
             if (next == aborts.size() || !isRetry(aborts.get(next - 1), aborts.get(next))) {
@@ -47,7 +43,7 @@ final class AbortedAdditions {
             && Math.abs(next.line().time().millis() - one.line().time().millis()) <= RETRY_MS;
     }
 
-    private static Attempt attempt(CaptureHistory cluster, Abort abort, int tries) {
+    private static QuorumChange attempt(CaptureHistory cluster, Abort abort, int tries) {
         RaftMessage.Aborted addition = abort.addition();
         OptionalLong time = abort.line().time().utc();
         Optional<Map.Entry<Long, VoterSet>> voters = abort.voters().or(() -> votersAt(cluster, time));
@@ -56,16 +52,9 @@ final class AbortedAdditions {
         List<Integer> after = before.isEmpty() ? before
             : Stream.concat(before.stream(), Stream.of(addition.voter())).sorted().toList();
         Voter voter = new Voter(addition.voter(), addition.directoryId(), List.of(), new VersionRange(0, 0));
-        String reason = switch (addition.reason()) {
-            case NO_ANSWER -> "it did not answer";
-            case BEHIND -> "it had not caught up";
-            case UNSUPPORTED -> "it does not support the kraft.version";
-        };
-        String evidence = "logged at " + abort.line().line() + (tries == 1 ? "" : ", the first of " + tries + " tries")
-            + (abort.line().mayBeForged() ? "; a client could have forged the line" : "");
-        return new Attempt(voters.map(Map.Entry::getKey).orElse(-1L), time.orElse(Long.MAX_VALUE), time, abort.epoch(),
-            new Effect(Kind.ADD, Optional.of(voter), before, after), Source.TEXT_LOG, Optional.of(abort.line().line()),
-            new Fate(Outcome.ABORTED, reason, evidence));
+        return new QuorumChange(voters.map(Map.Entry::getKey).orElse(-1L), time.orElse(Long.MAX_VALUE), time, abort.epoch(),
+            new Effect(Effect.Kind.ADD, Optional.of(voter), before, after),
+            new SeenIn.Lines(abort.line().line(), abort.line().mayBeForged(), List.of()), new Fate.Aborted(addition, tries));
     }
 
     /** From the metadata log, if that covers the time. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.English;
 import kraftaudit.audit.watermarks.LaterRecords;
+import kraftaudit.audit.watermarks.Leader;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
@@ -36,7 +37,7 @@ public final class BeyondCopies {
 
     /** The last leader, if only quorum-state remembers it and it may have committed records. */
     public static Optional<Leader> leader(CaptureHistory history, Recovery recovery) {
-        return LaterRecords.leader(history, recovery.lastProven().flatMap(VoterSpan::voters)).map(Leader::from);
+        return LaterRecords.leader(history, recovery.lastProven().flatMap(VoterSpan::voters));
     }
 
     /** Nodes that entered an epoch of which no copy has a record: the committed log may leave these copies there. */

@@ -11,6 +11,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.members.MemberRows;
 import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.words.Names;
@@ -113,7 +114,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         boolean cut = report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history()));
         boolean asked = history().options().highWatermark().isPresent();
         boolean inDoubt = cut || !rules.isEmpty() || triage.diagnoses().stream().anyMatch(this::troublesQuorum);
-        List<String> assumed = AnswerWords.assumptions(Reconfigurations.historyOf(report).present());
+        List<String> assumed = AnswerWords.assumptions(QuorumHistory.of(report.analysis().quorum()).present());
         if (!asked && !inDoubt && !recommendsSource()) {
             return assumed;
         }

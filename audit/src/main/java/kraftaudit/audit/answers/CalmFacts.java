@@ -57,7 +57,7 @@ final class CalmFacts {
         if (change.outcome() == Reconfiguration.Outcome.COMMITTED) {
             return change.summary() + time;
         }
-        boolean hasStalled = Stalls.of(analysis).of(change.offset(), change.epoch()).filter(Stall::isOngoing).isPresent();
+        boolean hasStalled = Stalls.of(analysis.quorum()).of(change.offset(), change.epoch()).filter(Stall::isOngoing).isPresent();
         return change.summary() + time + " (" + (hasStalled ? "stalled" : change.outcome().name().toLowerCase(Locale.ROOT)) + ")";
     }
 

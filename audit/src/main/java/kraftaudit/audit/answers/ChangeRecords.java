@@ -12,14 +12,14 @@ import kraftaudit.replay.copy.Cause;
 
 /** The records and checkpoints that set the voters or the kraft.version, each joined with its entry in the list of changes. */
 final class ChangeRecords {
-    private final Map<Attempt.Identity, Reconfiguration> changes = new HashMap<>();
-    private final Map<Reconfiguration, Transition> byChange = new HashMap<>();
+    private final Map<QuorumChange.Identity, QuorumChange> changes = new HashMap<>();
+    private final Map<QuorumChange, Transition> byChange = new HashMap<>();
     private final Map<Branch, List<Transition>> byBranch = new IdentityHashMap<>();
 
     /** @param written the records of each branch, including those that it shares with others */
-    ChangeRecords(List<Branch> branches, Map<Branch, List<Transition>> written, List<Reconfiguration> all) {
-        for (Reconfiguration change : all) {
-            change.offset().ifPresent(at -> changes.put(new Attempt.Identity(at, change.epoch(), change.after()), change));
+    ChangeRecords(List<Branch> branches, Map<Branch, List<Transition>> written, List<QuorumChange> all) {
+        for (QuorumChange change : all) {
+            change.offset().ifPresent(at -> changes.put(new QuorumChange.Identity(at, change.epoch(), change.effect().after()), change));
         }
         for (Branch branch : branches) {
             List<Transition> records = written.get(branch).stream().map(this::withOutcome).toList();
@@ -30,21 +30,21 @@ final class ChangeRecords {
 
     /** A text log can show the loss of a record that the copies leave open. It never proves a commit. */
     private Transition withOutcome(Transition record) {
-        boolean isLost = changeOf(record).filter(change -> change.outcome() == Reconfiguration.Outcome.LOST).isPresent();
+        boolean isLost = changeOf(record).filter(QuorumChange::isLost).isPresent();
         return new Transition(record.change(), record.appended(), record.leader(), isLost ? Status.LOST : record.status(),
             record.proofs(), record.overlaps(), record.holders(), record.logEnd());
     }
 
-    Optional<Reconfiguration> changeOf(Transition record) {
+    Optional<QuorumChange> changeOf(Transition record) {
         if (!(record.change() instanceof Transition.Voters voters)) {
             return Optional.empty();
         }
         Cause cause = record.appended();
         OptionalInt epoch = cause.kind() == Cause.Kind.CHECKPOINT ? OptionalInt.empty() : OptionalInt.of(cause.epoch());
-        return Optional.ofNullable(changes.get(new Attempt.Identity(cause.offset(), epoch, Effect.ids(voters.after()))));
+        return Optional.ofNullable(changes.get(new QuorumChange.Identity(cause.offset(), epoch, Effect.ids(voters.after()))));
     }
 
-    Optional<Transition> recordOf(Reconfiguration change) {
+    Optional<Transition> recordOf(QuorumChange change) {
         return Optional.ofNullable(byChange.get(change));
     }
 

@@ -11,6 +11,7 @@ import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.UnreplicatedTail;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -45,7 +46,7 @@ final class ClusterFacts {
         Nodes nodes = Nodes.of(analysis);
         List<Term> terms = analysis.absences().terms();
         if (terms.isEmpty() || terms.get(terms.size() - 1).epoch() != analysis.last().epoch()) {
-            return analysis.cluster().main().flatMap(main -> Leader.of(analysis.cluster(), main, analysis.last().epoch()))
+            return analysis.cluster().main().flatMap(main -> Leaders.of(analysis.cluster(), main, analysis.last().epoch()))
                 .map(leader -> new NodeAnswer("Last leader", nodes.name(List.of(leader.id())), "elected before the oldest "
                     + "record in the files"));
         }

@@ -7,6 +7,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -43,7 +44,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
     }
 
     private static CommittedVoters worded(ClusterReport report, Function<QuorumAnswer, String> reason) {
-        QuorumAnswer present = Reconfigurations.historyOf(report).present();
+        QuorumAnswer present = QuorumHistory.of(report.analysis().quorum()).present();
         return new CommittedVoters(present.committed().lastKnown().orElse(List.of()), reason.apply(present));
     }
 

@@ -9,9 +9,10 @@ import java.util.OptionalLong;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
-import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.moment.QuorumHistory;
+import kraftaudit.audit.watermarks.Leader;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.Stall;
@@ -41,7 +42,7 @@ public final class Describe {
         this.analysis = analysis;
         this.branch = branch;
         history = analysis.cluster();
-        watermarks = Watermarks.of(analysis, branch);
+        watermarks = Watermarks.of(analysis.quorum(), branch);
     }
 
     /**
@@ -56,7 +57,7 @@ public final class Describe {
         CaptureHistory history = report.cluster();
         return history.branches().stream()
             .filter(branch -> branch.isMain() || history.conflict() && branch.provenEnd() > branch.forkOffset().orElse(0))
-            .map(branch -> new Describe(report.analysis(), branch).now(Reconfigurations.historyOf(report).present(branch)))
+            .map(branch -> new Describe(report.analysis(), branch).now(QuorumHistory.of(report.analysis().quorum()).present(branch)))
             .toList();
     }
 
@@ -70,9 +71,9 @@ public final class Describe {
         if (answers.size() != 1) {
             return answers;
         }
-        QuorumAnswer present = Reconfigurations.historyOf(report).present();
+        QuorumAnswer present = QuorumHistory.of(report.analysis().quorum()).present();
         Describe describe = new Describe(analysis, present.branch().orElseThrow());
-        Optional<Break> replacing = SecondLogs.replacing(analysis);
+        Optional<Break> replacing = analysis.quorum().replacedBy();
         if (replacing.isPresent()) {
             return List.of(describe.unknown("this log ended with " + BreakWords.name(replacing.get())));
         } else if (analysis.lineage().doubt().isEmpty()) {
@@ -96,13 +97,13 @@ public final class Describe {
     }
 
     static List<Description> at(ClusterReport report, long highWatermark) {
-        return Reconfigurations.historyOf(report).atHighWatermark(highWatermark).stream()
+        return QuorumHistory.of(report.analysis().quorum()).atHighWatermark(highWatermark).stream()
             .map(answer -> new Describe(report.analysis(), answer.branch().orElseThrow()).at(highWatermark)).toList();
     }
 
     /** The answers at a time, in milliseconds since 1970. Each side of a split has its own high watermark then. */
     static List<Description> atTime(ClusterReport report, long time) throws IOException {
-        List<QuorumAnswer> all = Reconfigurations.historyOf(report).atTime(time);
+        List<QuorumAnswer> all = QuorumHistory.of(report.analysis().quorum()).atTime(time);
         List<Description> answers = new ArrayList<>();
         for (QuorumAnswer then : all.stream().filter(answer -> answer.branch().isPresent()).toList()) {
             Describe describe = new Describe(report.analysis(), then.branch().get());
@@ -212,7 +213,7 @@ public final class Describe {
 
     private Description description(OptionalLong asked, long highWatermark, OptionalInt epoch, Description.Committed committed,
         Description.Current current, OptionalLong logEnd) {
-        Optional<Leader> leader = Optional.ofNullable(Leaders.all(analysis, branch).get(epoch.orElse(-1))).map(Leader::from);
+        Optional<Leader> leader = Optional.ofNullable(Leaders.all(analysis.quorum(), branch).get(epoch.orElse(-1)));
         Optional<Status> status = highWatermark == 0 ? Optional.empty()
             : atOrOnMain(highWatermark).map(VoterAnswer::below);
         Description.Bounds bounds = new Description.Bounds(branch.exposedEnd(), branch.provenEnd(), span(branch.exposedEnd()),
@@ -262,7 +263,7 @@ public final class Describe {
 
     /** Up to its fork, a branch has the answers of the main one. */
     private Optional<VoterAnswer> atOrOnMain(long highWatermark) {
-        return watermarks.at(highWatermark).or(() -> Watermarks.of(analysis, history.main().orElseThrow()).at(highWatermark));
+        return watermarks.at(highWatermark).or(() -> Watermarks.of(analysis.quorum(), history.main().orElseThrow()).at(highWatermark));
     }
 
     private Description.Committed committed(long highWatermark) {
@@ -286,7 +287,7 @@ public final class Describe {
         }
         Step<Integer> level = log.state().kraftVersion().at(appendedTo);
         if (step.known() && level.known() && level.value().orElse(0) == 0) {
-            Optional<VoterSpan> fixed = Watermarks.of(analysis, log).evenIfLost(appendedTo + 1).map(VoterAnswer::span)
+            Optional<VoterSpan> fixed = Watermarks.of(analysis.quorum(), log).evenIfLost(appendedTo + 1).map(VoterAnswer::span)
                 .or(() -> spanAt(appendedTo + 1));
             return new Description.Current(fixed.flatMap(VoterSpan::voters), true, fixed.map(VoterSpan::why).orElse(""));
         }

@@ -8,6 +8,8 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import kraftaudit.audit.Registry;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
@@ -148,7 +150,7 @@ final class DescribedNodes {
 
     /** A node fetches the whole log when it first starts, so its records alone do not show that it ran when they were written. */
     private boolean canHaveFetched(CopyHistory copy) {
-        boolean hasStarted = Copies.tip(copy).endOffset() > 0 || Leader.named(copy).isPresent();
+        boolean hasStarted = Copies.tip(copy).endOffset() > 0 || Leaders.named(copy).isPresent();
         if (logEnd.isPresent() || !hasStarted) {
             return hasStarted;
         }

@@ -57,7 +57,7 @@ final class Doubts {
         List<Assessment> doubts = new ArrayList<>();
         Unread.sentence(findings).ifPresent(unread -> doubts.add(
             Assessment.of(Urgency.AT_RISK, RuleId.F01.rootCause(), unread).as(Assessment.Role.CAUSE)));
-        ChangeVerdicts.ongoingStall(report.analysis()).map(Doubts::stalled).or(() -> openChange(report.analysis()))
+        ChangeVerdicts.ongoingStall(report.analysis().quorum()).map(Doubts::stalled).or(() -> openChange(report.analysis()))
             .ifPresent(doubts::add);
         doubts.addAll(PastStalls.of(report.analysis()));
         BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, BeyondCopies.class,
@@ -129,7 +129,7 @@ final class Doubts {
     /** The last recorded change, if it is undecided and leaves open which nodes vote. */
     private static Optional<Assessment> openChange(Analysis analysis) {
         CaptureHistory history = analysis.cluster();
-        boolean sameNodes = history.main().flatMap(main -> Watermarks.of(analysis, main).evenIfLost(Describe.end(main)))
+        boolean sameNodes = history.main().flatMap(main -> Watermarks.of(analysis.quorum(), main).evenIfLost(Describe.end(main)))
             .filter(VoterAnswer::nodesAreKnown).isPresent();
         Reconfigurations changes = Reconfigurations.of(analysis);
         return changes.lastRecord().flatMap(changes::changeOf)

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import kraftaudit.audit.English;
-import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.VoterSet;
@@ -18,7 +16,22 @@ import kraftaudit.replay.copy.VoterSet;
  * @param voter  empty unless it is about exactly one
  * @param before empty if unknown, like {@code after}
  */
-record Effect(Kind kind, Optional<Voter> voter, List<Integer> before, List<Integer> after) {
+public record Effect(Kind kind, Optional<Voter> voter, List<Integer> before, List<Integer> after) {
+    public enum Kind {
+        ADD,
+        REMOVE,
+        /** A node id that had been a voter with another directory id. */
+        NEW_DISK,
+        NEW_ADDRESS,
+        /** The levels of kraft.version that a voter supports. */
+        NEW_VERSIONS,
+        /** A leader was elected with another controller.quorum.voters than the one before it. */
+        STATIC_LIST,
+        TO_DYNAMIC,
+        /** Several voters changed at once, or the voters before it are unknown. */
+        OTHER
+    }
+
     /** Empty if the same set was written again. */
     static Optional<Effect> between(Optional<VoterSet> before, VoterSet after) {
         Effect other = new Effect(Kind.OTHER, Optional.empty(), before.map(Effect::ids).orElse(List.of()), ids(after));
@@ -53,20 +66,5 @@ record Effect(Kind kind, Optional<Voter> voter, List<Integer> before, List<Integ
 
     static List<Integer> ids(VoterSet set) {
         return List.copyOf(set.ids());
-    }
-
-    /** @param done whether to tell it as something that took effect */
-    String words(boolean done) {
-        String controller = voter.map(one -> "controller " + one.id()).orElse("");
-        return switch (kind) {
-            case ADD -> (done ? "added " : "adding ") + controller;
-            case REMOVE -> (done ? "removed " : "removing ") + controller;
-            case NEW_DISK -> "new disk for " + controller;
-            case NEW_ADDRESS -> "new address for " + controller;
-            case NEW_VERSIONS -> "new kraft.version range for " + controller;
-            case STATIC_LIST -> "static list changed from " + English.list(before);
-            case TO_DYNAMIC -> (done ? "upgraded" : "upgrading") + " to a dynamic quorum";
-            case OTHER -> (done ? "voters set to " : "setting the voters to ") + English.list(after);
-        };
     }
 }

@@ -9,7 +9,6 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.lineage.Break;
 
@@ -20,10 +19,6 @@ import kraftaudit.replay.lineage.Break;
  * @param change the change; empty if no record changed the voters
  */
 public record LastChange(String answer, Optional<Transition> change, String reason) implements Answer {
-    public static LastChange of(CaptureHistory history) {
-        return of(Reconfigurations.of(history, TextLogs.NONE), change -> Optional.empty());
-    }
-
     static LastChange of(Analysis analysis) {
         return of(Reconfigurations.of(analysis), change -> Reconfigurations.undoing(change, analysis));
     }

@@ -19,10 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.English;
-import kraftaudit.audit.answers.Attempt.Fate;
-import kraftaudit.audit.answers.Reconfiguration.Outcome;
-import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.audit.reconfiguration.BlindSpot;
 import kraftaudit.audit.reconfiguration.CheckedZones;
 import kraftaudit.audit.reconfiguration.NodeReplay;
@@ -121,15 +117,15 @@ final class LoggedChanges {
     }
 
     /** A record that a copy holds is only included if the text logs show its epoch and its loss. */
-    List<Attempt> all() {
-        List<Attempt> attempts = new ArrayList<>();
+    List<QuorumChange> all() {
+        List<QuorumChange> attempts = new ArrayList<>();
         sightings.forEach((record, same) -> {
             Set<Integer> recorded = recordedIn(record);
             byWritingEpoch(same, recorded).forEach((epoch, ofOneWrite) -> {
                 if (!recorded.contains(epoch)) {
                     attempt(ofOneWrite).ifPresent(attempts::add);
                 } else if (cluster.status(record.offset(), epoch) == Status.UNPROVEN) {
-                    attempt(ofOneWrite).filter(one -> one.epoch().isPresent() && one.fate().outcome() == Outcome.LOST)
+                    attempt(ofOneWrite).filter(one -> one.epoch().isPresent() && one.isLost())
                         .ifPresent(attempts::add);
                 }
             });
@@ -164,7 +160,7 @@ final class LoggedChanges {
         return step.value().map(Effect::comparable).equals(Optional.of(record.voters()));
     }
 
-    private Optional<Attempt> attempt(List<Sighting> same) {
+    private Optional<QuorumChange> attempt(List<Sighting> same) {
         if (same.isEmpty() || same.get(0).record().offset() < ChangeVerdicts.FIRST_BATCH_END) {
             return Optional.empty();
         }
@@ -185,10 +181,10 @@ final class LoggedChanges {
         }
         Optional<Effect> meant = before.isEmpty() && upgrades.contains(record) ? Optional.of(Effect.toDynamic(record.voters()))
             : Effect.between(before, record.voters());
-        return meant.map(effect -> new Attempt(record.offset(), time.orElse(Long.MAX_VALUE),
+        return meant.map(effect -> new QuorumChange(record.offset(), time.orElse(Long.MAX_VALUE),
             timed.arrival() == Sighting.Arrival.LATER && !followsEndOfEpoch(timed) ? OptionalLong.empty() : time,
             best.arrival() == Sighting.Arrival.WRITTEN ? OptionalInt.of(best.epoch()) : OptionalInt.empty(), effect,
-            Source.TEXT_LOG, Optional.of(best.line().line()), fate(same)));
+            new SeenIn.Lines(best.line().line(), best.line().mayBeForged(), truncations(same)), fate(same)));
     }
 
     /** A record beyond the surviving part of its epoch was written after that, so a line right after it has its time. */
@@ -201,47 +197,42 @@ final class LoggedChanges {
         }
     }
 
+    private static List<LogLine> truncations(List<Sighting> same) {
+        return same.stream().flatMap(one -> one.truncated().stream()).map(RaftLine::line).distinct().toList();
+    }
+
     private Fate fate(List<Sighting> same) {
         Sighting best = same.get(0);
         long offset = best.record().offset();
-        List<String> truncations = same.stream().flatMap(one -> one.truncated().stream()).map(line -> line.line().toString())
-            .sorted().toList();
-        String seen = "logged at " + best.line().line()
-            + (truncations.isEmpty() ? "" : "; truncated at " + English.and(truncations.stream().distinct().toList()));
         if (best.line().mayBeForged()) {
-            return new Fate(Outcome.UNDECIDED, "a client could have forged the line", seen);
+            return new Fate.Untrusted();
         }
         boolean replaced = main.isProven(offset) && !isUndecodable(offset);
         boolean dropped = replaced || same.stream().anyMatch(Sighting::overtaken);
-        Optional<String> commit = same.stream().flatMap(one -> commit(one).stream()).findFirst();
+        Optional<Fate.LoggedCommit> commit = same.stream().flatMap(one -> commit(one).stream()).findFirst();
         if (replaced && isUndone(same)) {
-            String lines = seen;
-            return commit.or(() -> laterChange(best))
-                .map(shown -> new Fate(Outcome.COMMITTED, "by the text logs", lines + "; " + shown))
-                .orElse(Grounds.perhapsCommitted(lines + "; the log was restored to an earlier offset"));
+            return commit.or(() -> laterChange(best)).map(Fate.class::cast).orElse(new Fate.Restored());
         }
         if (commit.isPresent() && (dropped || main.held().epochAt(offset).isPresent() && !isUndecodable(offset))) {
-            return Grounds.perhapsCommitted(seen + "; but " + commit.get());
+            return new Fate.Contradicted(commit.get());
         }
         if (commit.isPresent()) {
-            return new Fate(Outcome.COMMITTED, "by the text logs", seen + "; " + commit.get());
+            return commit.get();
         }
         Optional<LogLine> without = unchanged.stream().flatMap(node -> node.shownBy(offset).stream()).findFirst();
         if (cluster.conflict() || !dropped && without.isEmpty()) {
-            return Grounds.open(seen);
+            return new Fate.Open(false, List.of());
         }
-        if (truncations.isEmpty() && reachedMajority(same)) {
-            return Grounds.perhapsCommitted(seen + "; but a majority of the new voters had it, and none truncated it");
+        if (truncations(same).isEmpty() && reachedMajority(same)) {
+            return new Fate.HeldByMajority();
         }
-        if (!dropped) {
-            seen += "; " + without.get() + " shows this offset committed without a voters record";
-        }
+        Optional<LogLine> onlySign = without.filter(line -> !dropped);
         Optional<Event.LeaderChange> next = elections.headMap(offset, true).descendingMap().values().stream().limit(1)
             .filter(election -> !recordedIn(best.record()).contains(election.at().epoch()) || replaced)
             .filter(election -> main.held().epochAt(offset).equals(OptionalInt.of(election.at().epoch()))).findFirst();
         List<Integer> emptied = emptied(same, next);
-        return !emptied.isEmpty() ? Grounds.forgotten(seen, emptied) : Grounds.lost(seen,
-            next.stream().mapToInt(Event.LeaderChange::leaderId).findFirst(), replaced ? main.proofsOf(offset) : List.of());
+        return !emptied.isEmpty() ? new Fate.Forgotten(emptied, onlySign)
+            : new Fate.Lost(next.stream().mapToInt(Event.LeaderChange::leaderId).findFirst(), replaced ? main.proofsOf(offset) : List.of(), onlySign);
     }
 
     private boolean reachedMajority(List<Sighting> same) {
@@ -261,12 +252,12 @@ final class LoggedChanges {
     }
 
     /** A leader accepts a change only after the one before it is committed. */
-    private Optional<String> laterChange(Sighting written) {
+    private Optional<Fate.LoggedCommit> laterChange(Sighting written) {
         return sightings.values().stream().flatMap(List::stream)
             .filter(next -> written.arrival() == Sighting.Arrival.WRITTEN && next.arrival() == Sighting.Arrival.WRITTEN)
             .filter(next -> next.epoch() == written.epoch() && next.record().offset() > written.record().offset())
             .filter(next -> !next.line().mayBeForged() && next.before().equals(Optional.of(written.record().voters())))
-            .findFirst().map(next -> next.line().line() + " shows that its leader accepted the next change");
+            .findFirst().map(next -> new Fate.NextChange(next.line().line()));
     }
 
     private boolean isUndecodable(long offset) {
@@ -275,15 +266,14 @@ final class LoggedChanges {
     }
 
     /** A leader never truncates. So what a node got in an epoch is committed with any later record of that epoch. */
-    private Optional<String> commit(Sighting one) {
+    private Optional<Fate.LoggedCommit> commit(Sighting one) {
         long offset = one.record().offset();
         Optional<RaftLine> inEpoch = Optional.ofNullable(commits.get(one.epoch())).map(ends -> ends.higherEntry(offset))
             .map(Map.Entry::getValue);
-        Optional<String> logged = one.committed().or(() -> inEpoch).map(line -> line.line() + " shows that a later offset was "
-            + "committed");
+        Optional<Fate.LoggedCommit> logged = one.committed().or(() -> inEpoch).map(line -> new Fate.LaterOffset(line.line()));
         long endOfEpoch = one.epoch() < 0 ? 0 : main.held().endOfEpoch(one.epoch(), main.provenHeldEnd() - 1);
         if (logged.isEmpty() && endOfEpoch > offset && main.isProven(endOfEpoch - 1)) {
-            return Optional.of("the metadata log has later committed records of epoch " + one.epoch());
+            return Optional.of(new Fate.LaterRecord(one.epoch()));
         }
         return logged;
     }

@@ -1,122 +1,60 @@
 package kraftaudit.audit.answers;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
-import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.audit.lineage.Generations;
-import kraftaudit.audit.lineage.SecondLogs;
-import kraftaudit.audit.moment.DiscardedChange;
-import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.reconfiguration.BlindSpot;
 import kraftaudit.audit.timing.CommitTimes;
 import kraftaudit.audit.timing.Skew;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.timing.WrittenChange;
-import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.lineage.Lineage;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
-/**
- * The one list of a cluster's voter changes, from the metadata log and the text logs.
- *
- * <p>The first voters are not a change, and neither is a record that repeats the set. Without text logs, all changes in a gap
- * form one row, taken from the next checkpoint. A dropped record is undecided instead of lost if a voter was formatted after it
- * was written, and then voted for a leader without it.
- *
- * <p>A change that only text logs show is committed if a node that held it logged a later high watermark or checkpoint, or if a
- * later record of its epoch is committed. It is lost if the proven log has something else at its offset, if a node truncated it
- * and then saw other records committed, or if another node saw its offset committed without a voters record. It is undecided if
- * the sources disagree or a client could have forged the line. The attempts of one aborted request form one row.
- */
+/** The {@link QuorumChanges} of a cluster with their words, as the reports and the library give them. */
 public final class Reconfigurations {
-    private final List<Reconfiguration> all;
-    private final List<BlindSpot> blindSpots;
+    private final QuorumChanges changes;
     private final List<Branch> branches;
-    private final ChangeRecords records;
+    private final List<Reconfiguration> all = new ArrayList<>();
+    private final Map<QuorumChange, Reconfiguration> worded = new IdentityHashMap<>();
+    private final Map<Reconfiguration, QuorumChange> sources = new HashMap<>();
 
-    private Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindSpots, List<Branch> branches,
-        Map<Branch, List<Transition>> records) {
-        this.all = List.copyOf(all);
-        this.blindSpots = List.copyOf(blindSpots);
-        this.branches = branches;
-        this.records = new ChangeRecords(branches, records, all);
+    private Reconfigurations(QuorumEvidence quorum) {
+        changes = QuorumChanges.of(quorum);
+        branches = quorum.cluster().branches();
+        for (QuorumChange change : changes.all()) {
+            Reconfiguration listed = FateWords.listed(change);
+            all.add(listed);
+            worded.put(change, listed);
+            sources.put(listed, change);
+        }
     }
 
-    /** Worked out once for each analysis. */
     public static Reconfigurations of(Analysis analysis) {
-        return analysis.derived(Reconfigurations.class,
-            self -> of(self.cluster(), self.textLogs(), SecondLogs.breaksWithin(self)));
-    }
-
-    public static Reconfigurations of(CaptureHistory cluster, TextLogs logs) {
-        return of(cluster, logs, Lineage.of(cluster, logs).breaks());
-    }
-
-    private static Reconfigurations of(CaptureHistory cluster, TextLogs logs, List<Break> breaks) {
-        if (cluster.main().isEmpty()) {
-            return new Reconfigurations(List.of(), List.of(), List.of(), Map.of());
-        }
-        Branch main = cluster.main().get();
-        LoggedChanges logged = new LoggedChanges(cluster, logs, breaks);
-        Map<Branch, List<Transition>> records = new IdentityHashMap<>();
-        cluster.branches().forEach(branch -> records.put(branch, Transitions.all(cluster, branch)));
-        Map<Attempt.Identity, Attempt> written = new LinkedHashMap<>();
-        Stream<Attempt> recorded = cluster.branches().stream()
-            .flatMap(branch -> new RecordedChanges(cluster, branch, logged).among(records.get(branch)).stream());
-        Stream.concat(recorded, logged.all().stream()).forEach(one -> written.merge(one.identity(), one, Attempt::orBetter));
-        List<Attempt> attempts = new ArrayList<>(written.values());
-        attempts.addAll(AbortedAdditions.of(cluster, logged.aborts()));
-        List<Reconfiguration> all = listed(inOrder(attempts, main, breaks), main);
-        return new Reconfigurations(all, logged.blindSpots(), cluster.branches(), records);
-    }
-
-    /** The history of a report's quorum, with the changes that this list calls lost. It is built once for each report. */
-    @SuppressWarnings("exports")
-    public static QuorumHistory historyOf(ClusterReport report) {
-        record ByReport(Map<ClusterReport, QuorumHistory> all) {
-        }
-        // An analysis can have several reports, with the findings of different rules.
-        return report.analysis()
-            .derivedForPeriod(ByReport.class, analysis -> new ByReport(Collections.synchronizedMap(new IdentityHashMap<>())))
-            .all().computeIfAbsent(report, first -> new QuorumHistory(report, of(report.analysis()).discarded()));
-    }
-
-    private List<DiscardedChange> discarded() {
-        return all.stream().filter(change -> change.outcome() == Outcome.LOST)
-            .map(lost -> new DiscardedChange(lost.offset().orElseThrow(), lost.epoch(), lost.timestamp(), lost.after())).toList();
+        return analysis.quorum().derived(Reconfigurations.class, Reconfigurations::new);
     }
 
     /** The oldest first. */
     public List<Reconfiguration> all() {
-        return all;
+        return Collections.unmodifiableList(all);
     }
 
     /** Where a change that failed may be missing from the list. */
     @SuppressWarnings("exports")
     public List<BlindSpot> blindSpots() {
-        return blindSpots;
+        return changes.blindSpots();
     }
 
     /** Every copied record or checkpoint that sets the voters or the kraft.version, with the outcome that this list gives it. */
@@ -126,17 +64,17 @@ public final class Reconfigurations {
 
     /** Those of one of the cluster's branches, from its fork on. */
     public List<Transition> records(Branch branch) {
-        return records.of(branch);
+        return changes.records(branch);
     }
 
     /** Empty for a kraft.version, for the first voters, and for a record that repeats the set. */
     public Optional<Reconfiguration> changeOf(Transition record) {
-        return records.changeOf(record);
+        return changes.changeOf(record).map(worded::get);
     }
 
     /** Empty for a static list, and for a change that only text logs show. */
     public Optional<Transition> recordOf(Reconfiguration change) {
-        return records.recordOf(change);
+        return Optional.ofNullable(sources.get(change)).flatMap(changes::recordOf);
     }
 
     /** The record of the last change that the copies hold. A leader that was cut off can write after its successor. */
@@ -162,7 +100,7 @@ public final class Reconfigurations {
         Branch branch = analysis.cluster().branches().stream()
             .filter(one -> one.held().epochAt(written.offset()).equals(change.epoch())).findFirst()
             .or(analysis.cluster()::main).orElseThrow();
-        return Optional.of(CommitTimes.of(analysis, branch).intervalOf(written));
+        return Optional.of(CommitTimes.of(analysis.quorum(), branch).intervalOf(written));
     }
 
     /** A logged change without a time is of the lost log if the later one has committed another record in its place. */
@@ -200,63 +138,5 @@ public final class Reconfigurations {
             case TO_DYNAMIC -> later.kind() != Kind.STATIC_LIST;
             case STATIC_LIST, OTHER -> later.after().equals(lost.after());
         };
-    }
-
-    /** Offsets order the changes of this log, whatever the clocks say. The others go between them by their time, if known. */
-    private static List<Attempt> inOrder(List<Attempt> attempts, Branch main, List<Break> breaks) {
-        Predicate<Attempt> isUndone = one -> one.source() == Reconfiguration.Source.TEXT_LOG
-            && breaks.stream().anyMatch(event -> event.undid(one.place(), one.latest()));
-        Predicate<Attempt> byTime = one -> one.timestamp().isPresent()
-            && (Set.of(Outcome.LOST, Outcome.ABORTED).contains(one.fate().outcome()) || isUndone.test(one));
-        Deque<Attempt> failed = attempts.stream().filter(byTime).sorted(Comparator.comparingLong(Attempt::latest))
-            .collect(Collectors.toCollection(ArrayDeque::new));
-        Comparator<Attempt> byOffset = Comparator.comparingLong((Attempt one) -> placeOnMain(one, main))
-            .thenComparing(one -> one.fate().outcome() != Outcome.LOST)
-            .thenComparing(one -> one.fate().outcome() == Outcome.ABORTED);
-        List<Attempt> ordered = new ArrayList<>();
-        for (Attempt next : attempts.stream().filter(byTime.negate()).sorted(byOffset).toList()) {
-            while (!failed.isEmpty() && (next.timestamp().isPresent() ? failed.peek().latest() < next.latest()
-                : byOffset.compare(failed.peek(), next) < 0)) {
-                ordered.add(failed.poll());
-            }
-            ordered.add(next);
-        }
-        ordered.addAll(failed);
-        return ordered;
-    }
-
-    /** A lost change is older than the epoch that wrote another record at its offset. */
-    private static long placeOnMain(Attempt attempt, Branch main) {
-        OptionalInt epoch = main.held().epochAt(attempt.place());
-        if (attempt.fate().outcome() != Outcome.LOST || epoch.isEmpty() || epoch.equals(attempt.epoch())) {
-            return attempt.place();
-        }
-        return main.held().ranges().stream().filter(range -> range.epoch() == epoch.getAsInt()).findFirst().orElseThrow()
-            .baseOffset();
-    }
-
-    private static List<Reconfiguration> listed(List<Attempt> attempts, Branch main) {
-        List<Reconfiguration> list = new ArrayList<>();
-        Map<Integer, Voter> removed = new HashMap<>();
-        Optional<Attempt> last = Optional.empty();
-        for (Attempt attempt : attempts) {
-            Effect effect = attempt.effect();
-            boolean explained = attempt.source() == Source.CHECKPOINT && last.filter(inGap -> inGap.source() != Source.CHECKPOINT
-                && main.held().epochAt(inGap.place()).isEmpty() && inGap.effect().after().equals(effect.after())).isPresent();
-            boolean newDisk = effect.kind() == Kind.ADD
-                && effect.voter().filter(voter -> !removed.getOrDefault(voter.id(), voter).sameVoter(voter)).isPresent();
-            if (!explained) {
-                list.add(attempt.listed(newDisk ? new Effect(Kind.NEW_DISK, effect.voter(), effect.before(), effect.after())
-                    : effect));
-            }
-            if (attempt.fate().outcome() == Outcome.COMMITTED) {
-                last = Optional.of(attempt);
-                effect.after().forEach(removed::remove);
-            }
-            if (effect.kind() == Kind.REMOVE && attempt.fate().outcome() != Outcome.LOST) {
-                effect.voter().ifPresent(voter -> removed.put(voter.id(), voter));
-            }
-        }
-        return list;
     }
 }

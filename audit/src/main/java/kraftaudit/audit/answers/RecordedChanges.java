@@ -8,15 +8,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
-import kraftaudit.audit.English;
-import kraftaudit.audit.Locator;
-import kraftaudit.audit.answers.Attempt.Fate;
-import kraftaudit.audit.answers.Reconfiguration.Kind;
-import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.audit.watermarks.ChangeVerdict;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.Watermarks;
-import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.RecordAt;
@@ -30,6 +26,7 @@ import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.StaleVoters;
 import kraftaudit.replay.traces.StaticList;
@@ -42,15 +39,15 @@ final class RecordedChanges {
     private final Watermarks watermarks;
 
     /** @param logged can show the voters before a record, if the segments before it are gone */
-    RecordedChanges(CaptureHistory cluster, Branch branch, LoggedChanges logged) {
-        this.cluster = cluster;
+    RecordedChanges(QuorumEvidence quorum, Branch branch, LoggedChanges logged) {
+        cluster = quorum.cluster();
         this.branch = branch;
         this.logged = logged;
-        watermarks = Watermarks.withoutLineage(cluster, branch);
+        watermarks = Watermarks.of(quorum, branch);
     }
 
-    List<Attempt> among(List<Transition> records) {
-        List<Attempt> attempts = new ArrayList<>(staticLists());
+    List<QuorumChange> among(List<Transition> records) {
+        List<QuorumChange> attempts = new ArrayList<>(staticLists());
         for (Transition transition : records) {
             // Below its fork, a branch can still have records that retention has deleted from the main one.
             boolean own = transition.appended().kind() == Cause.Kind.RECORD
@@ -84,7 +81,7 @@ final class RecordedChanges {
             List<Integer> ids = Effect.ids(voters.after());
             boolean wasStatic = branch.state().kraftVersion().within(-1, record.offset()).stream()
                 .anyMatch(level -> level.known() && level.value().orElse(0) == 0);
-            return wasStatic ? Optional.of(new Effect(Kind.TO_DYNAMIC, Optional.empty(),
+            return wasStatic ? Optional.of(new Effect(Effect.Kind.TO_DYNAMIC, Optional.empty(),
                 voters.fixed().isEmpty() ? ids : voters.fixed(), ids)) : Optional.empty();
         }
         return record.kind() == Cause.Kind.CHECKPOINT ? Optional.empty()
@@ -109,21 +106,20 @@ final class RecordedChanges {
             branch.copies().stream().flatMap(name -> cluster.copy(name).stream())).isPresent();
     }
 
-    private Attempt attempt(Transition transition, Effect effect) {
+    private QuorumChange attempt(Transition transition, Effect effect) {
         Cause record = transition.appended();
         if (record.kind() == Cause.Kind.CHECKPOINT) {
-            return new Attempt(record.offset(), record.timestamp(), OptionalLong.empty(), OptionalInt.empty(), effect,
-                Source.CHECKPOINT, Optional.empty(), Grounds.proven("the checkpoint " + record.place().file()
-                    + " lists different voters from the log before it; no copy holds the records between them", List.of()));
+            return new QuorumChange(record.offset(), record.timestamp(), OptionalLong.empty(), OptionalInt.empty(), effect,
+                new SeenIn.Checkpoint(record.place().file()), new Fate.Proven(List.of()));
         }
         ChangeVerdict verdict = watermarks.verdicts().of(record, ((Transition.Voters) transition.change()).after());
         return ofRecord(new RecordAt(record.place(), record.offset(), record.epoch(), record.timestamp()), effect, verdict,
-            "the record at " + Locator.offset(record.copy(), record.offset()).text(), transition.proofs());
+            new SeenIn.VotersRecord(record.copy(), onlyOn()), transition.proofs());
     }
 
     /** A static list takes effect for the records of the first leader that has it. */
-    private List<Attempt> staticLists() {
-        List<Attempt> attempts = new ArrayList<>();
+    private List<QuorumChange> staticLists() {
+        List<QuorumChange> attempts = new ArrayList<>();
         Map<Integer, StaticList> lists = cluster.staticLists(branch);
         Map<Integer, LogState.Sourced> elections = new HashMap<>();
         branch.state().events().of(Event.LeaderChange.class).forEach(one -> elections.putIfAbsent(one.event().at().epoch(), one));
@@ -135,7 +131,7 @@ final class RecordedChanges {
             }
             if (!before.isEmpty() && !before.equals(list.ids()) && watermarks.evenIfLost(epoch.baseOffset() + 1)
                 .filter(answer -> answer.span().source() == VoterSource.STATIC).isPresent()) {
-                Effect effect = new Effect(Kind.STATIC_LIST, Optional.empty(), before, list.ids());
+                Effect effect = new Effect(Effect.Kind.STATIC_LIST, Optional.empty(), before, list.ids());
                 LogState.Sourced election = elections.get(epoch.epoch());
                 attempts.add(election == null ? inGap(epoch, effect, list) : ofElection(election, effect));
             }
@@ -144,18 +140,18 @@ final class RecordedChanges {
         return attempts;
     }
 
-    private Attempt ofElection(LogState.Sourced election, Effect effect) {
+    private QuorumChange ofElection(LogState.Sourced election, Effect effect) {
         RecordAt at = election.event().at();
         return ofRecord(at, effect, verdictOnList(at.offset(), at.epoch()),
-            "the election at " + Locator.offset(election.copy(), at.offset()).text(),
+            new SeenIn.Election(election.copy(), onlyOn()),
             branch.proofsOf(at.offset()));
     }
 
     /** The first copied record of the epoch stands for its missing election, whose time is unknown. */
-    private Attempt inGap(EpochRange epoch, Effect effect, StaticList list) {
+    private QuorumChange inGap(EpochRange epoch, Effect effect, StaticList list) {
         return ofRecord(new RecordAt(new Place("", 0, 0), epoch.baseOffset(), epoch.epoch(), -1), effect,
             verdictOnList(epoch.baseOffset(), epoch.epoch()),
-            "the list of epoch " + epoch.epoch() + " from " + list.source(), branch.proofsOf(epoch.baseOffset()));
+            new SeenIn.ListOfEpoch(list, onlyOn()), branch.proofsOf(epoch.baseOffset()));
     }
 
     private ChangeVerdict verdictOnList(long offset, int epoch) {
@@ -164,28 +160,30 @@ final class RecordedChanges {
         return status == Status.PROVEN || ofSpan.sign().isPresent() ? ofSpan : ChangeVerdict.of(status);
     }
 
-    private Attempt ofRecord(RecordAt at, Effect effect, ChangeVerdict verdict, String record, List<Proof> proofs) {
-        Branch main = cluster.main().orElseThrow();
-        String where = record + (branch.isMain() ? "" : ", only on " + English.and(branch.holders()));
-        Fate fate = switch (verdict.state()) {
-            case COMMITTED -> verdict.sign().map(sign -> Grounds.committed(where, sign, proofs))
-                .orElseGet(() -> Grounds.proven(where, proofs));
-            case STALLED -> Grounds.stalled(where, verdict.stall().orElseThrow());
-            case OPEN -> verdict.isFinal() ? Grounds.onlyFinal(where, proofs) : open(where, at, main);
-            case LOST -> Grounds.lost(where, Leader.after(cluster, main, at.epoch()).stream().mapToInt(Leader::id).findFirst(),
-                proofs);
-        };
-        return new Attempt(at.offset(), at.timestamp(), LongStream.of(at.timestamp()).filter(TimeWords::isTime).findFirst(),
-            OptionalInt.of(at.epoch()), effect, Source.METADATA_LOG, Optional.empty(), fate);
+    private List<String> onlyOn() {
+        return branch.isMain() ? List.of() : branch.holders();
     }
 
-    private Fate open(String record, RecordAt at, Branch main) {
+    private QuorumChange ofRecord(RecordAt at, Effect effect, ChangeVerdict verdict, SeenIn record, List<Proof> proofs) {
+        Branch main = cluster.main().orElseThrow();
+        Fate fate = switch (verdict.state()) {
+            case COMMITTED -> verdict.sign().<Fate>map(sign -> new Fate.Signed(sign, proofs)).orElse(new Fate.Proven(proofs));
+            case STALLED -> new Fate.Stalled(verdict.stall().orElseThrow());
+            case OPEN -> verdict.isFinal() ? new Fate.Open(true, proofs) : open(at, main);
+            case LOST -> new Fate.Lost(Leaders.after(cluster, main, at.epoch()).stream().mapToInt(Leader::id).findFirst(), proofs,
+                Optional.empty());
+        };
+        return new QuorumChange(at.offset(), at.timestamp(), LongStream.of(at.timestamp()).filter(time -> time >= 0).findFirst(),
+            OptionalInt.of(at.epoch()), effect, record, fate);
+    }
+
+    private Fate open(RecordAt at, Branch main) {
         if (!main.excludes(at.offset(), at.epoch())) {
-            return Grounds.open(record);
+            return new Fate.Open(false, List.of());
         }
         List<Integer> emptied = branch.holders().stream().flatMap(name -> cluster.copy(name).stream())
             .flatMap(holder -> EmptiedVoters.behind(holder, main.held(), main.state(), cluster.copies()).stream()).distinct()
             .toList();
-        return emptied.isEmpty() ? Grounds.open(record) : Grounds.forgotten(record, emptied);
+        return emptied.isEmpty() ? new Fate.Open(false, List.of()) : new Fate.Forgotten(emptied, Optional.empty());
     }
 }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -33,7 +35,7 @@ public final class Transitions {
     private Transitions(CaptureHistory history, Branch branch) {
         this.history = history;
         this.branch = branch;
-        this.leaders = Leader.all(history, branch);
+        this.leaders = Leaders.all(history, branch);
         for (LogState.Sourced sourced : branch.state().events().of(Event.Voters.class, Event.KRaftVersion.class)) {
             baseOffsets.put(sourced.event().at().offset(), sourced.event().at().baseOffset());
         }

@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.lineage.Break;
@@ -55,7 +57,7 @@ final class VoterChangeWords {
     }
 
     static String lost(CaptureHistory history, Transition change) {
-        Optional<Leader> next = history.main().flatMap(main -> Leader.after(history, main, change.appended().epoch()));
+        Optional<Leader> next = history.main().flatMap(main -> Leaders.after(history, main, change.appended().epoch()));
         return subject(change) + " was lost: " + next.map(leader -> "it never reached the new leader, controller " + leader.id())
             .orElse("the quorum continued without it") + ".";
     }

@@ -165,7 +165,7 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
             return QuorumWords.note(row);
         }
         String source = line.cause().map(Reconfiguration::evidence)
-            .orElseGet(() -> QuorumWords.source(row, Watermarks.of(history.cluster().analysis(), answer.branch())));
+            .orElseGet(() -> QuorumWords.source(row, Watermarks.of(history.cluster().analysis().quorum(), answer.branch())));
         boolean plain = row.result() == QuorumRow.Result.PASS && answer.isProven() && !answer.assumed();
         if (!plain) {
             return QuorumWords.note(row) + "; source of the voters: " + source;

@@ -14,7 +14,6 @@ import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.AskedFor;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.quorum.StalledMoments;
 import kraftaudit.audit.typed.MomentNotes;
 import kraftaudit.replay.CaptureHistory;
@@ -109,7 +108,7 @@ final class AtOption {
             OptionalLong end = time(generation.cluster());
             OptionalLong start = end.isPresent() ? at.orElseThrow().time(generation.cluster()) : end;
             if (!start.equals(end)) {
-                QuorumHistory history = QuorumAnswers.of(generation);
+                QuorumHistory history = QuorumHistory.of(generation.analysis().quorum());
                 List<String> first = voters(history, start.getAsLong());
                 if (!first.isEmpty() && !first.equals(voters(history, end.getAsLong()))) {
                     sentences.add("This answer is for the end of that second. At its beginning, the committed voters were "
@@ -127,7 +126,7 @@ final class AtOption {
 
     /** The answer itself then says that the log ends earlier. */
     private boolean isInSilentEnd(ClusterReport generation) throws IOException {
-        return QuorumAnswers.of(generation).atTime(time(generation.cluster()).orElseThrow()).stream()
+        return QuorumHistory.of(generation.analysis().quorum()).atTime(time(generation.cluster()).orElseThrow()).stream()
             .anyMatch(QuorumAnswer::isInSilentEnd);
     }
 

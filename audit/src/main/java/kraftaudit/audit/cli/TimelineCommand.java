@@ -11,8 +11,8 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.GenerationPeriod;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TimelineCsv;
 import kraftaudit.audit.report.TimelineDocuments;
@@ -126,7 +126,7 @@ final class TimelineCommand extends CaptureCommand {
     private String reach(List<ClusterReport> reports) {
         Page page = new Page(output().style());
         if (!period.isGiven()) {
-            reports.forEach(report -> AnswerWords.reach(QuorumAnswers.of(report).present())
+            reports.forEach(report -> AnswerWords.reach(QuorumHistory.of(report.analysis().quorum()).present())
                 .ifPresent(sentence -> page.line(0, 2, sentence)));
         }
         return page.toString();

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.audit.answers.Leader;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Fingerprints;
 import kraftaudit.reader.batch.Scan;
@@ -99,7 +100,7 @@ final class Pairs {
         if (own.isPresent()) {
             return OptionalInt.of(own.get().leaderId());
         }
-        return history.branches().stream().flatMap(branch -> Leader.of(history, branch, epoch).stream()).mapToInt(Leader::id)
+        return history.branches().stream().flatMap(branch -> Leaders.of(history, branch, epoch).stream()).mapToInt(Leader::id)
             .findFirst();
     }
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.moment.QuorumAnswer;
-import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.watermarks.VoterAnswer;
@@ -63,7 +63,7 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
 
     /** A time that only the fetch timeout shows is likely, which is not enough for a pass. */
     private boolean wasCommittedBy(long time) throws IOException {
-        return QuorumAnswers.of(end.table().cluster()).atTime(time).stream().filter(then -> then.outside().isEmpty())
+        return QuorumHistory.of(end.table().cluster().analysis().quorum()).atTime(time).stream().filter(then -> then.outside().isEmpty())
             .map(QuorumAnswer::committed).allMatch(committed -> committed.voters().equals(answer.ids())
                 && !committed.timeBasis().equals(Optional.of(TimeBasis.FETCH_TIMEOUT)));
     }

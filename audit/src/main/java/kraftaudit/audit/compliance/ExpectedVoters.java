@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.BeyondCopies;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.compliance.Majorities.Majority;
@@ -16,6 +15,7 @@ import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -104,7 +104,7 @@ final class ExpectedVoters {
             return Optional.empty();
         }
         EpochRange epoch = main.held().atOrAbove(main.held().endOffset() - 1);
-        List<Integer> leaders = Leader.of(cluster, main, epoch.epoch()).map(leader -> List.of(leader.id()))
+        List<Integer> leaders = Leaders.of(cluster, main, epoch.epoch()).map(leader -> List.of(leader.id()))
             .orElse(List.copyOf(voters.ids()));
         long led = Math.max(recent, epoch.baseOffset() + 1);
         List<Integer> uncopied = leaders.stream().filter(id -> cluster.series().of(id).stream()

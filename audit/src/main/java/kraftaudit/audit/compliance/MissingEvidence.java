@@ -6,13 +6,14 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Compliance;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -60,7 +61,7 @@ final class MissingEvidence {
             return Judgement.incomplete(unknown + answer.span().why() + ".", ADD_OLDER_COPY).during(Extent.of(stretch));
         }
         int epoch = answer.branch().held().epochAt(stretch.last().orElseThrow() - 1).orElse(-1);
-        Optional<Integer> id = Leader.of(cluster, answer.branch(), epoch).map(Leader::id);
+        Optional<Integer> id = Leaders.of(cluster, answer.branch(), epoch).map(Leader::id);
         String leader = id.map(known -> "controller " + known + ", the leader then")
             .orElse("each controller that may have led then");
         String why = answer.ids().isEmpty() ? answer.span().why() : "a restart may have rewritten the leader's quorum-state";

@@ -14,10 +14,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.quorum.Extents;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
@@ -53,16 +53,16 @@ record NodeList(Analysis analysis, int node) {
         LongStream led = Reconfigurations.of(analysis).all().stream()
             .filter(change -> change.kind() == Reconfiguration.Kind.STATIC_LIST && differ(change.after(), voters))
             .flatMapToInt(change -> change.epoch().stream())
-            .filter(epoch -> Leader.of(analysis.cluster(), main(), epoch).filter(leader -> leader.id() == node).isPresent())
+            .filter(epoch -> Leaders.of(analysis.cluster(), main(), epoch).filter(leader -> leader.id() == node).isPresent())
             .mapToLong(this::endOf);
         return LongStream.concat(led, copiedWith(list -> differ(list, voters)));
     }
 
     /** The high watermark up to which it is shown to have run with a list, or not to have joined yet; -1 if none. */
     long lastAgreement(Set<Integer> voters, Extents log) throws IOException {
-        LongStream led = Leader.all(analysis.cluster(), main()).values().stream().filter(leader -> leader.id() == node)
+        LongStream led = Leaders.all(analysis.cluster(), main()).values().stream().filter(leader -> leader.id() == node)
             .mapToLong(leader -> endOf(leader.epoch()));
-        LongStream joined = Registrations.of(analysis).all().stream().filter(one -> one.node() == node).limit(1)
+        LongStream joined = Registrations.of(analysis.quorum()).all().stream().filter(one -> one.node() == node).limit(1)
             .filter(first -> first.logged() && !voters.contains(node)).mapToLong(Registrations.Registration::from);
         OptionalLong logged = analysis.textLogs().ofNode(node).stream().flatMap(own -> processesWith(voters, own))
             .flatMapToLong(process -> process.last().utc().stream()).max();

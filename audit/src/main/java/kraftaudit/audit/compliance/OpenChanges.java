@@ -14,6 +14,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.QuorumChanges;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.When;
@@ -37,6 +38,7 @@ import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.traces.StaticList;
 
 /**
@@ -117,7 +119,7 @@ final class OpenChanges {
     }
 
     static Judgement undecided(Reconfiguration change, Analysis analysis) {
-        Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis)
+        Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis.quorum())
             .filter(one -> one.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)));
         if (stall.isPresent()) {
             return stalled(stall.get()).shownBy(change.evidence());
@@ -127,16 +129,16 @@ final class OpenChanges {
     }
 
     private static NextStep howToDecide(Reconfiguration change, Analysis analysis) {
-        record IfStopped(Reconfigurations changes) {
+        record IfStopped(QuorumChanges changes) {
         }
 
         if (lastOpen(change, analysis).isPresent()) {
             return NextStep.of("Add a copy of a controller that was taken soon after " + describe(change) + ".");
         }
         return MissingEvidence.proof(analysis, stopped -> analysis
-            .derived(IfStopped.class, self -> new IfStopped(Reconfigurations.of(stopped, self.textLogs()))).changes().all()
-            .stream().noneMatch(same -> same.offset().equals(change.offset())
-                && same.outcome() == Reconfiguration.Outcome.UNDECIDED));
+            .derived(IfStopped.class, self -> new IfStopped(QuorumChanges.of(QuorumEvidence.of(stopped, self.textLogs(),
+                self.profile())))).changes().all().stream()
+            .noneMatch(same -> same.offset().equals(change.offset()) && !same.isCommitted() && !same.isLost()));
     }
 
     static String describe(Reconfiguration change) {

@@ -124,7 +124,7 @@ final class OtherHistories {
     }
 
     private long secondAddress(int node) {
-        List<Registrations.Registration> own = Registrations.of(analysis).all().stream()
+        List<Registrations.Registration> own = Registrations.of(analysis.quorum()).all().stream()
             .filter(one -> one.controller() && one.node() == node).toList();
         return own.stream().filter(one -> own.get(0).logged() && !one.endpoints().equals(own.get(0).endpoints()))
             .mapToLong(Registrations.Registration::from).findFirst().orElse(Long.MIN_VALUE);

@@ -40,7 +40,7 @@ record PeriodEnd(QuorumTable table, QuorumRow row) {
 
     /** Whether a controller did not restart between that moment and a high watermark, and so kept its disk and its settings. */
     boolean isSameProcessAt(int node, long other) {
-        return Registrations.of(analysis()).all().stream().filter(one -> one.controller() && one.node() == node)
+        return Registrations.of(analysis().quorum()).all().stream().filter(one -> one.controller() && one.node() == node)
             .anyMatch(one -> one.from() < Math.min(highWatermark(), other) && one.to() >= Math.max(highWatermark(), other));
     }
 

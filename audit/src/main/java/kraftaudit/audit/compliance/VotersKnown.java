@@ -33,7 +33,7 @@ final class VotersKnown implements PeriodControl {
     VotersKnown(QuorumTable whole) {
         this.whole = whole;
         cluster = whole.cluster().cluster();
-        watermarks = cluster.main().map(main -> Watermarks.of(whole.cluster().analysis(), main));
+        watermarks = cluster.main().map(main -> Watermarks.of(whole.cluster().analysis().quorum(), main));
     }
 
     @Override

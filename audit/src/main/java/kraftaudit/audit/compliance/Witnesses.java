@@ -38,12 +38,12 @@ final class Witnesses {
     }
 
     static Witnesses ofBlackouts(Analysis analysis, ComplianceRequest request) {
-        return new Witnesses(Blackouts.of(analysis), analysis, request);
+        return new Witnesses(Blackouts.of(analysis.quorum()), analysis, request);
     }
 
     /** The moments without a witness in all generations of a cluster. */
     static Stream<RiskyMoment> unwitnessed(QuorumTable table) {
-        return table.parts().stream().flatMap(part -> Stream.concat(Blackouts.of(part.cluster().analysis()).stream(),
+        return table.parts().stream().flatMap(part -> Stream.concat(Blackouts.of(part.cluster().analysis().quorum()).stream(),
                 elections(part.cluster().analysis()).stream()).filter(moment -> isIn(moment, part)))
             .filter(moment -> moment.witness().isEmpty()).map(RiskyMoment.class::cast);
     }
@@ -51,7 +51,8 @@ final class Witnesses {
     private static List<RiskyMoment.Election> elections(Analysis analysis) {
         record Found(List<RiskyMoment.Election> all) {
         }
-        return analysis.derived(Found.class, whole -> new Found(Elections.of(whole, Reconfigurations.of(whole).blindSpots())))
+        return analysis.derived(Found.class, whole -> new Found(Elections.of(whole.quorum(),
+            Reconfigurations.of(whole).blindSpots())))
             .all();
     }
 

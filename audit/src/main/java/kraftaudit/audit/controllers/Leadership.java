@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.watermarks.Elected;
+import kraftaudit.audit.watermarks.Leader;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -33,7 +33,7 @@ public record Leadership(long from, long until, OptionalInt leader, int epoch, b
         CaptureHistory cluster = analysis.cluster();
         Map<Integer, Term> terms = new HashMap<>();
         Term.of(cluster, branch).forEach(term -> terms.put(term.epoch(), term));
-        Map<Integer, Elected> leaders = Leaders.all(analysis, branch);
+        Map<Integer, Leader> leaders = Leaders.all(analysis.quorum(), branch);
         LogClock clock = new LogClock(cluster, branch);
         Map<Integer, List<EpochSpan>> copied = cluster.conflict() ? Map.of()
             : cluster.copies().stream().flatMap(copy -> copy.epochs().stream()).collect(Collectors.groupingBy(EpochSpan::epoch));
@@ -51,7 +51,7 @@ public record Leadership(long from, long until, OptionalInt leader, int epoch, b
                 all.add(whole);
                 whole.pauseUntil(from, ended).ifPresent(pause -> all.addAll(pause.unlessUndone(analysis)));
             }
-            Elected leader = leaders.get(range.epoch());
+            Leader leader = leaders.get(range.epoch());
             OptionalInt id = leader == null ? OptionalInt.empty() : OptionalInt.of(leader.id());
             all.add(new Leadership(from, until, id, range.epoch(), false));
         }

@@ -11,10 +11,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
@@ -159,7 +160,7 @@ public final class LostRecords {
     }
 
     private List<Integer> leaderOf(int epoch) {
-        return Leader.of(cluster, cluster.main().orElseThrow(), epoch).map(Leader::id).stream().toList();
+        return Leaders.of(cluster, cluster.main().orElseThrow(), epoch).map(Leader::id).stream().toList();
     }
 
     private List<Integer> copiesWith(long offset, int epoch) {

@@ -35,7 +35,7 @@ final class Roles {
 
     Roles(Analysis analysis, Branch branch) throws IOException {
         CaptureHistory cluster = analysis.cluster();
-        watermarks = Watermarks.of(analysis, branch);
+        watermarks = Watermarks.of(analysis.quorum(), branch);
         copies = cluster.series().current();
         LogClock clock = new LogClock(cluster, branch);
         long fork = branch.forkOffset().orElse(0);

@@ -178,7 +178,7 @@ final class SideFinder {
         roles.headMap(recorded.getMin()).replaceAll((time, role) -> Role.UNKNOWN);
         analysis.lineage().breaks().stream().filter(event -> event.kind().isSuccession()).map(Break::undoneTime)
             .filter(undone -> Generations.isOfEarlierLog(analysis, undone.last() - 1)
-                || Generations.isUndone(analysis, undone.last() - 1)).forEach(undone -> forget(roles, undone));
+                || analysis.quorum().isUndone(undone.last() - 1)).forEach(undone -> forget(roles, undone));
         if (copy.isEmpty() && roles.lastEntry().getValue() == Role.OBSERVER) {
             // Nothing records that an observer was switched off.
             long lastSign = alive(node).isEmpty() ? first : alive(node).last();

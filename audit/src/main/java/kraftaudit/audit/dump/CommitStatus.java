@@ -47,7 +47,7 @@ final class CommitStatus {
             CaptureHistory cluster = analysis.cluster();
             // A timeout only makes a commit likely.
             committedEnds.put(cluster, cluster.branches().stream().filter(branch -> withCommittedEnds).collect(Collectors.toMap(
-                branch -> branch, branch -> CommitTimes.of(analysis, branch).present().atLeast(Bounds.Basis.ACKNOWLEDGEMENTS))));
+                branch -> branch, branch -> CommitTimes.of(analysis.quorum(), branch).present().atLeast(Bounds.Basis.ACKNOWLEDGEMENTS))));
             for (CopyHistory copy : cluster.copies()) {
                 clusters.put(copy.scan().directory(), cluster);
             }

@@ -86,7 +86,7 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
         List<Integer> asking = Members.of(analysis).askingInVain();
         if (Members.of(analysis).waitingLeader().isPresent()) {
             // A stall is an incident by itself.
-            if (ChangeVerdicts.ongoingStall(analysis).isEmpty() && afterLog.overlaps(analysis.times())) {
+            if (ChangeVerdicts.ongoingStall(analysis.quorum()).isEmpty() && afterLog.overlaps(analysis.times())) {
                 faults.add(new Unrecorded(Blame.NONE, List.of(), afterLog, true, "the leader cannot commit anything at the end"));
             }
             return faults.stream().distinct().toList();

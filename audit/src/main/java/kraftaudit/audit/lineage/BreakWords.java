@@ -146,7 +146,7 @@ public final class BreakWords {
     public static List<String> notes(Analysis generation, Interval time) {
         Generation own = Generations.of(generation);
         Stream<String> ended = own.endedBy().stream().map(BreakWords::howItEnded);
-        Stream<String> uncopied = Generations.undoneWithoutCopy(generation, time).stream()
+        Stream<String> uncopied = generation.quorum().undoneWithoutCopy(time).stream()
             .filter(event -> Generations.lostTail(event, generation.cluster()).isEmpty())
             .map(event -> "No copy has the records that were lost in " + name(event) + ", so this answer leaves them out.");
         Stream<String> doubt = generation.lineage().doubt().filter(event -> own.endedBy().isEmpty()).stream()

@@ -19,7 +19,6 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.order.CopyOrder;
 
 /** A capture lists only the present of each cluster. The views that are about history get the earlier generations here. */
@@ -55,8 +54,7 @@ public final class Generations {
     }
 
     public static Generation of(Analysis analysis) {
-        return analysis.lineage().generations().stream().filter(one -> one.history() == analysis.cluster()).findFirst()
-            .orElseThrow();
+        return analysis.quorum().generation();
     }
 
     /** @param any of the same cluster */
@@ -120,13 +118,6 @@ public final class Generations {
             .isPresent();
     }
 
-    /** The restores and wipes that undid a part of some time, and whose lost records no copy has. */
-    public static List<Break> undoneWithoutCopy(Analysis analysis, Interval time) {
-        return of(analysis).breaks().stream()
-            .filter(event -> event.basis() == Break.Basis.TEXT_LOG && event.kind().isSuccession())
-            .filter(event -> time.overlaps(event.undoneTime())).toList();
-    }
-
     /** The records that a restore undid, if only a text log shows that they were committed, and some copy has them. */
     public static Optional<Branch> lostTail(Break event, CaptureHistory history) {
         OptionalLong fork = event.fork().stream().mapToLong(Break.Fork::offset).findFirst();
@@ -149,13 +140,5 @@ public final class Generations {
         return !analysis.cluster().series().isCurrent(name) && of(analysis).breaks().stream()
             .filter(event -> event.kind() == Break.Kind.RESTORE && event.basis() == Break.Basis.TEXT_LOG)
             .flatMap(event -> lostTail(event, analysis.cluster()).stream()).anyMatch(tail -> tail.holders().contains(name));
-    }
-
-    /** Whether a restore took away the records of a time. What the log has in their place says nothing about that time. */
-    public static boolean isUndone(Analysis analysis, long time) {
-        boolean isInterlude = of(analysis).breaks().stream()
-            .anyMatch(event -> event.kind() == Break.Kind.INTERLUDE && event.during().overlaps(Interval.at(time)));
-        return isInterlude
-            || undoneWithoutCopy(analysis, Interval.at(time)).stream().anyMatch(event -> event.kind() == Break.Kind.RESTORE);
     }
 }

@@ -1,7 +1,6 @@
 package kraftaudit.audit.lineage;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
@@ -15,21 +14,9 @@ public final class SecondLogs {
     private SecondLogs() {
     }
 
-    /**
-     * The restore or wipe after which only the nodes of this history have kept the earlier log. The history that is in use lists
-     * all breaks of its cluster id.
-     */
-    public static Optional<Break> replacing(Analysis analysis) {
-        return family(analysis).flatMap(one -> one.lineage().breaks().stream()).filter(Break::isUnfinished)
-            .filter(event -> !analysis.lineage().breaks().contains(event) && event.basis() != Break.Basis.TEXT_LOG)
-            .filter(event -> analysis.cluster().copy(event.sources().get(1)).isEmpty()
-                && event.hasHolderIn(analysis.cluster()))
-            .reduce((earlier, later) -> later);
-    }
-
     /** Whether a history is only a node that has kept the log of an earlier generation, which has that copy too. */
     public static boolean repeatsEarlier(Analysis analysis) {
-        return replacing(analysis).filter(event -> event.basis() == Break.Basis.EARLIER_COPIES).isPresent();
+        return analysis.quorum().replacedBy().filter(event -> event.basis() == Break.Basis.EARLIER_COPIES).isPresent();
     }
 
     /**
@@ -38,7 +25,7 @@ public final class SecondLogs {
      */
     public static Optional<Break> departure(Analysis analysis) {
         if (repeatsEarlier(analysis)) {
-            return replacing(analysis);
+            return analysis.quorum().replacedBy();
         }
         // A node that went on with the cluster's log has older records at higher offsets.
         long first = analysis.cluster().copies().stream().flatMap(copy -> copy.epochs().stream())
@@ -46,12 +33,6 @@ public final class SecondLogs {
         return family(analysis).flatMap(one -> one.lineage().present().breaks().stream())
             .filter(event -> event.kind() == Break.Kind.SPLIT && event.isCertain() && event.time() <= first)
             .filter(event -> event.sources().stream().anyMatch(name -> analysis.cluster().copy(name).isPresent())).findFirst();
-    }
-
-    /** The breaks that can have undone what a history's text logs show. The history in use lists those of a replaced one. */
-    public static List<Break> breaksWithin(Analysis analysis) {
-        return replacing(analysis).isEmpty() ? Generations.of(analysis).breaks()
-            : family(analysis).flatMap(one -> one.lineage().breaks().stream()).toList();
     }
 
     /** A history, and the unrelated ones with its cluster id. */

@@ -24,7 +24,7 @@ import kraftaudit.replay.state.Kind;
 public record ControllerPorts(List<String> asked, List<String> right) {
     /** Another host can be an alias or a load balancer, so only a wrong port on a controller's own host counts. */
     public static Optional<ControllerPorts> missedBy(Analysis analysis, ServerSettings settings) {
-        Stream<Endpoint> registered = analysis.cluster().main().stream().flatMap(any -> Registrations.of(analysis).current()
+        Stream<Endpoint> registered = analysis.cluster().main().stream().flatMap(any -> Registrations.of(analysis.quorum()).current()
             .stream())
             .filter(Registrations.Registration::controller).flatMap(controller -> controller.endpoints().stream());
         Stream<String> bound = analysis.settings().values().stream().filter(ServerSettings::isController)

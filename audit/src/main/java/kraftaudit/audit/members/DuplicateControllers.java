@@ -11,6 +11,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.Registrations.Registration;
+import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
@@ -54,7 +55,7 @@ public final class DuplicateControllers {
     }
 
     private static Collection<List<Registration>> byNode(Analysis analysis, long since) {
-        return Registrations.of(analysis).all().stream()
+        return Registrations.of(analysis.quorum()).all().stream()
             .filter(one -> one.controller() && one.logged() && one.at().timestamp() >= since)
             .collect(Collectors.groupingBy(Registration::node, TreeMap::new, Collectors.toList())).values();
     }
@@ -82,7 +83,7 @@ public final class DuplicateControllers {
         return Assessment.of(Urgency.ACT_NOW, DuplicateControllers.class, "Several machines have acted as controller "
             + first.node() + ".")
             .as(Assessment.Role.CAUSE_OF_ALL).about(List.of(first.node())).at(first.at().timestamp())
-            .shownBy(List.of(Locator.of(first.where()).text()))
+            .shownBy(List.of(Locator.of(Where.of(first)).text()))
             .because("Its registration keeps changing between " + English.and(addresses) + ".")
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any node. Repeat the audit with the log directory and "
             + "server.properties of each of these machines, to learn which one to stop."));

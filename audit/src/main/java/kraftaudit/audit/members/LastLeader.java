@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
-import kraftaudit.audit.watermarks.Elected;
+import kraftaudit.audit.watermarks.Leader;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.Branch;
@@ -19,8 +19,8 @@ record LastLeader(Analysis analysis) {
 
     /** Its id, if it still leads and a voter change keeps it from committing anything. */
     OptionalInt waiting() {
-        Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis);
-        boolean isSeenWaiting = ChangeVerdicts.ofMain(analysis).filter(ChangeVerdicts::leaderStillWaits).isPresent();
+        Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis.quorum());
+        boolean isSeenWaiting = ChangeVerdicts.ofMain(analysis.quorum()).filter(ChangeVerdicts::leaderStillWaits).isPresent();
         // With one voter, a leader never misses a majority.
         boolean neverResigns = stall.filter(one -> one.after().ids().size() == 1).isPresent();
         return id().stream().filter(id -> isSeenWaiting && mayRun(id) || neverResigns && goesOnWithoutVote(id)).findFirst();
@@ -45,8 +45,8 @@ record LastLeader(Analysis analysis) {
     }
 
     private OptionalInt id() {
-        return analysis.cluster().main().stream().flatMap(main -> Stream.ofNullable(Leaders.all(analysis, main)
-            .get(main.held().lastEpoch().orElse(-1)))).mapToInt(Elected::id).findFirst();
+        return analysis.cluster().main().stream().flatMap(main -> Stream.ofNullable(Leaders.all(analysis.quorum(), main)
+            .get(main.held().lastEpoch().orElse(-1)))).mapToInt(Leader::id).findFirst();
     }
 
     private boolean mayRun(int node) {

@@ -40,7 +40,7 @@ final class Listings {
         Optional<LogState> state = analysis.cluster().main().map(Branch::state);
         sets = state.stream().flatMap(log -> log.voters().steps().stream()).filter(step -> step.value().isPresent()).toList();
         elections = state.stream().flatMap(log -> log.events().only(Event.LeaderChange.class)).toList();
-        registrations = state.stream().flatMap(any -> Registrations.of(analysis).all().stream())
+        registrations = state.stream().flatMap(any -> Registrations.of(analysis.quorum()).all().stream())
             .filter(Registrations.Registration::controller).toList();
         allVoters().forEach(voter -> note(voter.id(), voter.endpoints()));
         registrations.forEach(registration -> note(registration.node(), registration.endpoints()));
@@ -81,7 +81,7 @@ final class Listings {
         if (sets.size() < 2) {
             return voters();
         }
-        return analysis.cluster().main().flatMap(main -> Watermarks.of(analysis, main).at(main.provenEnd()))
+        return analysis.cluster().main().flatMap(main -> Watermarks.of(analysis.quorum(), main).at(main.provenEnd()))
             .flatMap(VoterAnswer::ids).orElseGet(this::voters);
     }
 

@@ -56,12 +56,12 @@ final class AtTime {
         this.history = history;
         this.time = time;
         LogEnds logEnds = history.watermarks().logEnds();
-        times = CommitTimes.of(history.analysis(), history.branch());
+        times = CommitTimes.of(history.quorum(), history.branch());
         skew = times.skewAt(time);
         latestLogEnd = logEnds.at(time + skew.ahead());
         range = times.at(time);
         bounds = HighWatermark.of(range, range.atLeast(Bounds.Basis.PROOF), logEnds.at(time));
-        stall = Stalls.of(history.analysis()).at(logEnds.at(time - skew.behind()), time)
+        stall = Stalls.of(history.quorum()).at(logEnds.at(time - skew.behind()), time)
             .filter(stalled -> history.branch().isMain() && range.atMost() <= stalled.record().offset());
         leader = new LeaderAtTime(history, time, skew, bounds.logEnd());
     }
@@ -175,7 +175,7 @@ final class AtTime {
 
     /** Whether all controllers may have been down. */
     private boolean isInBlackout() {
-        return Blackouts.of(history.analysis()).stream().filter(blackout -> blackout.witness().isEmpty())
+        return Blackouts.of(history.quorum()).stream().filter(blackout -> blackout.witness().isEmpty())
             .map(blackout -> blackout.handover().pause()).anyMatch(silence -> silence.first() < time && time < silence.last());
     }
 }

@@ -9,17 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.QuorumChange;
+import kraftaudit.audit.answers.QuorumChanges;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.moment.QuorumAnswer.Leadership;
-import kraftaudit.audit.quorum.rows.QuorumRow;
-import kraftaudit.audit.quorum.rows.QuorumRows;
 import kraftaudit.audit.timing.SilentEnd;
 import kraftaudit.audit.watermarks.Certainty;
-import kraftaudit.audit.watermarks.Elected;
+import kraftaudit.audit.watermarks.Leader;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.audit.watermarks.Rivalry;
@@ -29,8 +27,8 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
-import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * The answer for each high watermark of one branch. The answers for a time and for the present are made of these.
@@ -39,19 +37,19 @@ import kraftaudit.replay.lineage.Break;
  * 40 is final, {@code below()} whether record 49 is, and {@code reached()} whether a leader's high watermark got to 50.
  */
 final class BranchHistory {
-    private final ClusterReport report;
+    private final QuorumEvidence quorum;
     private final Branch branch;
     private final Watermarks watermarks;
     private final PendingChanges pending;
-    private final Map<Integer, Elected> leaders;
-    private List<QuorumRow> rows;
+    private final Map<Integer, Leader> leaders;
 
-    BranchHistory(ClusterReport report, Branch branch, List<DiscardedChange> lost) {
-        this.report = report;
+    BranchHistory(QuorumEvidence quorum, Branch branch) {
+        this.quorum = quorum;
         this.branch = branch;
-        watermarks = Watermarks.of(report.analysis(), branch);
-        pending = new PendingChanges(watermarks, report.analysis(), List.copyOf(lost));
-        leaders = Leaders.all(report.analysis(), branch);
+        watermarks = Watermarks.of(quorum, branch);
+        pending = new PendingChanges(watermarks, quorum,
+            QuorumChanges.of(quorum).all().stream().filter(QuorumChange::isLost).toList());
+        leaders = Leaders.all(quorum, branch);
     }
 
     Optional<QuorumAnswer> at(long highWatermark) {
@@ -113,7 +111,7 @@ final class BranchHistory {
     /** Up to its fork, a branch has the answers of the main one. */
     Optional<VoterAnswer> onBranchOrMain(long highWatermark) {
         boolean isShared = highWatermark <= branch.forkOffset().orElse(-1);
-        return (isShared ? Watermarks.of(analysis(), report.cluster().main().orElseThrow()) : watermarks)
+        return (isShared ? Watermarks.of(quorum(), quorum.cluster().main().orElseThrow()) : watermarks)
             .evenIfLost(highWatermark);
     }
 
@@ -121,33 +119,25 @@ final class BranchHistory {
         if (voters.rivalry() == Rivalry.NONE) {
             return Optional.empty();
         } else if (voters.rivalry() == Rivalry.SPLIT) {
-            long fork = Watermarks.firstFork(report.cluster());
+            long fork = Watermarks.firstFork(quorum.cluster());
             boolean isOlder = voters.span().record().filter(record -> record.offset() < fork).isPresent();
             return Optional.of(isOlder ? Proviso.Plain.BEFORE_SPLIT : Proviso.Plain.ON_ONE_SIDE_OF_SPLIT);
         }
-        Break event = analysis().lineage().behindConflict(report.cluster()).orElseThrow();
+        Break event = quorum().lineage().behindConflict(quorum.cluster()).orElseThrow();
         return Optional.of(voters.rivalry() == Rivalry.LATER_LOG ? new Proviso.Since(event) : new Proviso.Until(event));
     }
 
     Optional<Leadership> leaderOf(OptionalInt epoch) {
         return epoch.stream().mapToObj(known -> new Leadership(known,
-            Stream.ofNullable(leaders.get(known)).mapToInt(Elected::id).findFirst())).findFirst();
+            Stream.ofNullable(leaders.get(known)).mapToInt(Leader::id).findFirst())).findFirst();
     }
 
-    /**
-     * The rows call {@link ClusterIdSpans#at}. MATCHES passes; MISSING, DIFFERS and PREMATURE fail; NOT_REQUIRED is not
-     * applicable; the rest is undecided. A row also fails if another rule about the cluster id is broken in it.
-     */
-    synchronized ClusterIdCheck.Result clusterIdCheck(long highWatermark) {
-        if (rows == null) {
-            rows = new QuorumRows(report, branch).undated();
-        }
-        return rows.stream().filter(row -> row.holds(highWatermark)).findFirst().map(QuorumRow::clusterIdResult)
-            .orElse(ClusterIdCheck.Result.UNDECIDED);
+    ClusterIdCheck.Result clusterIdCheck(long highWatermark) {
+        return CheckedSpans.of(quorum, branch).resultAt(highWatermark);
     }
 
-    Analysis analysis() {
-        return report.analysis();
+    QuorumEvidence quorum() {
+        return quorum;
     }
 
     Branch branch() {
@@ -157,10 +147,10 @@ final class BranchHistory {
     /** What an answer has to say if a time is in the {@link SilentEnd} of this branch; empty if it is not. */
     Optional<Proviso> silentEndAt(long time) throws IOException {
         boolean isAfterLog = watermarks.logEnds().outside(time).equals(Optional.of(Outside.AFTER));
-        if (!isAfterLog || !branch().isMain() || time > SilentEnd.until(analysis())) {
+        if (!isAfterLog || !branch().isMain() || time > SilentEnd.until(quorum())) {
             return Optional.empty();
         }
-        return Optional.of(time <= SilentEnd.shownUntil(analysis()) ? Proviso.Plain.IN_SILENT_END : Proviso.Plain.STAYED_STOPPED);
+        return Optional.of(time <= SilentEnd.shownUntil(quorum()) ? Proviso.Plain.IN_SILENT_END : Proviso.Plain.STAYED_STOPPED);
     }
 
     Watermarks watermarks() {

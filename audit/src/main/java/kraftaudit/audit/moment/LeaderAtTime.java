@@ -36,7 +36,7 @@ final class LeaderAtTime {
 
     /** Between two epochs, the old leader is only known to be there while it writes. */
     Optional<Leadership> leadership() {
-        boolean isSilent = history.analysis().cluster().copies().stream().flatMap(copy -> copy.epochs().stream())
+        boolean isSilent = history.quorum().cluster().copies().stream().flatMap(copy -> copy.epochs().stream())
             .filter(span -> epoch.equals(OptionalInt.of(span.epoch())))
             .allMatch(span -> span.lastTimestamp() + SILENCE_MS < time);
         return !goesOn && isSilent ? Optional.empty() : history.leaderOf(epoch);
@@ -44,7 +44,7 @@ final class LeaderAtTime {
 
     /** A change that it had written, but not committed. */
     Optional<Change> pendingChange(VoterAnswer committed) throws IOException {
-        Watermarks ownLog = Watermarks.of(history.analysis(), watermarks.tail(logEnd).orElse(history.branch()));
+        Watermarks ownLog = Watermarks.of(history.quorum(), watermarks.tail(logEnd).orElse(history.branch()));
         return ownLog.evenIfLost(ownLog.logEnds().at(time)).flatMap(written -> history.pending().between(written, committed))
             .or(this::truncatedChange);
     }
@@ -55,9 +55,9 @@ final class LeaderAtTime {
             return Optional.empty();
         }
         return history.pending().discarded().stream()
-            .filter(change -> change.offset() >= logEnd && change.epoch().equals(epoch))
-            .filter(change -> change.written().orElse(Long.MAX_VALUE) <= time).reduce((earlier, later) -> later)
-            .map(change -> Change.lost(change.voters()));
+            .filter(change -> change.place() >= logEnd && change.epoch().equals(epoch))
+            .filter(change -> change.timestamp().orElse(Long.MAX_VALUE) <= time).reduce((earlier, later) -> later)
+            .map(change -> Change.lost(change.effect().after()));
     }
 
     /** Empty if the clocks disagree, so that it is open whether the leader had written a change yet. */

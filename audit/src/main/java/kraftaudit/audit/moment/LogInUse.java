@@ -5,30 +5,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.lineage.Lineage;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * Says whether the last voters of a log are also those of the cluster. After a restore, they hold since that restore. If another
  * log has replaced this one, they only held until then. If it is open which of two logs is in use, the voters can be open too.
  */
-record LogInUse(Analysis analysis) {
+record LogInUse(QuorumEvidence quorum) {
     Committed qualify(Committed voters) {
         // If this log is known to have ended, there is nothing to add.
         if (voters.proviso(Proviso.Until.class).isPresent()) {
             return voters;
         }
-        Lineage lineage = analysis.lineage();
-        boolean isEarlierGeneration = lineage.present().history() != analysis.cluster();
+        Lineage lineage = quorum.lineage();
+        boolean isEarlierGeneration = lineage.present().history() != quorum.cluster();
         if (isEarlierGeneration) {
             return voters;
         }
-        Optional<Break> replacing = SecondLogs.replacing(analysis);
+        Optional<Break> replacing = quorum.replacedBy();
         if (replacing.isPresent()) {
             return withOnly(voters, new Proviso.Until(replacing.get()));
         }
@@ -43,7 +43,8 @@ record LogInUse(Analysis analysis) {
     /** If it is open which log is in use, the voters are only known where all of those logs have the same. */
     private Committed inEitherLog(Committed voters, Break doubt) {
         Set<List<Integer>> candidates = new LinkedHashSet<>(voters.candidates());
-        Stream.concat(analysis.generations().stream(), analysis.neighbours().stream()).map(Analysis::cluster)
+        Stream.concat(quorum.lineage().generations().stream(), quorum.neighbours().stream().map(Lineage::present))
+            .map(Generation::history)
             .flatMap(other -> doubt.sources().stream().flatMap(name -> other.copy(name).stream()))
             .forEach(copy -> candidates.add(lastVotersOf(copy)));
         Proviso either = new Proviso.EitherLog(doubt, candidates.stream().filter(ids -> !ids.isEmpty()).toList());

@@ -3,7 +3,7 @@ package kraftaudit.audit.moment;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.QuorumChange;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.watermarks.Stall;
@@ -12,19 +12,20 @@ import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * Finds the voter change that a leader had written, but not committed.
  *
  * @param discarded the changes that are known to be lost. Text logs can show that where the proofs do not
  */
-record PendingChanges(Watermarks watermarks, Analysis analysis, List<DiscardedChange> discarded) {
+record PendingChanges(Watermarks watermarks, QuorumEvidence quorum, List<QuorumChange> discarded) {
     /**
      * The change that a leader had written at this high watermark. If a change at offset 46 stalled, the high watermark stayed at
      * 46 while the log ended at 47 or later. Once the stall is over, the higher high watermarks are ordinary ones.
      */
     Optional<Change> at(long highWatermark, VoterAnswer voters) {
-        Optional<Stall> stall = Stalls.of(analysis).atHighWatermark(highWatermark).filter(any -> voters.branch().isMain());
+        Optional<Stall> stall = Stalls.of(quorum).atHighWatermark(highWatermark).filter(any -> voters.branch().isMain());
         if (stall.isPresent()) {
             return stall.map(Change::of);
         }
@@ -40,7 +41,7 @@ record PendingChanges(Watermarks watermarks, Analysis analysis, List<DiscardedCh
     }
 
     private boolean isDiscarded(VoterSpan span) {
-        return span.record().filter(record -> discarded.stream().anyMatch(change -> change.offset() == record.offset()
+        return span.record().filter(record -> discarded.stream().anyMatch(change -> change.place() == record.offset()
             && change.epoch().equals(OptionalInt.of(record.epoch())))).isPresent();
     }
 
@@ -52,7 +53,7 @@ record PendingChanges(Watermarks watermarks, Analysis analysis, List<DiscardedCh
     private Optional<VoterAnswer> appendedAt(long highWatermark) {
         Optional<Branch> tail = watermarks.tail(highWatermark);
         if (tail.isPresent()) {
-            return Watermarks.of(analysis, tail.get()).evenIfLost(tail.get().held().endBelow(highWatermark));
+            return Watermarks.of(quorum, tail.get()).evenIfLost(tail.get().held().endBelow(highWatermark));
         }
         return watermarks.at(highWatermark)
             .flatMap(committed -> watermarks.evenIfLost(committed.lastAppended(highWatermark) + 1));

@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
-import kraftaudit.audit.stalls.StallOutages;
+import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.timing.CommitTimes;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.timing.WrittenChange;
@@ -28,6 +27,7 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * The answer for the end of a branch. It has the voters at the end of the committed log, which {@link ChangeVerdicts} finds. The
@@ -35,7 +35,7 @@ import kraftaudit.replay.copy.VoterSet;
  */
 final class Present {
     private final BranchHistory history;
-    private final Analysis analysis;
+    private final QuorumEvidence quorum;
     private final CaptureHistory cluster;
     private final Branch branch;
     private final ChangeVerdicts verdicts;
@@ -44,8 +44,8 @@ final class Present {
 
     Present(BranchHistory history) {
         this.history = history;
-        analysis = history.analysis();
-        cluster = analysis.cluster();
+        quorum = history.quorum();
+        cluster = quorum.cluster();
         branch = history.branch();
         verdicts = history.watermarks().verdicts();
         committedEnd = verdicts.endOfPresentVoters();
@@ -59,7 +59,7 @@ final class Present {
         Optional<Change> change = verdicts.ongoingStall().map(Change::of).or(() -> open.stream().reduce((earlier, last) -> last));
         Committed voters = committed.flatMap(VoterAnswer::ids).isPresent() ? known(committed.get(), open)
             : unknown(committed, written);
-        HighWatermark range = HighWatermark.of(CommitTimes.of(analysis, branch).present(), branch.exposedEnd(), logEnd);
+        HighWatermark range = HighWatermark.of(CommitTimes.of(quorum, branch).present(), branch.exposedEnd(), logEnd);
         return new QuorumAnswer(Asked.PRESENT, Optional.of(branch), voters, change,
             written.flatMap(VoterAnswer::ids), history.leaderOf(Leaders.latestEpoch(cluster, branch)), range,
             history.clusterIdCheck(range.atMost()));
@@ -117,7 +117,7 @@ final class Present {
             voters = voters.or(later);
         }
         // After a restore, a wipe or a clone, this need not be the log that the cluster uses.
-        return new LogInUse(analysis).qualify(voters);
+        return new LogInUse(quorum).qualify(voters);
     }
 
     /** As in the tables, other nodes are the voters from the end of the interval of their change. */
@@ -132,10 +132,10 @@ final class Present {
         if (!changesNodes) {
             return voters.inEffectBy(written);
         }
-        TookEffect effect = CommitTimes.of(analysis, branch)
+        TookEffect effect = CommitTimes.of(quorum, branch)
             .intervalOf(WrittenChange.of(record.get(), span.voters().orElseThrow()));
         boolean hadStalled = branch.isMain()
-            && StallOutages.of(analysis.whole()).stream().anyMatch(stall -> stall.record().equals(record.get()));
+            && Stalls.of(quorum).outages().stream().anyMatch(stall -> stall.record().equals(record.get()));
         return voters.inEffectBy(effect.until().orElse(effect.from().orElse(written)))
             .with(hadStalled ? List.of(new Proviso.AfterStall(effect, written)) : List.of());
     }

@@ -4,27 +4,29 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.timing.CommitTimes;
 import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * Answers for the moments of one generation of a cluster. A question can have an answer in several branches of the log, as it
  * does after a split. The main branch comes first.
  */
 public final class QuorumHistory {
-    private final Analysis analysis;
+    private final QuorumEvidence quorum;
     private final List<BranchHistory> branches;
 
-    /** @param report with the findings of the rules about the cluster id */
-    public QuorumHistory(ClusterReport report, List<DiscardedChange> lost) {
-        analysis = report.analysis();
-        branches = report.cluster().branches().stream().map(branch -> new BranchHistory(report, branch, lost)).toList();
+    private QuorumHistory(QuorumEvidence quorum) {
+        this.quorum = quorum;
+        branches = quorum.cluster().branches().stream().map(branch -> new BranchHistory(quorum, branch)).toList();
+    }
+
+    /** Worked out once for each log. */
+    public static QuorumHistory of(QuorumEvidence quorum) {
+        return quorum.derived(QuorumHistory.class, QuorumHistory::new);
     }
 
     /** The last committed voters. */
@@ -37,7 +39,7 @@ public final class QuorumHistory {
 
     /** The same in one branch, for the other side of a split. */
     public QuorumAnswer present(Branch branch) {
-        return new Present(branches.get(analysis.cluster().branches().indexOf(branch))).answer();
+        return new Present(branches.get(quorum.cluster().branches().indexOf(branch))).answer();
     }
 
     /** Empty beyond the end of the log, and where the record below the high watermark was lost. */
@@ -54,7 +56,7 @@ public final class QuorumHistory {
         if (branches.isEmpty()) {
             return List.of(QuorumAnswer.unknown(Asked.TIME, Optional.empty(), Certainty.UNKNOWN, Proviso.Plain.NO_LOG));
         }
-        if (Generations.isUndone(analysis, time)) {
+        if (quorum.isUndone(time)) {
             return List.of(notExamined(Outside.UNDONE));
         }
         List<QuorumAnswer> answers = new ArrayList<>();
@@ -78,11 +80,11 @@ public final class QuorumHistory {
         if (branch.silentEndAt(time).isPresent()) {
             return Optional.empty();
         }
-        long behind = CommitTimes.of(analysis, branch.branch()).skewAt(time).behind();
+        long behind = CommitTimes.of(quorum, branch.branch()).skewAt(time).behind();
         return branch.watermarks().logEnds().outside(time - behind).filter(Outside.AFTER::equals);
     }
 
     private QuorumAnswer notExamined(Outside where) {
-        return QuorumAnswer.unknown(Asked.TIME, analysis.cluster().main(), Certainty.NOT_EXAMINED, new Proviso.NoRecords(where));
+        return QuorumAnswer.unknown(Asked.TIME, quorum.cluster().main(), Certainty.NOT_EXAMINED, new Proviso.NoRecords(where));
     }
 }

@@ -25,7 +25,7 @@ public record AskedFor(OptionalLong highWatermark, List<QuorumAnswer> then) {
 
     /** @param highWatermark where the main branch ended then, or one within the gap that has the time */
     public static AskedFor time(ClusterReport generation, long time, long highWatermark) throws IOException {
-        List<QuorumAnswer> then = QuorumAnswers.of(generation).atTime(time);
+        List<QuorumAnswer> then = QuorumHistory.of(generation.analysis().quorum()).atTime(time);
         Branch main = generation.cluster().main().orElseThrow();
         Optional<QuorumAnswer> onMain = then.stream().filter(answer -> answer.isOn(main)).findFirst();
         Optional<Outside> outside = onMain.flatMap(QuorumAnswer::outside);
@@ -43,7 +43,7 @@ public record AskedFor(OptionalLong highWatermark, List<QuorumAnswer> then) {
             return then.stream().filter(answer -> answer.branch().filter(report.cluster().branches()::contains).isPresent())
                 .toList();
         }
-        QuorumHistory history = QuorumAnswers.of(report);
+        QuorumHistory history = QuorumHistory.of(report.analysis().quorum());
         return highWatermark.isPresent() ? history.atHighWatermark(highWatermark.getAsLong()) : List.of(history.present());
     }
 

@@ -109,7 +109,7 @@ public final class BreakFindings {
             return assessment.needs(Action.of(type, "Copy all controllers again, with their server.log from that "
                 + "time, and repeat the audit with the old and the new copies."));
         }
-        boolean hasOwnAdvice = SecondLogs.family(analysis).flatMap(one -> SecondLogs.replacing(one).stream())
+        boolean hasOwnAdvice = SecondLogs.family(analysis).flatMap(one -> one.quorum().replacedBy().stream())
             .anyMatch(event::equals);
         if (assessment.urgency() == Urgency.OVER || !event.kind().isSuccession() || hasOwnAdvice) {
             return assessment;

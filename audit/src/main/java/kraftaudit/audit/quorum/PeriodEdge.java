@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.timing.TimeBasis;
 
@@ -32,7 +33,7 @@ public record PeriodEdge(boolean isEnd, QuorumAnswer answer, Optional<List<Integ
             return Optional.empty();
         }
         try {
-            return QuorumAnswers.of(table.cluster()).atTime(time.getAsLong()).stream().findFirst()
+            return QuorumHistory.of(table.cluster().analysis().quorum()).atTime(time.getAsLong()).stream().findFirst()
                 .filter(answer -> !answer.committed().candidates().isEmpty())
                 .map(answer -> new PeriodEdge(isEnd, answer, row.facts().get().voters().ids()));
         } catch (IOException gone) {

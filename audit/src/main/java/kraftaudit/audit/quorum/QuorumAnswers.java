@@ -5,10 +5,8 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.QuorumAt;
-import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.Committed;
 import kraftaudit.audit.moment.Proviso;
@@ -17,15 +15,11 @@ import kraftaudit.audit.moment.QuorumAnswer.Leadership;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.replay.Branch;
 
-/** Connects the list of voter changes and the released types with {@link QuorumHistory}, which uses neither. */
+/** Turns the answers of {@link QuorumHistory} into the values of the library. */
 public final class QuorumAnswers {
     private static final DateTimeFormatter WITH_MILLIS = new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
 
     private QuorumAnswers() {
-    }
-
-    public static QuorumHistory of(ClusterReport report) {
-        return Reconfigurations.historyOf(report);
     }
 
     /** The same answer for the library and for JSON. */

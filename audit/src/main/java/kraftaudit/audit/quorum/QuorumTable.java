@@ -23,6 +23,7 @@ import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.controllers.Controllers;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.Committed;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.rows.CheckedLog;
 import kraftaudit.audit.quorum.rows.ClusterIdNow;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -140,7 +141,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
     /** The stall of a change of any generation, if it had one or is still in it. */
     public Optional<Stall> stallOf(Reconfiguration change) {
         QuorumTable own = earlier.stream().filter(part -> part.changes.contains(change)).findFirst().orElse(this);
-        return Stalls.of(own.cluster.analysis()).of(change.offset(), change.epoch());
+        return Stalls.of(own.cluster.analysis().quorum()).of(change.offset(), change.epoch());
     }
 
     /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */
@@ -151,7 +152,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
 
     /** The voters that such nodes were given. Empty once a node has run, and if the files do not name them. */
     public Optional<VoterAnswer> formattedVoters() {
-        return formatted().flatMap(now -> Watermarks.at(cluster.analysis(), 0).stream().findFirst())
+        return formatted().flatMap(now -> Watermarks.at(cluster.analysis().quorum(), 0).stream().findFirst())
             .filter(answer -> answer.ids().isPresent());
     }
 
@@ -233,16 +234,16 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             return Optional.empty();
         }
         // kraft.version never falls, so a quorum that is static after the gap was static within it.
-        return Watermarks.of(cluster.analysis(), main).at(main.held().atOrAbove(missing).baseOffset() + 1)
+        return Watermarks.of(cluster.analysis().quorum(), main).at(main.held().atOrAbove(missing).baseOffset() + 1)
             .filter(VoterAnswer::isElected);
     }
 
     /** The same, or the last committed voters for a time after the log in which nothing was committed. */
     public Optional<VoterAnswer> votersWithoutRecords(QuorumRow row) {
-        if (row.place() != Place.AFTER_LOG || row.until() <= 0 || row.until() - 1 > SilentEnd.until(cluster.analysis())) {
+        if (row.place() != Place.AFTER_LOG || row.until() <= 0 || row.until() - 1 > SilentEnd.until(cluster.analysis().quorum())) {
             return votersAcross(row);
         }
-        Committed last = QuorumAnswers.of(cluster).present().committed();
+        Committed last = QuorumHistory.of(cluster.analysis().quorum()).present().committed();
         return last.source().filter(any -> last.certainty().isCommitted());
     }
 

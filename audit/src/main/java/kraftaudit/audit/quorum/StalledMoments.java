@@ -27,10 +27,10 @@ public final class StalledMoments {
     public static Optional<Stall> at(Analysis analysis, Moment moment) throws IOException {
         CaptureHistory cluster = analysis.cluster();
         if (moment.equals(Moment.END)) {
-            return ChangeVerdicts.ongoingStall(analysis);
+            return ChangeVerdicts.ongoingStall(analysis.quorum());
         }
         OptionalLong time = lastMillisecond(cluster, moment);
-        return time.isEmpty() ? Optional.empty() : Stalls.of(analysis).at(moment.highWatermark(cluster), time.getAsLong());
+        return time.isEmpty() ? Optional.empty() : Stalls.of(analysis.quorum()).at(moment.highWatermark(cluster), time.getAsLong());
     }
 
     /**
@@ -45,14 +45,14 @@ public final class StalledMoments {
             return OptionalLong.empty();
         }
         long logEnd = moment.highWatermark(cluster);
-        long uncommitted = ChangeVerdicts.ofMain(analysis).orElseThrow().firstUncommitted();
+        long uncommitted = ChangeVerdicts.ofMain(analysis.quorum()).orElseThrow().firstUncommitted();
         if (uncommitted < logEnd || time.isEmpty()) {
             return uncommitted < logEnd ? OptionalLong.of(uncommitted) : OptionalLong.empty();
         }
         Branch main = cluster.main().get();
         Cause last = main.state().voters().at(logEnd - 1).cause();
         boolean isOpen = last.kind() == Cause.Kind.RECORD && last.offset() >= ChangeVerdicts.FIRST_BATCH_END
-            && CommitTimes.of(analysis, main).at(time.getAsLong()).atLeast() <= last.offset();
+            && CommitTimes.of(analysis.quorum(), main).at(time.getAsLong()).atLeast() <= last.offset();
         return isOpen ? OptionalLong.of(last.offset()) : OptionalLong.empty();
     }
 

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.BeyondCopies;
 import kraftaudit.audit.answers.Copies;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.diagnosis.StaleNodes;
 import kraftaudit.audit.logs.trouble.UnreadLog;
 import kraftaudit.audit.repair.KeptLog;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
@@ -100,7 +100,7 @@ final class Losses {
 
     /** Whether a later leader is none of the voters known here: then the log went on, and changed them. */
     private boolean hasUnknownLeader(List<VoterSet> sets) {
-        return cluster.copies().stream().flatMap(copy -> Leader.named(copy).stream())
+        return cluster.copies().stream().flatMap(copy -> Leaders.named(copy).stream())
             .anyMatch(leader -> leader.epoch() > kept.lastEpoch() && sets.stream().noneMatch(set -> set.hasId(leader.id())));
     }
 
@@ -135,10 +135,10 @@ final class Losses {
     private boolean isOlderThanItsNode(CopyHistory copy) {
         int last = Math.max(copy.held().lastEpoch().orElse(-1),
             copy.checkpoints().stream().mapToInt(checkpoint -> checkpoint.id().epoch()).max().orElse(-1));
-        boolean led = cluster.copies().stream().flatMap(other -> Leader.named(other).stream())
+        boolean led = cluster.copies().stream().flatMap(other -> Leaders.named(other).stream())
             .anyMatch(leader -> leader.epoch() > last && copy.id().nodeId().equals(OptionalInt.of(leader.id())));
         boolean followed = BeyondCopies.leader(cluster, recovery).filter(leader -> recovery.majorityHere()
-            && Leader.named(copy).filter(named -> named.epoch() == leader.epoch()).isPresent()).isPresent();
+            && Leaders.named(copy).filter(named -> named.epoch() == leader.epoch()).isPresent()).isPresent();
         return led || followed || copy.scan().leaderEpochs().flatMap(file -> file.value()).stream()
             .flatMap(epochs -> epochs.starts().stream()).anyMatch(start -> start.epoch() > last);
     }

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.MetadataVersions;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.rules.ClusterIdRecords;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -175,7 +176,7 @@ final class ClusterText {
     }
 
     private static String leaders(CaptureHistory cluster, Branch branch) {
-        List<Leader> changes = List.copyOf(new TreeMap<>(Leader.all(cluster, branch)).values());
+        List<Leader> changes = List.copyOf(new TreeMap<>(Leaders.all(cluster, branch)).values());
         if (changes.isEmpty()) {
             return "none recorded";
         }

@@ -8,7 +8,6 @@ import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
@@ -19,7 +18,7 @@ final class DescribedMoment {
     }
 
     static QuorumAnswer of(Described described, Description answer) {
-        QuorumHistory history = QuorumAnswers.of(described.report());
+        QuorumHistory history = QuorumHistory.of(described.report().analysis().quorum());
         Branch branch = branch(described.cluster(), answer);
         if (!described.ofTime() && answer.asked().isEmpty()) {
             return history.present(branch);

@@ -268,7 +268,7 @@ public final class Documents {
         if (standing.isEmpty() && at.isPresent() && input.clusters().size() == 1) {
             Analysis analysis = input.analyses().get(0);
             standing = analysis.cluster().branches().stream()
-                .flatMap(branch -> Watermarks.of(analysis, branch).at(at.getAsLong()).stream()).findFirst().map(asked::standing);
+                .flatMap(branch -> Watermarks.of(analysis.quorum(), branch).at(at.getAsLong()).stream()).findFirst().map(asked::standing);
         }
         return new VotersDocument(SCHEMA_VERSION, Product.THIS, asked.isBeyondRows() ? OptionalLong.empty() : at,
             voters(input, at, asked::on).clusters(), standing.map(Standing::word));

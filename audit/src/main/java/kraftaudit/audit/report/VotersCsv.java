@@ -88,7 +88,7 @@ public final class VotersCsv {
         Predicate<VoterSpan> wanted, AskedFor asked) {
         CaptureHistory cluster = report.cluster();
         for (Branch branch : cluster.branches()) {
-            Watermarks watermarks = Watermarks.of(report.analysis(), branch);
+            Watermarks watermarks = Watermarks.of(report.analysis().quorum(), branch);
             SpanChecks checks = new SpanChecks(report, branch);
             for (VoterSpan span : watermarks.table().rows(at.apply(branch)).stream().filter(wanted).toList()) {
                 long highWatermark = at.apply(branch).orElse(span.from());

@@ -127,7 +127,7 @@ final class BranchRules {
     }
 
     private static Optional<Assessment> wiped(Analysis analysis) {
-        return SecondLogs.family(analysis).flatMap(one -> SecondLogs.replacing(one).stream()).findFirst()
+        return SecondLogs.family(analysis).flatMap(one -> one.quorum().replacedBy().stream()).findFirst()
             .map(wipe -> BreakFindings.about(wipe, Urgency.AT_RISK)
             .because(BreakFindings.stillHeld(wipe))
             .needs(Action.of(Action.Type.HOLD, "Do not start any node, and do not restart any broker: a new quorum overwrites "

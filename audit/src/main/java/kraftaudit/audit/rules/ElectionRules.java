@@ -15,7 +15,8 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
-import kraftaudit.audit.answers.Leader;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
@@ -57,7 +58,7 @@ final class ElectionRules {
                     + " elections left none"
                         + namedBy(by));
             } else if (epoch > recorded.last()) {
-                by.stream().flatMap(copy -> Leader.named(copy).stream()).findFirst().ifPresent(leader ->
+                by.stream().flatMap(copy -> Leaders.named(copy).stream()).findFirst().ifPresent(leader ->
                     verdict.undecided("what node " + leader.id() + " wrote as the leader of epoch " + epoch
                         + ", which only quorum-state remembers"));
             } else if (epoch > recorded.first() && epoch < recorded.last() && !recorded.contains(epoch)) {
@@ -97,7 +98,7 @@ final class ElectionRules {
     }
 
     private static String namedBy(List<CopyHistory> by) {
-        Set<Integer> leaders = by.stream().flatMap(r -> Leader.named(r).stream()).map(Leader::id)
+        Set<Integer> leaders = by.stream().flatMap(r -> Leaders.named(r).stream()).map(Leader::id)
             .collect(Collectors.toCollection(TreeSet::new));
         return "; quorum-state of " + by.stream().map(r -> r.id().name()).collect(Collectors.joining(", ")) + (leaders.isEmpty()
             ? " names no leader for it" : " knows leader "

@@ -24,11 +24,12 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Unread;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -183,7 +184,7 @@ public final class MissingFiles {
     private static Optional<Leader> ledLater(CaptureHistory cluster, CopyHistory copy) {
         int last = Math.max(copy.held().lastEpoch().orElse(-1),
             copy.checkpoints().stream().mapToInt(checkpoint -> checkpoint.id().epoch()).max().orElse(-1));
-        return cluster.main().stream().flatMap(main -> Leader.all(cluster, main).values().stream()
+        return cluster.main().stream().flatMap(main -> Leaders.all(cluster, main).values().stream()
             .filter(leader -> leader.epoch() > last && leader.offset().isPresent()
                 && copy.id().nodeId().equals(OptionalInt.of(leader.id())) && isDirectoryOf(leader, copy, main)
                 && !mayHaveTruncated(leader, copy, main)))

@@ -93,7 +93,7 @@ final class RegistrationRules {
 
     /** While its removal has stalled, a controller is still a committed voter. */
     private static boolean isKeptByStall(int node, ClusterInput input) {
-        return Stalls.of(input.analysis()).all().stream().anyMatch(stall -> stall.isOngoing() && stall.before().hasId(node));
+        return Stalls.of(input.analysis().quorum()).all().stream().anyMatch(stall -> stall.isOngoing() && stall.before().hasId(node));
     }
 
     private static void noVoter(Verdict verdict, Registrations.Registration controller, VoterSet voters) {
@@ -102,7 +102,7 @@ final class RegistrationRules {
             VersionRange range = controller.features().get(LogState.METADATA_VERSION);
             String holds = range == null ? "" : "; it supports metadata.version up to " + range.max()
                 + ", so an upgrade beyond that has to wait for it";
-            verdict.broken(controller.where(), controller.subject(), "",
+            verdict.broken(Where.of(controller), controller.subject(), "",
                 "is registered " + controller.source() + " but is not a voter" + holds);
         }
     }
@@ -126,7 +126,7 @@ final class RegistrationRules {
                         }
                     }
                     if (!differences.isEmpty()) {
-                        verdict.broken(NOTE, registered.where(), "voter " + voter.id(),
+                        verdict.broken(NOTE, Where.of(registered), "voter " + voter.id(),
                             voter.endpoints().stream().map(Endpoint::toString)
                             .collect(Collectors.joining(", ")) + ", as in the voters of offset " + end.voters().record().offset(),
                             "registered " + registered.source() + " with " + String.join(", ", differences), looks);
@@ -175,7 +175,7 @@ final class RegistrationRules {
                 }
                 levels.forEach((feature, inForce) -> Optional.ofNullable(node.features().get(feature))
                     .flatMap(range -> inForce.unsupported(node, range))
-                    .ifPresent(level -> verdict.brokenBy(List.of(node.node()), node.where(), node.subject(),
+                    .ifPresent(level -> verdict.brokenBy(List.of(node.node()), Where.of(node), node.subject(),
                     "support of " + feature + " " + level.value().orElseThrow()
                         + ", in force from offset " + level.offset() + " on", "registered " + node.source() + " with support of "
                         + node.features().get(feature).min() + " to " + node.features().get(feature).max())));
@@ -227,7 +227,7 @@ final class RegistrationRules {
             int max = node.features().get(LogState.METADATA_VERSION).max();
             boolean below = end.level().filter(level -> level > max).isPresent();
             if (max < highest && !below) {
-                verdict.broken(NOTE, node.where(), node.subject(), "",
+                verdict.broken(NOTE, Where.of(node), node.subject(), "",
                     "registered " + node.source() + ", it supports metadata.version " + max
                     + " at most, others up to " + highest + ": it prevents an upgrade",
                     List.of(Assessment.worthALook(VersionRange.class, max, node.node(), IncidentWords.sentence(node.subject()

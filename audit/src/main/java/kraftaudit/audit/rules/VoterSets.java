@@ -10,13 +10,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Where;
-import kraftaudit.audit.answers.Leader;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -46,7 +47,7 @@ final class VoterSets {
         List<Recorded> sets = new ArrayList<>();
         Set<VoterSet> seen = new LinkedHashSet<>();
         for (ClusterInput.Own own : input.lineages()) {
-            Map<Integer, Leader> leaders = Leader.all(input.cluster(), own.branch());
+            Map<Integer, Leader> leaders = Leaders.all(input.cluster(), own.branch());
             for (Step<VoterSet> step : own.branch().state().voters().steps()) {
                 if (step.value().isPresent() && own.has(step.offset())) {
                     Cause record = step.record();

@@ -99,7 +99,7 @@ public record Releases(List<Release> possible) {
         if (analysis.cluster().main().isEmpty() || isConfluentServer(analysis)) {
             return Stream.empty();
         }
-        return Registrations.of(analysis).current().stream().filter(registration -> registration.node() == node)
+        return Registrations.of(analysis.quorum()).current().stream().filter(registration -> registration.node() == node)
             .flatMap(registration -> Stream.ofNullable(registration.features().get(LogState.METADATA_VERSION)))
             .flatMap(range -> KnownReleases.withHighestLevel(range.max()).stream());
     }

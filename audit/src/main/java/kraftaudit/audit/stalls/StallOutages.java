@@ -9,17 +9,12 @@ import kraftaudit.replay.nodes.Interval;
 
 /** Connects stalls with the incidents of the metadata log. A stall is an outage whether or not its leader resigned. */
 public final class StallOutages {
-    /** A shorter wait is not worth an incident. Kafka's default session of a broker lasts nine seconds. */
-    private static final long SHORTEST_MS = 5000;
-
     private StallOutages() {
     }
 
     /** The stalls that count as outages, and overlap the period of the analysis. */
     public static List<Stall> of(Analysis analysis) {
-        return Stalls.of(analysis).all().stream()
-            .filter(stall -> stall.isOngoing() || stall.sign() == Stall.Sign.STEPPED_DOWN || stall.lasted() >= SHORTEST_MS)
-            .filter(stall -> during(stall).overlaps(analysis.times())).toList();
+        return Stalls.of(analysis.quorum()).outages().stream().filter(stall -> during(stall).overlaps(analysis.times())).toList();
     }
 
     public static Interval during(Stall stall) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.timing.CommitTimes;
 import kraftaudit.audit.timing.SilentEnd;
 import kraftaudit.audit.timing.TookEffect;
@@ -21,34 +20,38 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * The voter changes of the main branch that have stalled, now or earlier. A stall is an upper bound of the high watermark that
  * outlasts a healthy wait.
  */
 public final class Stalls {
+    /** A shorter wait is not worth an incident. Kafka's default session of a broker lasts nine seconds. */
+    private static final long SHORTEST_OUTAGE_MS = 5000;
+
     /** By the offset of the record. */
     private final NavigableMap<Long, Stall> stalls = new TreeMap<>();
 
-    private Stalls(Analysis analysis) {
-        for (Branch main : analysis.cluster().main().stream().toList()) {
-            ChangeVerdicts verdicts = Watermarks.of(analysis, main).verdicts();
+    private Stalls(QuorumEvidence quorum) {
+        for (Branch main : quorum.cluster().main().stream().toList()) {
+            ChangeVerdicts verdicts = Watermarks.of(quorum, main).verdicts();
             List<Step<VoterSet>> steps = main.state().voters().steps();
             // Only text logs show a stall that has ended.
-            for (int i = 1; i < steps.size() && !analysis.textLogs().nodes().isEmpty(); i++) {
+            for (int i = 1; i < steps.size() && !quorum.textLogs().nodes().isEmpty(); i++) {
                 Step<VoterSet> step = steps.get(i);
                 Optional<VoterSet> before = steps.get(i - 1).value();
                 if (step.cause().kind() == Cause.Kind.RECORD && step.value().isPresent() && before.isPresent()) {
-                    earlier(step, before.get(), verdicts, CommitTimes.of(analysis, main)).ifPresent(this::add);
+                    earlier(step, before.get(), verdicts, CommitTimes.of(quorum, main)).ifPresent(this::add);
                 }
             }
-            verdicts.ongoingStall().ifPresent(stall -> add(stall.lastingUntil(SilentEnd.shownUntil(analysis))));
+            verdicts.ongoingStall().ifPresent(stall -> add(stall.lastingUntil(SilentEnd.shownUntil(quorum))));
         }
     }
 
-    /** Worked out once for each analysis. */
-    public static Stalls of(Analysis analysis) {
-        return analysis.derived(Stalls.class, Stalls::new);
+    /** Worked out once for each log. */
+    public static Stalls of(QuorumEvidence quorum) {
+        return quorum.derived(Stalls.class, Stalls::new);
     }
 
     private void add(Stall stall) {
@@ -87,9 +90,9 @@ public final class Stalls {
     }
 
     /** The voters that completed the majority at the end of a stall. */
-    public static List<CommitTimes.LateVoter> lateVoters(Analysis analysis, Stall stall) {
+    public static List<CommitTimes.LateVoter> lateVoters(QuorumEvidence quorum, Stall stall) {
         return stall.isOngoing() ? List.of()
-            : lateVoters(CommitTimes.of(analysis, analysis.cluster().main().orElseThrow()), stall);
+            : lateVoters(CommitTimes.of(quorum, quorum.cluster().main().orElseThrow()), stall);
     }
 
     private static List<CommitTimes.LateVoter> lateVoters(CommitTimes times, Stall stall) {
@@ -99,6 +102,13 @@ public final class Stalls {
     /** In the order of the log. */
     public List<Stall> all() {
         return List.copyOf(stalls.values());
+    }
+
+    /** Those that count as outages, whether or not their leader resigned. */
+    public List<Stall> outages() {
+        return stalls.values().stream()
+            .filter(stall -> stall.isOngoing() || stall.sign() == Stall.Sign.STEPPED_DOWN || stall.lasted() >= SHORTEST_OUTAGE_MS)
+            .toList();
     }
 
     /** The stall of the voters record with an offset and an epoch. */

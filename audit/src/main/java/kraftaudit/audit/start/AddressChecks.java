@@ -91,7 +91,7 @@ final class AddressChecks {
 
     /** Whether any node has ever registered an address that is not a loopback address. */
     private static boolean spansHosts(Analysis analysis) {
-        return Registrations.of(analysis).all().stream()
+        return Registrations.of(analysis.quorum()).all().stream()
             .flatMap(node -> node.endpoints().stream()).anyMatch(address -> !LOOPBACK.matcher(address.toString()).matches());
     }
 

@@ -36,7 +36,7 @@ final class MisdirectedListeners {
         this.analysis = analysis;
         nodes = Nodes.of(analysis);
         settings = ClusterSettings.of(analysis).byId();
-        registered = analysis.cluster().main().map(any -> Registrations.of(analysis).current()).orElse(List.of());
+        registered = analysis.cluster().main().map(any -> Registrations.of(analysis.quorum()).current()).orElse(List.of());
     }
 
     static List<Problem> of(Analysis analysis) {
@@ -121,7 +121,7 @@ final class MisdirectedListeners {
             .filter(any -> !ContainerNode.isLoopback(address.host()))
             .map(controller -> look(broker.node(), broker.subject() + " registered " + address + ", which is also the address "
                 + "of controller " + controller, "Only one listener can answer there, so check advertised.listeners.")
-                .at(broker.where()));
+                .at(Where.of(broker)));
     }
 
     private static Problem broken(NodeSettings node, String what, Action fix) {

@@ -111,7 +111,7 @@ public final class UpgradeChecks {
 
     private Stream<Registrations.Registration> registrations() {
         // Confluent Server registers levels of its own, whose meaning is not published.
-        return Releases.isConfluentServer(analysis) ? Stream.empty() : Registrations.of(analysis).current().stream();
+        return Releases.isConfluentServer(analysis) ? Stream.empty() : Registrations.of(analysis.quorum()).current().stream();
     }
 
     private static int supported(Registrations.Registration node) {

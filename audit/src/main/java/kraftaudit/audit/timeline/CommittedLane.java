@@ -56,7 +56,7 @@ final class CommittedLane {
             previousSet = set;
             previous = row.standing();
         }
-        long silent = SilentEnd.until(table.cluster().analysis());
+        long silent = SilentEnd.until(table.cluster().analysis().quorum());
         if (!bars.isEmpty() && silent > bars.get(bars.size() - 1).timestampTo()) {
             Item last = bars.remove(bars.size() - 1);
             bars.add(during(last, last.offsetTo(), last.timestampFrom(), silent));
@@ -71,7 +71,7 @@ final class CommittedLane {
     private static boolean hidesVoters(Break event, Analysis analysis) {
         long last = event.during().last() - 1;
         return event.kind() == Break.Kind.INTERLUDE || event.kind().isSuccession() && Clock.isUsable(event.undoneTime().first())
-            && (Generations.isUndone(analysis, last) || Generations.isOfEarlierLog(analysis, last));
+            && (analysis.quorum().isUndone(last) || Generations.isOfEarlierLog(analysis, last));
     }
 
     private static List<Item> withoutUndoneTime(Item bar, List<Break> breaks, Clock clock) {

@@ -120,8 +120,8 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
                 drops.add(drop(event, undone));
             }
         }
-        List<Stalled> stalls = Stalls.of(analysis).all().stream().map(stall -> stalled(stall, copied.log)).toList();
-        CommitTimes times = CommitTimes.of(analysis, analysis.cluster().main().orElseThrow());
+        List<Stalled> stalls = Stalls.of(analysis.quorum()).all().stream().map(stall -> stalled(stall, copied.log)).toList();
+        CommitTimes times = CommitTimes.of(analysis.quorum(), analysis.cluster().main().orElseThrow());
         return new LogChart(copied.log, times.bounds(), times.widestSkew().behind(), times.present().atLeast(), stalls, sides,
             drops);
     }

@@ -9,9 +9,10 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Locator;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -52,7 +53,7 @@ final class QuorumLanes {
         }
         List<Item> items = new ArrayList<>();
         // If the start of an epoch was cleaned away, quorum-state can still name its leader.
-        Map<Integer, Leader> known = Leader.all(history, branch);
+        Map<Integer, Leader> known = Leaders.all(history, branch);
         List<EpochRange> ranges = branch.held().ranges();
         long fork = branch.forkOffset().orElse(0);
         for (int i = 0; i < ranges.size(); i++) {

@@ -10,8 +10,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.reconfiguration.CheckedZones;
 import kraftaudit.audit.watermarks.Acknowledgements;
 import kraftaudit.audit.watermarks.Bounds;
@@ -20,7 +18,7 @@ import kraftaudit.audit.watermarks.Bounds.AtMost;
 import kraftaudit.audit.watermarks.Ceiling;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.CommitSign;
-import kraftaudit.audit.watermarks.Elected;
+import kraftaudit.audit.watermarks.Leader;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -36,6 +34,7 @@ import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.RaftMessage;
 import kraftaudit.replay.traces.VoterDisks;
@@ -45,27 +44,27 @@ import kraftaudit.replay.traces.VoterDisks;
  * log of one node. {@link ChangeBounds} has the bounds around a voter change, and {@link Terms} those between the changes.
  */
 public final class CommitTimes {
-    private final Analysis analysis;
+    private final QuorumEvidence quorum;
     private final Branch branch;
     private final ChangeVerdicts verdicts;
     private final RecordTimes records;
     private final List<Witness> witnesses = new ArrayList<>();
-    private final Map<Integer, Elected> leaders;
+    private final Map<Integer, Leader> leaders;
     private final LeaderClocks clocks;
     private final Map<OptionalInt, FetchTimeout> timeouts = new ConcurrentHashMap<>();
     /** The voter changes of this branch that were committed. */
     private final Set<WrittenChange> committed = new HashSet<>();
     private final Bounds bounds;
 
-    private CommitTimes(Analysis analysis, Branch branch) {
-        this.analysis = analysis;
+    private CommitTimes(QuorumEvidence quorum, Branch branch) {
+        this.quorum = quorum;
         this.branch = branch;
-        CaptureHistory cluster = analysis.cluster();
+        CaptureHistory cluster = quorum.cluster();
         LogClock clock = new LogClock(cluster, branch);
-        verdicts = Watermarks.of(analysis, branch).verdicts();
+        verdicts = Watermarks.of(quorum, branch).verdicts();
         records = new RecordTimes(branch, clock);
         // Two quorums use the same epochs and offsets, so a line could be about either.
-        for (NodeLog log : cluster.conflict() ? List.<NodeLog>of() : analysis.textLogs().nodes()) {
+        for (NodeLog log : cluster.conflict() ? List.<NodeLog>of() : quorum.textLogs().nodes()) {
             if (log.nodeId().isPresent()) {
                 int node = log.nodeId().getAsInt();
                 List<NodeLog.RaftLine> lines = linesOfThisLog(log, clock);
@@ -73,14 +72,14 @@ public final class CommitTimes {
                 witnesses.add(new Witness(node, lines, branch, records, nextFetches));
             }
         }
-        leaders = Leaders.all(analysis, branch);
+        leaders = Leaders.all(quorum, branch);
         clocks = new LeaderClocks(cluster, branch, witnesses, epoch -> leaderOf(OptionalInt.of(epoch)));
         bounds = readBounds();
     }
 
     private Bounds readBounds() {
         List<AtLeast> lower = new ArrayList<>(verdicts.present().lower());
-        lower.addAll(DatedProofs.bounds(analysis.cluster(), branch));
+        lower.addAll(DatedProofs.bounds(quorum.cluster(), branch));
         for (Witness witness : witnesses) {
             witness.commits(epoch -> leaderOf(OptionalInt.of(epoch)).equals(OptionalInt.of(witness.node()))).forEach(lower::add);
         }
@@ -103,7 +102,7 @@ public final class CommitTimes {
         }
         Bounds seen = new Bounds(lower.stream().filter(bound -> !bound.restsOn().isAssumed()).toList(), upper);
         ofCommitted.forEach(change -> lower.addAll(change.lower(seen)));
-        Terms terms = new Terms(analysis, branch, this, records);
+        Terms terms = new Terms(quorum, branch, this, records);
         terms.acknowledgedAtEnd().ifPresent(lower::add);
         return new Bounds(lower, upper, terms.all(), offsets);
     }
@@ -117,7 +116,7 @@ public final class CommitTimes {
             return Optional.empty();
         }
         boolean isLastWord = left.highWatermark() >= verdicts.present().atLeast() && branch.lastVoters()
-            .filter(voters -> new Ceiling(analysis.cluster(), branch).excludesLaterLeader(left.epoch(), lastRecord.getAsLong(),
+            .filter(voters -> new Ceiling(quorum.cluster(), branch).excludesLaterLeader(left.epoch(), lastRecord.getAsLong(),
                 voters)).isPresent();
         long until = isLastWord ? Bounds.END
             : Leaders.nextElection(branch, left.epoch()).map(RecordAt::timestamp).orElse(lastRecord.getAsLong());
@@ -125,16 +124,16 @@ public final class CommitTimes {
     }
 
     /** Worked out once for each branch. */
-    public static CommitTimes of(Analysis analysis, Branch branch) {
+    public static CommitTimes of(QuorumEvidence quorum, Branch branch) {
         record ByBranch(Map<Branch, CommitTimes> times) {
         }
-        return analysis.derived(ByBranch.class, whole -> new ByBranch(new ConcurrentHashMap<>())).times()
-            .computeIfAbsent(branch, first -> new CommitTimes(analysis.whole(), branch));
+        return quorum.derived(ByBranch.class, self -> new ByBranch(new ConcurrentHashMap<>())).times()
+            .computeIfAbsent(branch, first -> new CommitTimes(quorum, branch));
     }
 
     /** A restore or a wipe takes back what was logged about the offsets that it undid. */
     private List<NodeLog.RaftLine> linesOfThisLog(NodeLog log, LogClock clock) {
-        List<Break> breaks = Generations.of(analysis).breaks().stream().filter(event -> event.kind() != Break.Kind.SPLIT)
+        List<Break> breaks = quorum.generation().breaks().stream().filter(event -> event.kind() != Break.Kind.SPLIT)
             .toList();
         return CheckedZones.of(log, branch, clock).stream().filter(line -> line.message() instanceof RaftMessage.Break
             || breaks.stream().noneMatch(event -> isUndone(line, event))).toList();
@@ -162,12 +161,12 @@ public final class CommitTimes {
     /** The range of the high watermark at a time. If the clocks disagree, it allows for each of them. */
     public Bounds.Range at(long time) {
         Skew skew = skewAt(time);
-        return bounds.at(time - skew.behind(), time + skew.ahead(), Watermarks.of(analysis, branch).logEnds()::orZero);
+        return bounds.at(time - skew.behind(), time + skew.ahead(), Watermarks.of(quorum, branch).logEnds()::orZero);
     }
 
     /** The range at the end of the copies. It never includes a voter change that is not committed. */
     public Bounds.Range present() {
-        Watermarks watermarks = Watermarks.of(analysis, branch);
+        Watermarks watermarks = Watermarks.of(quorum, branch);
         Bounds.Range range = bounds.at(Bounds.END, Bounds.END,
             time -> time == Bounds.END ? Math.max(0, watermarks.end()) : watermarks.logEnds().orZero(time));
         long limit = Math.max(verdicts.present().atLeast(), verdicts.firstUncommitted());
@@ -242,7 +241,7 @@ public final class CommitTimes {
     }
 
     Optional<CommitSign.Acknowledged> acknowledgementsOf(WrittenChange change) {
-        return stepOf(change).flatMap(step -> Acknowledgements.of(analysis.cluster(), branch, step.cause(),
+        return stepOf(change).flatMap(step -> Acknowledgements.of(quorum.cluster(), branch, step.cause(),
             step.value().orElseThrow(), leaderOf(change.epoch())));
     }
 
@@ -254,7 +253,7 @@ public final class CommitTimes {
     }
 
     FetchTimeout timeoutOf(OptionalInt leader) {
-        return timeouts.computeIfAbsent(leader, first -> FetchTimeout.of(analysis, leader));
+        return timeouts.computeIfAbsent(leader, first -> FetchTimeout.of(quorum, leader));
     }
 
     Arrivals arrivalsOf(WrittenChange change) {
@@ -275,7 +274,7 @@ public final class CommitTimes {
     }
 
     private boolean hadNewDisk(Voter voter, long time) {
-        Series series = analysis.cluster().series();
+        Series series = quorum.cluster().series();
         return series.of(voter.id()).stream().filter(copy -> series.isCurrent(copy.id().name()))
             .anyMatch(copy -> !VoterDisks.isOf(voter, copy.id()) && EmptiedVoters.formatted(copy) < time);
     }

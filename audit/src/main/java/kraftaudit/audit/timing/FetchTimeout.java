@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.SettingValue;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.traces.RaftMessage;
 
 /**
@@ -26,17 +26,17 @@ public record FetchTimeout(long millis, boolean isAssumed) {
     private static final FetchTimeout GENEROUS = new FetchTimeout(30_000, true);
 
     /** The longest value that the leader has had. If that is unknown, the other controllers probably have the same. */
-    static FetchTimeout of(Analysis analysis, OptionalInt leader) {
-        OptionalLong own = longest(analysis, leader.stream().boxed().toList());
+    static FetchTimeout of(QuorumEvidence quorum, OptionalInt leader) {
+        OptionalLong own = longest(quorum, leader.stream().boxed().toList());
         if (own.isPresent()) {
             return new FetchTimeout(own.getAsLong(), false);
         }
-        Stream<Integer> configured = analysis.settings().entrySet().stream().filter(node -> node.getValue().isController())
+        Stream<Integer> configured = quorum.settings().entrySet().stream().filter(node -> node.getValue().isController())
             .map(Map.Entry::getKey);
-        Stream<Integer> voters = analysis.cluster().main().flatMap(Branch::lastVoters).stream()
+        Stream<Integer> voters = quorum.cluster().main().flatMap(Branch::lastVoters).stream()
             .flatMap(set -> set.ids().stream());
         List<Integer> others = Stream.concat(configured, voters).distinct().toList();
-        return longest(analysis, others).stream().mapToObj(millis -> new FetchTimeout(millis, true)).findFirst().orElse(GENEROUS);
+        return longest(quorum, others).stream().mapToObj(millis -> new FetchTimeout(millis, true)).findFirst().orElse(GENEROUS);
     }
 
     /** For the range of the high watermark between two voter changes. No verdict rests on this value. */
@@ -49,9 +49,9 @@ public record FetchTimeout(long millis, boolean isAssumed) {
         return millis * 3 / 2;
     }
 
-    private static OptionalLong longest(Analysis analysis, List<Integer> nodes) {
-        Map<Integer, ServerSettings> latest = analysis.settings();
-        List<NodeLog> logs = nodes.stream().flatMap(node -> analysis.textLogs().ofNode(node).stream()).toList();
+    private static OptionalLong longest(QuorumEvidence quorum, List<Integer> nodes) {
+        Map<Integer, ServerSettings> latest = quorum.settings();
+        List<NodeLog> logs = nodes.stream().flatMap(node -> quorum.textLogs().ofNode(node).stream()).toList();
         Stream<ServerSettings> logged = logs.stream().flatMap(log -> log.processes().stream())
             .flatMap(process -> process.settings().stream());
         Stream<Long> set = Stream.concat(nodes.stream().filter(latest::containsKey).map(latest::get), logged)

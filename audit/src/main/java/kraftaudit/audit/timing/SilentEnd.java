@@ -3,8 +3,6 @@ package kraftaudit.audit.timing;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.watermarks.LaterRecords;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.FileReading;
@@ -13,6 +11,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.traces.RaftMessage;
 
 /**
@@ -22,7 +21,7 @@ import kraftaudit.replay.traces.RaftMessage;
  * <p>Every commit needs a majority of the voters. So nothing was committed for as long as too few of them can have had a leader.
  */
 public final class SilentEnd {
-    private final Analysis analysis;
+    private final QuorumEvidence quorum;
     private final CaptureHistory cluster;
     private final Branch main;
     private final boolean assumesLateCopies;
@@ -31,33 +30,33 @@ public final class SilentEnd {
     private record Ends(long shown, long assumed) {
     }
 
-    private SilentEnd(Analysis analysis, Branch main, boolean assumesLateCopies) {
-        this.analysis = analysis;
+    private SilentEnd(QuorumEvidence quorum, Branch main, boolean assumesLateCopies) {
+        this.quorum = quorum;
         this.main = main;
         this.assumesLateCopies = assumesLateCopies;
-        cluster = analysis.cluster();
+        cluster = quorum.cluster();
     }
 
-    private static Ends ends(Analysis analysis) {
-        return analysis.derived(Ends.class, whole -> whole.cluster().main()
-            .map(main -> new Ends(new SilentEnd(whole, main, false).find(), new SilentEnd(whole, main, true).find()))
+    private static Ends ends(QuorumEvidence quorum) {
+        return quorum.derived(Ends.class, self -> self.cluster().main()
+            .map(main -> new Ends(new SilentEnd(self, main, false).find(), new SilentEnd(self, main, true).find()))
             .orElse(new Ends(-1, -1)));
     }
 
     /** In milliseconds since 1970; -1 if the files show no such time. */
-    public static long until(Analysis analysis) {
-        return ends(analysis).assumed();
+    public static long until(QuorumEvidence quorum) {
+        return ends(quorum).assumed();
     }
 
     /** The same without the assumption that stopped nodes were copied after the last line of any text log. */
-    public static long shownUntil(Analysis analysis) {
-        return ends(analysis).shown();
+    public static long shownUntil(QuorumEvidence quorum) {
+        return ends(quorum).shown();
     }
 
     private long find() {
         Optional<VoterSet> voters = main.lastVoters().filter(set -> !set.voters().isEmpty());
-        boolean isOnlyLog = !cluster.conflict() && Generations.of(analysis).endedBy().isEmpty()
-            && analysis.lineage().doubt().isEmpty();
+        boolean isOnlyLog = !cluster.conflict() && quorum.generation().endedBy().isEmpty()
+            && quorum.lineage().doubt().isEmpty();
         if (voters.isEmpty() || !isOnlyLog || LaterRecords.areLikely(cluster, voters)) {
             return -1;
         }
@@ -74,7 +73,7 @@ public final class SilentEnd {
     }
 
     private long withoutLeaderUntil(Voter voter) {
-        long logged = analysis.textLogs().ofNode(voter.id()).stream().mapToLong(this::withoutLeaderUntil).min().orElse(-1);
+        long logged = quorum.textLogs().ofNode(voter.id()).stream().mapToLong(this::withoutLeaderUntil).min().orElse(-1);
         boolean wasStopped = cluster.lacksFrom(voter).isPresent() && cluster.series().copiesOf(voter).stream()
             .allMatch(copy -> copy.held().lastEpoch().orElse(-1) <= lastEpoch());
         return wasStopped ? Math.max(logged, copied(voter)) : logged;
@@ -108,7 +107,7 @@ public final class SilentEnd {
         if (noted.isPresent() || !assumesLateCopies) {
             return noted.orElse(-1);
         }
-        return analysis.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent())
+        return quorum.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent())
             .flatMapToLong(log -> log.last().utc().stream()).max().orElse(-1);
     }
 

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.Bounds.Term;
@@ -23,6 +22,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.traces.ControllerRegistration;
 
 /** Finds the bounds that need no voter change and no text log: those of leaders that kept writing, and of their followers. */
@@ -30,7 +30,7 @@ final class Terms {
     /** The line of releases whose leaders resign without a majority. */
     private static final Release FIRST_THAT_RESIGNS = Release.parse("3.7").orElseThrow();
 
-    private final Analysis analysis;
+    private final QuorumEvidence quorum;
     private final Branch branch;
     private final CommitTimes evidence;
     private final RecordTimes records;
@@ -38,12 +38,12 @@ final class Terms {
     /** Every term asks for these, and each takes a pass over all epochs. */
     private final Map<CopyHistory, Long> heldEnds = new IdentityHashMap<>();
 
-    Terms(Analysis analysis, Branch branch, CommitTimes evidence, RecordTimes records) {
-        this.analysis = analysis;
+    Terms(QuorumEvidence quorum, Branch branch, CommitTimes evidence, RecordTimes records) {
+        this.quorum = quorum;
         this.branch = branch;
         this.evidence = evidence;
         this.records = records;
-        watermarks = Watermarks.of(analysis, branch);
+        watermarks = Watermarks.of(quorum, branch);
     }
 
     /** One for each stretch of the log that has the same leader and the same voters. */
@@ -103,7 +103,7 @@ final class Terms {
             return true;
         }
         long time = records.at(offset).orElse(-1);
-        return leader.stream().mapToObj(analysis.textLogs()::ofNode).flatMap(Collection::stream)
+        return leader.stream().mapToObj(quorum.textLogs()::ofNode).flatMap(Collection::stream)
             .flatMap(log -> log.processes().stream()).filter(process -> process.first().millis() <= time)
             .max(Comparator.comparing(KafkaProcess::first)).flatMap(KafkaProcess::release).flatMap(Release::parse)
             .filter(release -> release.isAtLeast(FIRST_THAT_RESIGNS)).isPresent();
@@ -160,6 +160,6 @@ final class Terms {
     }
 
     private Stream<CopyHistory> copiesOf(Voter voter) {
-        return analysis.cluster().series().copiesOf(voter).stream();
+        return quorum.cluster().series().copiesOf(voter).stream();
     }
 }

@@ -134,7 +134,7 @@ public final class KafkaTools {
         }
         List<Integer> up = ClusterEnd.of(analysis).nodes().stream()
             .filter(node -> node.state() == NodeEnd.State.UP && node.vote() != NodeEnd.Vote.NOT_SHOWN).map(NodeEnd::id).toList();
-        return Registrations.of(analysis).current().stream().filter(one -> one.controller() == controllers)
+        return Registrations.of(analysis.quorum()).current().stream().filter(one -> one.controller() == controllers)
             .filter(one -> one.endpoints().stream().noneMatch(endpoint -> endpoint.host().isEmpty()))
             .sorted(Comparator.comparing((Registrations.Registration one) -> !up.contains(one.node()))
                 .thenComparingInt(Registrations.Registration::node));

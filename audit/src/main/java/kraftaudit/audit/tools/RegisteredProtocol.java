@@ -32,7 +32,8 @@ record RegisteredProtocol(Optional<String> name) {
         if (analysis.cluster().main().isEmpty()) {
             return new RegisteredProtocol(Optional.empty());
         }
-        return analysis.derived(RegisteredProtocol.class, self -> new RegisteredProtocol(Registrations.of(self).current().stream()
+        return analysis.derived(RegisteredProtocol.class, self -> new RegisteredProtocol(Registrations.of(self.quorum())
+            .current().stream()
             .filter(Registration::controller).max(Comparator.comparingLong(Registration::from))
             .flatMap(newest -> self.cluster().copy(newest.copy()).flatMap(copy -> read(copy.scan(), newest.at())))));
     }

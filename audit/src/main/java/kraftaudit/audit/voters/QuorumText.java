@@ -21,8 +21,8 @@ import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.Committed;
 import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.AskedFor;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -140,7 +140,7 @@ public final class QuorumText {
     private void latest(QuorumTable table, List<QuorumAnswer> answers) {
         CommittedVoters latest = CommittedVoters.ofPresent(Generations.present(table.cluster().analysis()));
         boolean isProven = answers.stream().limit(1).anyMatch(answer -> answer.certainty().isCommitted());
-        Committed present = QuorumAnswers.of(table.cluster()).present().committed();
+        Committed present = QuorumHistory.of(table.cluster().analysis().quorum()).present().committed();
         if (!isProven || present.provisos().contains(Proviso.Plain.END_IS_MISSING)) {
             page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
         }
@@ -175,7 +175,7 @@ public final class QuorumText {
         cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main) + whose));
         if (at.isEmpty()) {
             // The first line has already named a stall that is ongoing.
-            Stalls.of(table.cluster().analysis()).all().stream().filter(stall -> !stall.isOngoing())
+            Stalls.of(table.cluster().analysis().quorum()).all().stream().filter(stall -> !stall.isOngoing())
                 .forEach(stall -> page.line(0, 2, StallWords.sentences(stall)));
         }
         for (Break event : table.breaks()) {
@@ -196,12 +196,12 @@ public final class QuorumText {
             page.line(0, 2, "The static voters of the next election are unknown, because " + fixed.source() + "."));
         // The answer at the top rests on the proof of the last committed voters.
         long asked = at.orElseGet(() -> table.committed().stream().mapToLong(CommittedSpan::first).max().orElse(0));
-        if (details && at.isEmpty() && Watermarks.at(table.cluster().analysis(), asked).stream()
+        if (details && at.isEmpty() && Watermarks.at(table.cluster().analysis().quorum(), asked).stream()
             .anyMatch(QuorumWords::isFinalButNotReached)) {
             page.line(0, 2, "These voters can no longer be lost, but no file shows that the high watermark reached "
                 + Names.number(asked) + ".");
         }
-        Stream<String> ofProof = Watermarks.at(table.cluster().analysis(), asked).stream()
+        Stream<String> ofProof = Watermarks.at(table.cluster().analysis().quorum(), asked).stream()
             .flatMap(one -> QuorumWords.assumes(one, asked).stream())
             .map(clause -> English.sentences(List.of(clause)) + ".");
         Stream.concat(askedFor.answers(table.cluster()).stream().flatMap(one -> AnswerWords.assumptions(one).stream()), ofProof)

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.watermarks.Bounds.AtLeast;
 import kraftaudit.audit.watermarks.Bounds.AtMost;
 import kraftaudit.audit.watermarks.Bounds.Basis;
@@ -19,6 +18,7 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * Reads from the {@link Bounds} what became of the voter changes of one branch. {@link CommitSigns} finds the lower bounds that
@@ -73,21 +73,21 @@ public final class ChangeVerdicts {
     }
 
     /** The verdicts of the main branch, which are worked out once; empty if no copy has a log. */
-    public static Optional<ChangeVerdicts> ofMain(Analysis analysis) {
-        return analysis.cluster().main().map(main -> Watermarks.of(analysis, main).verdicts());
+    public static Optional<ChangeVerdicts> ofMain(QuorumEvidence quorum) {
+        return quorum.cluster().main().map(main -> Watermarks.of(quorum, main).verdicts());
     }
 
-    /** The same for a history that has no analysis. */
+    /** The same without the lineage, which no verdict needs. */
     public static Optional<ChangeVerdicts> ofMain(CaptureHistory cluster) {
         return cluster.main().map(main -> new ChangeVerdicts(cluster, main));
     }
 
     /** The change that keeps the present high watermark of a cluster from moving. */
-    public static Optional<Stall> ongoingStall(Analysis analysis) {
-        return ofMain(analysis).flatMap(ChangeVerdicts::ongoingStall);
+    public static Optional<Stall> ongoingStall(QuorumEvidence quorum) {
+        return ofMain(quorum).flatMap(ChangeVerdicts::ongoingStall);
     }
 
-    /** The same for released methods that are given no analysis. */
+    /** The same without the lineage. */
     public static Optional<Stall> ongoingStall(CaptureHistory cluster) {
         return ofMain(cluster).flatMap(ChangeVerdicts::ongoingStall);
     }

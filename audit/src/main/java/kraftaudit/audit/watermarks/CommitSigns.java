@@ -64,7 +64,7 @@ final class CommitSigns {
         if (logged.isPresent()) {
             return Optional.of(new CommitSign.Logged(logged.get().highWatermark(), logged.get().line()));
         }
-        OptionalInt leader = Stream.ofNullable(Leaders.all(cluster, branch).get(record.epoch())).mapToInt(Elected::id)
+        OptionalInt leader = Stream.ofNullable(Leaders.all(cluster, branch).get(record.epoch())).mapToInt(Leader::id)
             .findFirst();
         return Acknowledgements.of(cluster, branch, record, change.voters(), leader).map(CommitSign.class::cast)
             .or(() -> loggedInLaterStall(record));

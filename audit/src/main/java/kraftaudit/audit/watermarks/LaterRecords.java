@@ -71,15 +71,15 @@ public final class LaterRecords {
      * The last leader, if only quorum-state remembers it and it may have committed records. It cannot have if too many voters
      * lack them, unless the logs are older than the files beside them, as that of the leader itself would be.
      */
-    public static Optional<Elected> leader(CaptureHistory history, Optional<VoterSet> voters) {
+    public static Optional<Leader> leader(CaptureHistory history, Optional<VoterSet> voters) {
         return history.copies().stream().flatMap(copy -> Leaders.named(copy).stream())
-            .max(Comparator.comparingInt(Elected::epoch)).filter(leader -> leader.epoch() > lastEpoch(history))
+            .max(Comparator.comparingInt(Leader::epoch)).filter(leader -> leader.epoch() > lastEpoch(history))
             .filter(leader -> voters.stream().allMatch(set -> mayHaveMajority(leader, set, history))
                 || history.copies().stream().anyMatch(copy -> copy.id().nodeId().equals(OptionalInt.of(leader.id()))));
     }
 
     /** If a follower's leader-epoch-checkpoint was not copied, nothing shows that it had none of the leader's records. */
-    private static boolean mayHaveMajority(Elected leader, VoterSet voters, CaptureHistory history) {
+    private static boolean mayHaveMajority(Leader leader, VoterSet voters, CaptureHistory history) {
         Predicate<CopyHistory> doubtful = copy -> copy.scan().leaderEpochs().flatMap(FileReading::value).isEmpty()
             && Leaders.named(copy).filter(named -> named.epoch() == leader.epoch()).isPresent();
         long mayHaveRecords = voters.voters().stream()

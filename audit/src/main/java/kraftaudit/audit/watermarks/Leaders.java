@@ -1,5 +1,6 @@
 package kraftaudit.audit.watermarks;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.RecordAt;
@@ -20,6 +20,7 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.traces.RaftMessage;
 
 /** Finds out who led each epoch of a branch. */
@@ -28,29 +29,39 @@ public final class Leaders {
     }
 
     /** By epoch. A LeaderChange record takes precedence over a quorum-state. */
-    public static Map<Integer, Elected> all(CaptureHistory history, Branch branch) {
-        Map<Integer, Elected> leaders = new HashMap<>();
+    public static Map<Integer, Leader> all(CaptureHistory history, Branch branch) {
+        Map<Integer, Leader> leaders = new HashMap<>();
         for (LogState.Sourced sourced : branch.state().events().of(Event.LeaderChange.class)) {
             Event.LeaderChange change = (Event.LeaderChange) sourced.event();
-            leaders.putIfAbsent(change.at().epoch(), new Elected(change.leaderId(), change.at().epoch(),
+            leaders.putIfAbsent(change.at().epoch(), new Leader(change.leaderId(), change.at().epoch(),
                 OptionalLong.of(change.at().offset()), change.at().timestamp(), sourced.copy(), change.at().place()));
         }
         history.copies().forEach(copy -> named(copy).ifPresent(leader -> leaders.putIfAbsent(leader.epoch(), leader)));
         return leaders;
     }
 
-    /** The same, with the nodes that logged that they led. */
-    public static Map<Integer, Elected> all(Analysis analysis, Branch branch) {
-        Map<Integer, Elected> leaders = all(analysis.cluster(), branch);
-        List<NodeLog> logs = analysis.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent()).toList();
-        if (logs.isEmpty() || analysis.cluster().conflict()) {
+    public static Optional<Leader> of(CaptureHistory history, Branch branch, int epoch) {
+        return Optional.ofNullable(all(history, branch).get(epoch));
+    }
+
+    /** The first leader of a later epoch that wrote to a branch. */
+    public static Optional<Leader> after(CaptureHistory history, Branch branch, int epoch) {
+        return all(history, branch).values().stream().filter(leader -> leader.epoch() > epoch && leader.offset().isPresent())
+            .min(Comparator.comparingInt(Leader::epoch));
+    }
+
+    /** Like {@link #all(CaptureHistory, Branch)}, with the nodes that logged that they led. */
+    public static Map<Integer, Leader> all(QuorumEvidence quorum, Branch branch) {
+        Map<Integer, Leader> leaders = all(quorum.cluster(), branch);
+        List<NodeLog> logs = quorum.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent()).toList();
+        if (logs.isEmpty() || quorum.cluster().conflict()) {
             return leaders;
         }
         for (NodeLog log : logs) {
             for (NodeLog.RaftLine line : log.raftLines()) {
                 if (line.message() instanceof RaftMessage.Entered led && led.leads() && !line.mayBeForged()
-                    && analysis.lineage().breaks().stream().allMatch(event -> leavesAlone(event, line))) {
-                    leaders.putIfAbsent(led.epoch(), new Elected(log.nodeId().getAsInt(), led.epoch(), OptionalLong.empty(), -1,
+                    && quorum.lineage().breaks().stream().allMatch(event -> leavesAlone(event, line))) {
+                    leaders.putIfAbsent(led.epoch(), new Leader(log.nodeId().getAsInt(), led.epoch(), OptionalLong.empty(), -1,
                         "", new Place(line.line().file(), 0, 0)));
                 }
             }
@@ -71,13 +82,13 @@ public final class Leaders {
     }
 
     /** The leader that a copy's quorum-state names. */
-    public static Optional<Elected> named(CopyHistory copy) {
+    public static Optional<Leader> named(CopyHistory copy) {
         Optional<QuorumState> state = copy.scan().quorumState().flatMap(FileReading::value);
         OptionalInt id = state.map(QuorumState::leaderId).orElse(OptionalInt.empty());
         if (id.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Elected(id.getAsInt(), state.get().leaderEpoch(), OptionalLong.empty(), -1, copy.id().name(),
+        return Optional.of(new Leader(id.getAsInt(), state.get().leaderEpoch(), OptionalLong.empty(), -1, copy.id().name(),
             new Place(copy.scan().quorumState().get().file().name(), 0, 0)));
     }
 
@@ -86,7 +97,7 @@ public final class Leaders {
         IntStream logs = history.branches().stream().filter(other -> other == branch
             || !isLost(history, other) && other.holders().stream().anyMatch(history.series()::isCurrent))
             .flatMapToInt(other -> other.held().lastEpoch().stream());
-        IntStream elected = history.series().current().stream().flatMap(node -> named(node).stream()).mapToInt(Elected::epoch);
+        IntStream elected = history.series().current().stream().flatMap(node -> named(node).stream()).mapToInt(Leader::epoch);
         IntStream known = history.conflict() ? branch.held().lastEpoch().stream() : IntStream.concat(logs, elected);
         IntStream proven = branch.proofs().stream().flatMapToInt(proof -> proof.epoch().stream());
         return IntStream.concat(known.filter(epoch -> !lacksCommitted(history, branch, epoch)), proven).max();

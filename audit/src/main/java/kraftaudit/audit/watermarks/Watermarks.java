@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
@@ -19,6 +18,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.traces.StaticList;
 
 /**
@@ -59,13 +59,13 @@ public final class Watermarks {
     }
 
     /** With what the lineage knows about two logs that contradict each other. It is worked out once for each branch. */
-    public static Watermarks of(Analysis analysis, Branch branch) {
+    public static Watermarks of(QuorumEvidence quorum, Branch branch) {
         record ByBranch(Map<Branch, Watermarks> all) {
         }
-        CaptureHistory cluster = analysis.cluster();
-        boolean isSuccession = cluster.conflict() && analysis.lineage().behindConflict(cluster).isPresent();
+        CaptureHistory cluster = quorum.cluster();
+        boolean isSuccession = cluster.conflict() && quorum.lineage().behindConflict(cluster).isPresent();
         Rivalry successor = branch.isMain() ? Rivalry.LATER_LOG : Rivalry.EARLIER_LOG;
-        return analysis.derived(ByBranch.class, whole -> new ByBranch(new ConcurrentHashMap<>())).all()
+        return quorum.derived(ByBranch.class, self -> new ByBranch(new ConcurrentHashMap<>())).all()
             .computeIfAbsent(branch, first -> new Watermarks(cluster, branch, isSuccession ? successor : Rivalry.SPLIT));
     }
 
@@ -83,8 +83,8 @@ public final class Watermarks {
     }
 
     /** The answers of all branches that reach a high watermark with records of their own, the main branch first. */
-    public static List<VoterAnswer> at(Analysis analysis, long highWatermark) {
-        return analysis.cluster().branches().stream().flatMap(branch -> of(analysis, branch).at(highWatermark).stream()).toList();
+    public static List<VoterAnswer> at(QuorumEvidence quorum, long highWatermark) {
+        return quorum.cluster().branches().stream().flatMap(branch -> of(quorum, branch).at(highWatermark).stream()).toList();
     }
 
     // ---- the committed voters ----

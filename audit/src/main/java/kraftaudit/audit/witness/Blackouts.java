@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.Ending;
@@ -13,6 +12,7 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.traces.RaftMessage;
 
 /**
@@ -25,39 +25,39 @@ public final class Blackouts {
     /** A node that finds another log than its own halts within this time. */
     private static final long HALTS_WITHIN_MS = 10_000;
 
-    private final Analysis analysis;
+    private final QuorumEvidence quorum;
     private final Branch main;
     private final Collected collected = new Collected();
 
-    private Blackouts(Analysis analysis, Branch main) {
-        this.analysis = analysis;
+    private Blackouts(QuorumEvidence quorum, Branch main) {
+        this.quorum = quorum;
         this.main = main;
     }
 
     /** The oldest first. A pause in which the copies show a restore, a wipe or a split hides nothing, and is left out. */
-    public static List<RiskyMoment.Blackout> of(Analysis analysis) {
+    public static List<RiskyMoment.Blackout> of(QuorumEvidence quorum) {
         record Found(List<RiskyMoment.Blackout> all) {
         }
-        return analysis.derived(Found.class, whole -> new Found(whole.cluster().main()
-            .map(main -> new Blackouts(whole, main).all()).orElse(List.of()))).all();
+        return quorum.derived(Found.class, self -> new Found(self.cluster().main()
+            .map(main -> new Blackouts(self, main).all()).orElse(List.of()))).all();
     }
 
     private List<RiskyMoment.Blackout> all() {
-        List<Handover> pauses = Handover.all(analysis.cluster(), main).stream()
+        List<Handover> pauses = Handover.all(quorum.cluster(), main).stream()
             .filter(handover -> !handover.isShorterThan(TWO_STARTS_MS) && !isExplained(handover.pause())).toList();
         if (pauses.isEmpty()) {
             return List.of();
         }
-        RegisteredProcesses registered = new RegisteredProcesses(analysis, main);
+        RegisteredProcesses registered = new RegisteredProcesses(quorum, main);
         return pauses.stream().map(pause -> new RiskyMoment.Blackout(pause, witnessOf(pause, registered))).toList();
     }
 
     private boolean isExplained(Interval time) {
-        return analysis.lineage().breaks().stream().anyMatch(event -> event.during().overlaps(time));
+        return quorum.lineage().breaks().stream().anyMatch(event -> event.during().overlaps(time));
     }
 
     private Optional<Witness> witnessOf(Handover pause, RegisteredProcesses registered) {
-        if (registered.anyRanThrough(pause) || analysis.textLogs().nodes().stream().anyMatch(node -> ranThrough(node, pause))) {
+        if (registered.anyRanThrough(pause) || quorum.textLogs().nodes().stream().anyMatch(node -> ranThrough(node, pause))) {
             return Optional.of(Witness.RUNNING_NODE);
         }
         return Optional.of(Witness.WATCHED_LOGS).filter(witness -> wasMajorityWatched(pause));
@@ -91,7 +91,7 @@ public final class Blackouts {
     }
 
     private boolean wasWatched(int node, Handover pause) {
-        List<CopyHistory> copies = analysis.cluster().series().of(node).stream().filter(this::isOnMain).toList();
+        List<CopyHistory> copies = quorum.cluster().series().of(node).stream().filter(this::isOnMain).toList();
         return collected.watchedThroughout(copies, pause) || copies.stream().filter(CopyDates::isDisk)
             .anyMatch(copy -> wasTakenJustBeforeEnd(CopyDates.of(copy), pause));
     }

@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.reconfiguration.BlindSpot;
 import kraftaudit.audit.watermarks.Bounds;
-import kraftaudit.audit.watermarks.Elected;
+import kraftaudit.audit.watermarks.Leader;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
@@ -20,6 +19,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.traces.VoterDisks;
 
 /**
@@ -33,19 +33,19 @@ public final class Elections {
     /** Running nodes are copied one after another. A log that ends this much before the others is of a node that is down. */
     private static final long COPIED_TOGETHER_MS = 60_000;
 
-    private final Analysis analysis;
+    private final QuorumEvidence quorum;
     private final Branch main;
-    private final Map<Integer, Elected> leaders;
+    private final Map<Integer, Leader> leaders;
     private final LoggedTerms logged;
     private final Collected collected = new Collected();
     private final long lastRecord;
 
-    private Elections(Analysis analysis, Branch main, List<BlindSpot> blindSpots) {
-        this.analysis = analysis;
+    private Elections(QuorumEvidence quorum, Branch main, List<BlindSpot> blindSpots) {
+        this.quorum = quorum;
         this.main = main;
-        leaders = Leaders.all(analysis.cluster(), main);
-        logged = new LoggedTerms(analysis.textLogs(), blindSpots);
-        lastRecord = analysis.cluster().copies().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max()
+        leaders = Leaders.all(quorum.cluster(), main);
+        logged = new LoggedTerms(quorum.textLogs(), blindSpots);
+        lastRecord = quorum.cluster().copies().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max()
             .orElse(-1);
     }
 
@@ -54,12 +54,12 @@ public final class Elections {
      *
      * @param blindSpots the times that the voters' text logs do not cover
      */
-    public static List<RiskyMoment.Election> of(Analysis analysis, List<BlindSpot> blindSpots) {
-        return analysis.cluster().main().map(main -> new Elections(analysis, main, blindSpots).all()).orElse(List.of());
+    public static List<RiskyMoment.Election> of(QuorumEvidence quorum, List<BlindSpot> blindSpots) {
+        return quorum.cluster().main().map(main -> new Elections(quorum, main, blindSpots).all()).orElse(List.of());
     }
 
     private List<RiskyMoment.Election> all() {
-        return Handover.all(analysis.cluster(), main).stream().filter(handover -> handover.election().isPresent())
+        return Handover.all(quorum.cluster(), main).stream().filter(handover -> handover.election().isPresent())
             .filter(handover -> main.state().kraftVersion().at(handover.offset() - 1).value().orElse(0) > 0)
             .map(this::examine).toList();
     }
@@ -73,7 +73,7 @@ public final class Elections {
 
     /** Retention may have deleted the record of the old leader's election. Any voter can then have been that leader. */
     private List<Integer> possibleLeaders(Handover handover) {
-        return Optional.ofNullable(leaders.get(handover.oldEpoch())).map(Elected::id)
+        return Optional.ofNullable(leaders.get(handover.oldEpoch())).map(Leader::id)
             .or(() -> logged.leaderOf(handover.oldEpoch())).map(List::of)
             .orElseGet(() -> ids(handover.election().orElseThrow().voters()));
     }
@@ -98,7 +98,7 @@ public final class Elections {
     /** A leader that has removed itself is no longer among the voters, so any disk of that node counts. */
     private Stream<CopyHistory> copiesOf(int leader, Handover handover) {
         Optional<VoterSet> voters = main.state().voters().at(handover.offset() - 1).value();
-        return analysis.cluster().series().of(leader).stream().filter(copy -> voters.stream()
+        return quorum.cluster().series().of(leader).stream().filter(copy -> voters.stream()
             .flatMap(set -> set.voters().stream()).allMatch(voter -> voter.id() != leader || VoterDisks.isOf(voter, copy.id())));
     }
 
@@ -120,7 +120,7 @@ public final class Elections {
     /** A silent leader may only be frozen. It can then write again after the copy, before it hears of its successor. */
     private boolean mayHaveWokenUp(CopyHistory copy, Handover handover) {
         int node = copy.id().nodeId().orElseThrow();
-        boolean wasStopped = CopyDates.isDisk(copy) && analysis.cluster().options().wasStopped(node)
+        boolean wasStopped = CopyDates.isDisk(copy) && quorum.cluster().options().wasStopped(node)
             || CopyDates.of(copy).notes().filter(notes -> notes.kafka() == CopyNotes.Kafka.STOPPED).isPresent();
         return !wasStopped
             && copiesOf(node, handover).anyMatch(later -> later.held().lastEpoch().orElse(-1) > handover.oldEpoch());
@@ -134,7 +134,7 @@ public final class Elections {
             return taken.get().toEpochMilli() > quietFrom;
         }
         int node = copy.id().nodeId().orElseThrow();
-        return analysis.cluster().options().wasStopped(node) || lastRecord - handover.began() >= COPIED_TOGETHER_MS;
+        return quorum.cluster().options().wasStopped(node) || lastRecord - handover.began() >= COPIED_TOGETHER_MS;
     }
 
     private static List<Integer> ids(List<VoterKey> voters) {

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.Registrations.Registration;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * Shows from the metadata log that a node ran through a pause. Every broker registers when it starts, and from Kafka 3.7 on, so
@@ -18,14 +18,14 @@ final class RegisteredProcesses {
     /** A new process has registered within this time, even if it has to wait for the session of the old one to expire. */
     private static final long REGISTERS_WITHIN_MS = 30_000;
 
-    private final Analysis analysis;
+    private final QuorumEvidence quorum;
     private final Branch main;
     private final List<Registration> registrations;
 
-    RegisteredProcesses(Analysis analysis, Branch main) {
-        this.analysis = analysis;
+    RegisteredProcesses(QuorumEvidence quorum, Branch main) {
+        this.quorum = quorum;
         this.main = main;
-        registrations = Registrations.of(analysis).all();
+        registrations = Registrations.of(quorum).all();
     }
 
     boolean anyRanThrough(Handover pause) {
@@ -38,13 +38,13 @@ final class RegisteredProcesses {
         Stream<Integer> voted = pause.election().stream().flatMap(election -> Stream.concat(Stream.of(election.leaderId()),
             election.grantingVoters().stream().map(VoterKey::id)));
         return registration.controller() && voted.anyMatch(node -> node == registration.node())
-            && analysis.cluster().copies().stream().flatMap(copy -> copy.epochs().stream())
+            && quorum.cluster().copies().stream().flatMap(copy -> copy.epochs().stream())
                 .anyMatch(term -> term.epoch() == pause.newEpoch() && isLongAfter(term.lastTimestamp(), pause))
             && main.held().endOfEpoch(pause.newEpoch(), Long.MAX_VALUE - 1) <= registration.to();
     }
 
     private boolean fetchedAcross(Registration registration, Handover pause) {
-        return analysis.cluster().series().of(registration.node()).stream().anyMatch(copy -> holdsBothSides(copy, pause)
+        return quorum.cluster().series().of(registration.node()).stream().anyMatch(copy -> holdsBothSides(copy, pause)
             && copy.held().endOffset() <= registration.to() && isLongAfter(CopyDates.lastWritten(copy).orElse(-1), pause));
     }
 

@@ -96,7 +96,7 @@ class OnePlanTest {
         assertTrue(all.stream().dropWhile(one -> !one.isLook()).noneMatch(one -> one.urgency().isPressing()), all::toString);
         // An ongoing stall is only a doubt. But it leads, unless the diagnosis that it has caused does.
         List<OptionalLong> stalls = report.clusters().stream()
-            .flatMap(one -> ChangeVerdicts.ongoingStall(one.analysis()).stream())
+            .flatMap(one -> ChangeVerdicts.ongoingStall(one.analysis().quorum()).stream())
             .map(stall -> OptionalLong.of(stall.record().timestamp())).toList();
         Predicate<Diagnosis> isStall = one -> one.findings().isEmpty() && stalls.contains(one.time());
         List<Diagnosis> diagnoses = all.stream().filter(isStall.negate().and(one -> !one.isLook())).toList();

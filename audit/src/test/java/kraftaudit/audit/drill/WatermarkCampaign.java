@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.rules.Rules;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -138,7 +137,7 @@ public final class WatermarkCampaign {
     /** Returns how many answers were outside our range. A leader that has been replaced does not know the high watermark. */
     private int judge(String name, List<Integer> nodes, String... parts) throws Exception {
         List<Path> paths = nodes.stream().flatMap(node -> Stream.of(parts).map(folderOf(node)::resolve)).toList();
-        QuorumHistory answers = QuorumAnswers.of(Rules.checkQuorum(Pipe.load(paths, Pipe.Settings.defaults())).get(0));
+        QuorumHistory answers = QuorumHistory.of(Rules.checkQuorum(Pipe.load(paths, Pipe.Settings.defaults())).get(0).analysis().quorum());
         int epoch = 0;
         int wrong = 0;
         List<Long> widths = new ArrayList<>();

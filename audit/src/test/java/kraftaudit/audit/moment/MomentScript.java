@@ -120,7 +120,7 @@ final class MomentScript {
         textLogs.forEach((id, lines) -> lines.addTo(copies.get("node" + id)));
         AuditReport audit = WrittenCapture.of(copies).with(options).under(Profiles.find("kip-1262")).audit(folder);
         ClusterReport report = audit.clusters().get(0);
-        QuorumHistory history = QuorumAnswers.of(report);
+        QuorumHistory history = QuorumHistory.of(report.analysis().quorum());
         Stream<String> lines = switch (words[0]) {
             case "present" -> Stream.of(printed(history.present()));
             case "at" -> (words[1].endsWith("s") ? history.atTime(time(words[1]))

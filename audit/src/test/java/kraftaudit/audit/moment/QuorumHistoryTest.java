@@ -16,7 +16,6 @@ import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.answers.NodeState;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.report.DescribeText;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.watermarks.Certainty;
@@ -50,17 +49,17 @@ class QuorumHistoryTest {
     @EnumSource(names = {"PROVEN", "UNPROVEN"})
     void assumedVotersKeepTheirCaveatBeyondTheProof(Status below) throws Exception {
         ClusterReport report = report(Samples.folder("static-resized"));
-        VoterAnswer known = Watermarks.at(report.analysis(), 40).get(0);
+        VoterAnswer known = Watermarks.at(report.analysis().quorum(), 40).get(0);
         VoterAnswer assumed = new VoterAnswer(known.branch(), known.span(), below, false, Rivalry.NONE, false,
             Optional.of(StaticList.Basis.LAST_START), Optional.empty(), known.verdict(), true, false);
-        assertEquals(Certainty.BY_THE_SETTINGS, new BranchHistory(report, known.branch(), List.of())
+        assertEquals(Certainty.BY_THE_SETTINGS, new BranchHistory(report.analysis().quorum(), known.branch())
             .sinceTheirChange(assumed).certainty());
     }
 
     /** A record of the lost tail proves the addition of controller 3, also after the next election. */
     @Test
     void whatWasProvenStaysProven() throws Exception {
-        QuorumHistory history = QuorumAnswers.of(report(Captures.unpacked(Path.of("src/test/voters/queued-change-real.tar.xz"))));
+        QuorumHistory history = QuorumHistory.of(report(Captures.unpacked(Path.of("src/test/voters/queued-change-real.tar.xz"))).analysis().quorum());
         long first = Instant.parse("2026-12-30T07:55:56Z").toEpochMilli();
         long proven = 0;
         for (long time = first; time < first + 17_000; time += 100) {
@@ -92,7 +91,7 @@ class QuorumHistoryTest {
         List<Path> paths = Stream.of(1, 2, 4, 11, 12)
             .flatMap(node -> Stream.of(files.split(" ")).map(name -> capture.resolve("copies/node" + node).resolve(name)))
             .toList();
-        QuorumHistory history = QuorumAnswers.of(Rules.checkQuorum(Pipe.load(paths, Pipe.Settings.defaults())).get(0));
+        QuorumHistory history = QuorumHistory.of(Rules.checkQuorum(Pipe.load(paths, Pipe.Settings.defaults())).get(0).analysis().quorum());
         for (String line : Files.readAllLines(capture.resolve("truth.csv")).stream().skip(1).toList()) {
             String[] poll = line.split(",");
             QuorumAnswer first = history.atTime(Instant.parse(poll[0]).toEpochMilli()).get(0);
@@ -148,7 +147,7 @@ class QuorumHistoryTest {
     /** Another leader can replace the tail, and have a voter change among its own records. */
     @Test
     void aTailThatChangesNoVoterHasTheSameVotersIfItWasReached() throws Exception {
-        QuorumAnswer end = QuorumAnswers.of(report(Samples.folder("night-of-trouble"))).atHighWatermark(480).get(0);
+        QuorumAnswer end = QuorumHistory.of(report(Samples.folder("night-of-trouble")).analysis().quorum()).atHighWatermark(480).get(0);
         assertEquals(Certainty.UNDECIDED, end.certainty());
         assertEquals(Optional.of(List.of(1, 2, 3)), end.committed().voters());
         assertTrue(end.highWatermark().proven() < 480, end.highWatermark()::toString);

@@ -16,7 +16,6 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timing.TookEffect;
 
@@ -59,7 +58,7 @@ public final class TimeJudge {
         ClusterReport report = Rules.checkQuorum(Pipe.load(paths(history, withTextLogs), Pipe.Settings.defaults()
             .withStoppedNodes())).get(0);
         assertEquals(withTextLogs, !report.analysis().textLogs().nodes().isEmpty());
-        QuorumHistory answers = QuorumAnswers.of(report);
+        QuorumHistory answers = QuorumHistory.of(report.analysis().quorum());
         long patience = 3 * Long.parseLong(TIMEOUT.matcher(Files.readString(history.resolve("node1/server.properties"))).results()
             .findFirst().orElseThrow().group(1)) / 2;
         String mode = withTextLogs ? " with text logs" : " without";

@@ -22,7 +22,6 @@ import kraftaudit.audit.moment.EffectWords;
 import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.raft.Score.Logs;
 import kraftaudit.audit.raft.Score.Question;
 import kraftaudit.audit.raft.Score.Result;
@@ -63,7 +62,7 @@ final class RaftJudge {
         this.score = score;
         this.report = report;
         truth = history.truth();
-        answers = QuorumAnswers.of(report);
+        answers = QuorumHistory.of(report.analysis().quorum());
         tolerance = TOLERANCE_MS + history.scenario().skew();
     }
 
@@ -105,7 +104,7 @@ final class RaftJudge {
         List<Reconfiguration> written = Reconfigurations.of(report.analysis()).all().stream()
             .filter(change -> change.offset().isPresent() && change.source() != Reconfiguration.Source.CHECKPOINT).toList();
         written.forEach(this::judgeChange);
-        Stalls.of(report.analysis()).all().forEach(this::judgeStall);
+        Stalls.of(report.analysis().quorum()).all().forEach(this::judgeStall);
         judgePresent();
         new VerdictJudge(history, logs, score).judge(written, earliestPresent());
     }

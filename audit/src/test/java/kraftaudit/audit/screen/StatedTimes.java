@@ -61,7 +61,7 @@ record StatedTimes(Diagnosis diagnosis, Analysis analysis) {
         }
         long stated = Instant.parse(restart.group(1) + "T" + restart.group(2)).toEpochMilli();
         int node = Integer.parseInt(restart.group(3));
-        LongStream registered = Registrations.of(analysis).all().stream().filter(one -> one.node() == node)
+        LongStream registered = Registrations.of(analysis.quorum()).all().stream().filter(one -> one.node() == node)
             .mapToLong(one -> one.at().timestamp());
         LongStream logged = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.processes().stream())
             .flatMapToLong(process -> process.first().utc().stream());

@@ -111,7 +111,7 @@ class LogChartTest {
         assertEquals(List.of(41L), chart(timeline).stalls().stream()
             .filter(stall -> stall.covers(Axis.TIME, 1_798_939_382_159L) && stall.covers(Axis.TIME, 1_798_939_385_183L))
             .map(LogChart.Stalled::highWatermark).toList());
-        List<Stall> stalls = Stalls.of(report.analysis()).all();
+        List<Stall> stalls = Stalls.of(report.analysis().quorum()).all();
         assertEquals(List.of(41L, 53L), stalls.stream().map(stall -> stall.record().offset()).toList());
         assertEquals(List.of(1), stalls.get(0).waitsFor());
     }
@@ -154,7 +154,7 @@ class LogChartTest {
     }
 
     private long atLeast(long time) throws Exception {
-        return CommitTimes.of(report.analysis(), report.cluster().main().orElseThrow()).at(time).atLeast();
+        return CommitTimes.of(report.analysis().quorum(), report.cluster().main().orElseThrow()).at(time).atLeast();
     }
 
     /** Its about.md: leader 1 wrote offsets 52 to 57, which only controller 4 fetched. */

@@ -6,8 +6,9 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import kraftaudit.audit.answers.BranchName;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.timeline.LevelLanes;
+import kraftaudit.audit.watermarks.Leader;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
@@ -83,7 +84,7 @@ public record QuorumMoment(long highWatermark, List<OnBranch> branches) {
         });
         return new OnBranch(BranchName.of(branch), committed, appended, step, appendedStatus, status, h > 0
             ? branch.proofsOf(h - 1) : List.of(),
-            epoch, epoch.isPresent() ? Leader.of(history, branch, epoch.getAsInt()) : Optional.empty(), levels,
+            epoch, epoch.isPresent() ? Leaders.of(history, branch, epoch.getAsInt()) : Optional.empty(), levels,
             state.clusterId().at(h - 1).value());
     }
 }

@@ -113,7 +113,7 @@ public record Troubles(List<LogTrouble> all) {
     /** An event of the controller ends with the commit of its records, so it seems slow if a voter change stalls meanwhile. */
     private static boolean isWaitForStall(LogTrouble trouble, Analysis cluster) {
         return !trouble.events().isEmpty() && trouble.events().stream().allMatch(event -> event.is("CONTROLLER_SLOW")
-            && Stalls.of(cluster).all().stream().anyMatch(stall -> stall.record().timestamp() <= event.first().millis()
+            && Stalls.of(cluster.quorum()).all().stream().anyMatch(stall -> stall.record().timestamp() <= event.first().millis()
                 && event.first().millis() <= stall.until() + SLOW_EVENT_REPORTED_WITHIN_MS));
     }
 

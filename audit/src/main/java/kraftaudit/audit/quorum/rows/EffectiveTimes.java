@@ -53,7 +53,7 @@ record EffectiveTimes(Analysis analysis, Branch branch) {
 
     /** The first voters are no change, but their record also waits for a majority. It is -1 if nothing shows a wait. */
     private long heldUpUntil(long offset) {
-        return CommitTimes.of(analysis, branch).bounds().lastBelow(offset).map(Bounds.AtMost::until)
+        return CommitTimes.of(analysis.quorum(), branch).bounds().lastBelow(offset).map(Bounds.AtMost::until)
             .filter(until -> until != Bounds.END).orElse(-1L);
     }
 
@@ -66,6 +66,6 @@ record EffectiveTimes(Analysis analysis, Branch branch) {
             return Optional.empty();
         }
         WrittenChange change = new WrittenChange(offset, epoch, OptionalLong.of(row.from()), nodes(row).get());
-        return Optional.of(CommitTimes.of(analysis, branch).intervalOf(change));
+        return Optional.of(CommitTimes.of(analysis.quorum(), branch).intervalOf(change));
     }
 }

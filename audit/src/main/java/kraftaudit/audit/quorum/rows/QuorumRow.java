@@ -53,7 +53,8 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
      * @param profile   the numbers that the check assumes
      */
     public record Facts(VoterAnswer voters, Optional<Integer> level, Optional<Boolean> required, Optional<String> clusterId,
-        ClusterIdCheck check, Profile profile, Optional<Exemption> exemption, Optional<ClusterIdProblem> problem) {
+        ClusterIdCheck check, ClusterIdCheck.Result result, Profile profile, Optional<Exemption> exemption,
+                        Optional<ClusterIdProblem> problem) {
         /** Whether the check is undecided because it is not settled which level requires the record. */
         boolean mayBeRequired() {
             return level.isPresent() && required.isEmpty() && clusterId.isEmpty();
@@ -102,10 +103,8 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
 
     /** The result of the cluster id check alone. */
     public ClusterIdCheck.Result clusterIdResult() {
-        if (!brokenRules(Family.M).isEmpty()) {
-            return ClusterIdCheck.Result.FAIL;
-        }
-        return facts.map(Facts::check).orElse(ClusterIdCheck.UNKNOWN).result();
+        ClusterIdCheck.Result was = !brokenRules(Family.M).isEmpty() ? ClusterIdCheck.Result.FAIL : facts.map(Facts::check).orElse(ClusterIdCheck.UNKNOWN).result(); if (was != facts.map(Facts::result).orElse(ClusterIdCheck.Result.UNDECIDED)) { System.err.println("MISMATCH " + was + first + brokenRules); } //TMP
+        return facts.map(Facts::result).orElse(ClusterIdCheck.Result.UNDECIDED);
     }
 
     /** Whether the cluster id check fails for more than the nodes' different ids, which fail it under any profile. */

@@ -2,14 +2,10 @@ package kraftaudit.audit.quorum.rows;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
@@ -17,30 +13,24 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.moment.CheckedSpan;
+import kraftaudit.audit.moment.CheckedSpans;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
-import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
-import kraftaudit.replay.VoterSource;
-import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
-import kraftaudit.replay.clusterid.ClusterIdRequirement;
-import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
-import kraftaudit.replay.copy.EpochRange;
 
-/** Cuts a branch into rows. What is in force at high watermark h was written at an offset below h. */
+/** The {@link CheckedSpans} of a branch as rows, with their times and the rules that are broken in them. */
 public final class QuorumRows {
     private final ClusterReport report;
     private final CaptureHistory cluster;
     private final Branch branch;
     private final LogClock clock;
-    private final ClusterIdSpans clusterIds;
-    private final Map<Branch, ClusterIdSpans> ofOtherBranches = new LinkedHashMap<>();
+    private final CheckedSpans spans;
     /** The findings that can fail a row. */
     private final List<Finding> findings;
 
@@ -49,12 +39,7 @@ public final class QuorumRows {
         cluster = report.cluster();
         this.branch = branch;
         clock = new LogClock(cluster, branch);
-        clusterIds = new ClusterIdSpans(cluster, branch, report.analysis().derived(ClusterIdRequirement.class,
-            analysis -> ClusterIdRequirement.of(analysis.profile(), cluster)));
-        if (branch.isMain() && !cluster.conflict()) {
-            cluster.branches().stream().skip(1)
-                .forEach(other -> ofOtherBranches.put(other, new ClusterIdSpans(cluster, other, clusterIds.requirement())));
-        }
+        spans = CheckedSpans.of(report.analysis().quorum(), branch);
         findings = report.findings().stream()
             .filter(finding -> finding.rule().family() != Family.V || failsTheTable(finding)).toList();
     }
@@ -62,18 +47,7 @@ public final class QuorumRows {
     /** The rows without their times, which only the files have. Lost records at the end of the branch have no row. */
     public List<QuorumRow> undated() {
         List<QuorumRow> rows = new ArrayList<>();
-        Watermarks watermarks = Watermarks.of(report.analysis(), branch);
-        NavigableSet<Long> borders = borders();
-        borders.addAll(watermarks.table().borders());
-        borders.removeIf(first -> watermarks.evenIfLost(first).isEmpty());
-        long end = watermarks.end();
-        while (!borders.isEmpty() && watermarks.at(borders.last()).isEmpty()) {
-            end = borders.pollLast() - 1;
-        }
-        for (long first : borders) {
-            Long next = borders.higher(first);
-            append(rows, watermarks.at(first), first, next == null ? end : next - 1);
-        }
+        spans.all().forEach(span -> append(rows, span));
         return rows.stream().map(row -> new QuorumRow(row.first(), row.last(), row.place(), row.facts(), brokenRules(row)))
             .toList();
     }
@@ -89,45 +63,14 @@ public final class QuorumRows {
         return new EffectiveTimes(report.analysis(), branch).applyTo(dated);
     }
 
-    /** The high watermarks at which anything but the voters changes. */
-    private NavigableSet<Long> borders() {
-        NavigableSet<Long> borders = new TreeSet<>(clusterIds.borders());
-        ofOtherBranches.values().forEach(other -> borders.addAll(other.borders()));
-        for (EpochRange gap : branch.held().gaps()) {
-            borders.addAll(List.of(gap.baseOffset() + 1, gap.endOffset(), gap.endOffset() + 1));
-        }
-        if (!branch.held().isEmpty()) {
-            long start = branch.held().startOffset();
-            borders.addAll(List.of(start, start + 1, branch.held().endOffset() + 1));
-        }
-        return borders;
-    }
-
-    private void append(List<QuorumRow> rows, Optional<VoterAnswer> answer, long first, long last) {
-        Optional<Facts> facts = answer.filter(voters -> isExamined(voters.span(), first)).map(voters -> facts(voters, first));
-        Place place = facts.isPresent() ? Place.IN_LOG : placeOfMissing(first);
-        long begin = first;
-        if (!rows.isEmpty()) {
-            QuorumRow previous = rows.get(rows.size() - 1);
-            if (previous.place() == place && previous.facts().equals(facts)) {
-                begin = rows.remove(rows.size() - 1).first().orElseThrow();
-            }
-        }
-        rows.add(new QuorumRow(OptionalLong.of(begin), OptionalLong.of(last), place, facts, List.of()));
-    }
-
-    /** A checkpoint shows what was in force at its end, also where the records before it are gone. */
-    private boolean isExamined(VoterSpan span, long highWatermark) {
-        if (isHeld(Math.max(0, highWatermark - 1))) {
-            return true;
-        }
-        // The high watermark before the first record can belong to an earlier epoch, whose static voters no file has.
-        if (span.voters().isEmpty() && highWatermark == branch.held().startOffset() && isHeld(highWatermark)) {
-            return false;
-        }
-        boolean recorded = span.voters().isPresent() && span.source() != VoterSource.STATIC;
-        boolean levelKnown = clusterIds.at(highWatermark).level().isPresent();
-        return highWatermark > 0 && (recorded || levelKnown);
+    private void append(List<QuorumRow> rows, CheckedSpan span) {
+        Optional<Facts> facts = span.known().map(known -> new Facts(known.voters(), known.inForce().level(),
+            known.inForce().required(), known.inForce().id(), known.inForce().check(), span.clusterIdCheck(),
+            report.analysis().profile(), known.inForce().exemption(), known.problem()));
+        Place place = facts.isPresent() ? Place.IN_LOG : placeOfMissing(span.first());
+        boolean goesOn = facts.isEmpty() && !rows.isEmpty() && rows.get(rows.size() - 1).place() == place;
+        OptionalLong first = goesOn ? rows.remove(rows.size() - 1).first() : OptionalLong.of(span.first());
+        rows.add(new QuorumRow(first, OptionalLong.of(span.last()), place, facts, List.of()));
     }
 
     private Place placeOfMissing(long highWatermark) {
@@ -139,24 +82,8 @@ public final class QuorumRows {
         return branch.held().isEmpty() || beforeAll ? Place.BEFORE_LOG : Place.GAP;
     }
 
-    /** There is one committed history, so what another branch proves also holds where this one has no records. */
-    private ClusterIdSpans clusterIdsAt(long highWatermark) {
-        if (isHeld(highWatermark - 1)) {
-            return clusterIds;
-        }
-        return ofOtherBranches.keySet().stream()
-            .filter(other -> other.isProven(highWatermark - 1) || other.isProven(highWatermark)).findFirst()
-            .map(ofOtherBranches::get).orElse(clusterIds);
-    }
-
     private boolean isHeld(long offset) {
         return branch.held().epochAt(offset).isPresent();
-    }
-
-    private Facts facts(VoterAnswer answer, long highWatermark) {
-        ClusterIdSpans.InForce then = clusterIdsAt(highWatermark).at(highWatermark);
-        return new Facts(answer, then.level(), then.required(), then.id(), then.check(), report.analysis().profile(),
-            then.exemption(), clusterIdsAt(highWatermark).problemAt(highWatermark));
     }
 
     private long begins(QuorumRow row) throws IOException {
@@ -177,7 +104,8 @@ public final class QuorumRows {
     }
 
     private long timeInAnyCopy(long offset) throws IOException {
-        Optional<Branch> other = ofOtherBranches.keySet().stream().filter(one -> one.held().epochAt(offset).isPresent())
+        Optional<Branch> other = cluster.branches().stream()
+            .filter(one -> branch.isMain() && !cluster.conflict() && one.held().epochAt(offset).isPresent())
             .findFirst();
         return isHeld(offset) || other.isEmpty() ? clock.timeAt(offset) : new LogClock(cluster, other.get()).timeAt(offset);
     }
@@ -237,7 +165,7 @@ public final class QuorumRows {
             long offset = finding.where().offset().getAsLong();
             OptionalInt epoch = finding.where().epoch();
             boolean onBranch = epoch.isEmpty() || !isHeld(offset) || epoch.equals(branch.held().epochAt(offset));
-            return onBranch ? OptionalLong.of(clusterIds.takesEffectAt(offset)) : OptionalLong.empty();
+            return onBranch ? OptionalLong.of(spans.takesEffectAt(offset)) : OptionalLong.empty();
         }
         return cluster.copies().stream().flatMap(copy -> copy.checkpoints().stream())
             .filter(checkpoint -> finding.where().place().filter(place -> place.file().equals(checkpoint.file().name()))

@@ -10,5 +10,5 @@ import kraftaudit.reader.event.Place;
  * @param timestamp of that record; -1 if there is none
  * @param copy      name of the copy that shows it; empty for a text log
  */
-public record Elected(int id, int epoch, OptionalLong offset, long timestamp, String copy, Place place) {
+public record Leader(int id, int epoch, OptionalLong offset, long timestamp, String copy, Place place) {
 }
