@@ -10,13 +10,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.DiskUsage;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.access.ClusterAccess;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.Compliance;
@@ -27,11 +26,13 @@ import kraftaudit.audit.answers.QuorumAt;
 import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
+import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.changes.ClusterChanges;
 import kraftaudit.audit.changes.KnownMoment;
 import kraftaudit.audit.changes.LoggedChange;
 import kraftaudit.audit.check.Checked;
 import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.disk.Usage;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
@@ -96,7 +97,8 @@ public final class KraftAudit implements AutoCloseable {
         Archives archives = new Archives(ArchiveLimits.DEFAULT);
         boolean read = false;
         try {
-            CaptureInput capture = Pipe.load(CaptureFinder.findGiven(archives.given(paths)), settings, Pipe.Progress.NONE);
+            CaptureInput capture = CaptureLoader.load(CaptureFinder.findGiven(archives.given(paths)), settings,
+                CaptureLoader.Progress.NONE);
             read = true;
             return new KraftAudit(archives, capture);
         } finally {
@@ -114,7 +116,8 @@ public final class KraftAudit implements AutoCloseable {
      */
     public static TextLogs readTextLogs(List<Path> paths, Pipe.Settings settings) throws NothingFound, ArchiveRefused {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
-            return Pipe.load(CaptureFinder.findWithTextLogs(archives.given(paths)), settings, Pipe.Progress.NONE).textLogs();
+            return CaptureLoader.load(CaptureFinder.findWithTextLogs(archives.given(paths)), settings,
+                CaptureLoader.Progress.NONE).textLogs();
         }
     }
 
@@ -188,7 +191,8 @@ public final class KraftAudit implements AutoCloseable {
         Analysis present = capture.analysis(cluster);
         Analysis then = Generations.analysisOf(present.lineage().inUseAt(time.toEpochMilli()), present);
         ClusterReport report = report(then == present ? capture : Generations.only(capture, List.of(then)), then.cluster());
-        return QuorumHistory.of(report.analysis().quorum()).atTime(time.toEpochMilli()).stream().map(QuorumAnswers::released).toList();
+        return QuorumHistory.of(report.analysis().quorum()).atTime(time.toEpochMilli()).stream().map(QuorumAnswers::released)
+            .toList();
     }
 
     /** Every change of the voters with its outcome, the oldest first. Truncated and aborted ones show only in text logs. */

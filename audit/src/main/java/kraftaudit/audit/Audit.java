@@ -12,8 +12,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.PartitionLeaders;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.record.Profile;
 
@@ -30,7 +28,7 @@ public final class Audit {
             Optional<PeriodFilter> filter = period == period.whole() ? Optional.empty() : Optional.of(new PeriodFilter(period));
             List<RuleOutcome> outcomes = rules.stream().filter(r -> !r.onCapture())
                 .map(r -> new RuleOutcome(r, onCluster(r, input, filter))).toList();
-            return new ClusterReport(cluster, outcomes, findingsOf(outcomes), PartitionLeaders.UNKNOWN,
+            return new ClusterReport(cluster, outcomes, findingsOf(outcomes),
                 filter.map(PeriodFilter::reported).orElse(period), input.textLogs());
         }).toList();
         List<RuleOutcome> shared = rules.stream().filter(Rule::onCapture).map(r -> new RuleOutcome(r, onCapture(r, whole)))
@@ -125,17 +123,5 @@ public final class Audit {
             .thenComparingLong(f -> f.where().place().map(Place::position).orElse(0L))
             .thenComparingLong(f -> f.where().offset().orElse(-1))
             .thenComparing(Finding::ruleId)).toList();
-    }
-
-    /** @deprecated use {@link Rules#check} */
-    @Deprecated
-    public static AuditReport audit(CaptureInput whole) {
-        return Rules.check(whole);
-    }
-
-    /** @deprecated use {@link Rules#checkStrains} */
-    @Deprecated
-    public static List<ClusterReport> forStrains(CaptureInput whole) {
-        return Rules.checkStrains(whole);
     }
 }

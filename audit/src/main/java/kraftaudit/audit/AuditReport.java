@@ -3,6 +3,7 @@ package kraftaudit.audit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.record.Profile;
 
@@ -75,5 +76,11 @@ public record AuditReport(Capture capture, Profile profile, List<ClusterReport> 
     /** Whether a rule itself failed, which is a bug of this program. */
     public boolean hasDefect() {
         return outcomes().stream().anyMatch(o -> o.outcome() instanceof Outcome.Undecided undecided && undecided.defect());
+    }
+
+    /** One generation by itself, for rules to be applied to. */
+    public CaptureInput alone(Analysis generation) {
+        return new CaptureInput(capture, List.of(generation.cluster()), profile, generation.schemas(),
+            files, List.of(generation), generation.textLogs());
     }
 }

@@ -3,7 +3,6 @@ package kraftaudit.audit;
 import java.util.List;
 import java.util.Objects;
 import kraftaudit.audit.advice.Assessment;
-import kraftaudit.audit.rules.Rules;
 
 /**
  * One broken rule at one place.
@@ -57,11 +56,5 @@ public record Finding(Rule rule, Severity severity, Where where, String subject,
     /** The whole sentence, without a full stop. */
     public String message() {
         return rule.message(this);
-    }
-
-    /** @deprecated use a constructor with the rule itself */
-    @Deprecated
-    public Finding(String ruleId, Severity severity, Where where, String subject, String expected, String found) {
-        this(Rules.find(ruleId).orElseThrow(), severity, where, subject, expected, found);
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** How the verdicts of rules become outcomes, whatever the rules are. */
 class AuditTest {
     private static CaptureInput capture() throws Exception {
-        return Pipe.load(List.of(Samples.folder("static-3.9")),
+        return CaptureLoader.load(List.of(Samples.folder("static-3.9")),
             new Pipe.Settings(Auditing.DEFAULT, Schemas.builtIn(), ReplayOptions.NONE, 1));
     }
 

@@ -38,7 +38,8 @@ public final class Auditing {
     }
 
     public static AuditReport audit(Path folder, Profile profile) throws NothingFound {
-        return Rules.check(Pipe.load(List.of(folder), new Pipe.Settings(profile, Schemas.builtIn(), ReplayOptions.NONE, 1)));
+        return Rules.check(CaptureLoader.load(List.of(folder), new Pipe.Settings(profile, Schemas.builtIn(), ReplayOptions.NONE,
+            1)));
     }
 
     public static AuditReport audit(Path folder, Profile profile, NodeDirectory node) throws NothingFound {

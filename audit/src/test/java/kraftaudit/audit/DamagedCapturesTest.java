@@ -151,7 +151,7 @@ class DamagedCapturesTest {
 
     /** What was found, what is undecided and what is proven. */
     private Set<String> report() throws Exception {
-        AuditReport report = Rules.check(Pipe.load(List.of(folder),
+        AuditReport report = Rules.check(CaptureLoader.load(List.of(folder),
             new Pipe.Settings(Auditing.DEFAULT, Schemas.builtIn(), ReplayOptions.NONE, 1)));
         assertTrue(!report.hasDefect(), "no rule fails");
         Set<String> said = new TreeSet<>();

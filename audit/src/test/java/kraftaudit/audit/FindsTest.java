@@ -123,7 +123,7 @@ class FindsTest {
     /** Neither node 3 nor node 5 is a voter, and node 5 has an earlier state of node 3's log. */
     @Test
     void theOnlyVotersDiskIsLost() throws Exception {
-        CaptureInput input = Pipe.load(List.of(Samples.folder("finds/only-voters-disk-lost")),
+        CaptureInput input = CaptureLoader.load(List.of(Samples.folder("finds/only-voters-disk-lost")),
             new Pipe.Settings(Auditing.DEFAULT, Schemas.builtIn(), new ReplayOptions(true, Optional.empty(), List.of()), 1));
         assertEquals(Optional.of("node3"), Recovering.recovery(input.clusters().get(0)).recommended());
     }
@@ -171,7 +171,7 @@ class FindsTest {
     }
 
     private static List<String> votersAt(Path capture, long... highWatermarks) throws Exception {
-        CaptureInput input = Pipe.load(List.of(capture), Pipe.Settings.defaults());
+        CaptureInput input = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         List<VoterSpan> spans = input.clusters().get(0).main().orElseThrow().spans();
         return LongStream.of(highWatermarks).mapToObj(h -> spans.stream().filter(s -> s.from() <= h && h <= s.to()).findFirst()
             .flatMap(VoterSpan::voters).map(voters -> voters.ids().toString()).orElse("unknown")).toList();

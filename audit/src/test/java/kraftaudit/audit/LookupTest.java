@@ -23,7 +23,7 @@ class LookupTest {
 
     @Test
     void placesByOffsetAndByFile() throws Exception {
-        CaptureHistory cluster = Pipe.load(sample("lost-voter-change"), SETTINGS).clusters().get(0);
+        CaptureHistory cluster = CaptureLoader.load(sample("lost-voter-change"), SETTINGS).clusters().get(0);
         Lookup lookup = new Lookup(SETTINGS);
         RecordDetail byOffset = lookup.find(cluster, Locator.parse("node1:offset=54").orElseThrow()).orElseThrow();
         assertEquals(54, byOffset.offset().getAsLong());
@@ -42,7 +42,7 @@ class LookupTest {
     void progressAddsUp() throws Exception {
         AtomicLong total = new AtomicLong();
         AtomicLong read = new AtomicLong();
-        Pipe.load(sample("snapshots"), SETTINGS, new Pipe.Progress() {
+        CaptureLoader.load(sample("snapshots"), SETTINGS, new CaptureLoader.Progress() {
             @Override
             public void total(long bytes) {
                 total.addAndGet(bytes);
@@ -61,7 +61,8 @@ class LookupTest {
     void loadingCanBeStopped() {
         for (int threads : new int[] {1, 4}) {
             Pipe.Settings settings = new Pipe.Settings(SETTINGS.profile(), SETTINGS.schemas(), SETTINGS.options(), threads);
-            assertThrows(CancellationException.class, () -> Pipe.load(sample("snapshots"), settings, new Pipe.Progress() {
+            assertThrows(CancellationException.class, () -> CaptureLoader.load(sample("snapshots"), settings,
+                new CaptureLoader.Progress() {
                 @Override
                 public void total(long bytes) {
                 }

@@ -35,7 +35,7 @@ class NewTroubleTest {
     @Test
     void anUrgentRuleLeadsTheOutputsWithItsStep() throws NothingFound {
         AuditReport report = Audit.audit(Stream.concat(Rules.ALL.stream(), Stream.of(FLOOD)).toList(),
-            Pipe.load(List.of(Samples.folder("lost-voter-change")), Pipe.Settings.defaults()));
+            CaptureLoader.load(List.of(Samples.folder("lost-voter-change")), Pipe.Settings.defaults()));
         Answers answers = Answers.of(report);
         assertEquals(SUMMARY, answers.lead());
         assertEquals("On controller 3: " + STEP, answers.triage().plan().get(0).text());
@@ -57,7 +57,7 @@ class NewTroubleTest {
         Rule broken = new Rule("N99", "Nothing throws", Severity.IRREGULAR, Set.of(), List.of(),
             (Check.OnCluster) (input, verdict) -> List.of().get(0));
         AuditReport report = Audit.audit(Stream.concat(Rules.ALL.stream(), Stream.of(broken)).toList(),
-            Pipe.load(List.of(Captures.folder("orderly-end")), Pipe.Settings.defaults()));
+            CaptureLoader.load(List.of(Captures.folder("orderly-end")), Pipe.Settings.defaults()));
         Answers answers = Answers.of(report);
         assertTrue(answers.lead().startsWith("Do not start any node yet") && answers.lead().contains("N99"), answers.lead());
         assertEquals(List.of("HOLD", "FOLLOW_UP"), answers.triage().plan().stream().map(PlanStep::action).toList());

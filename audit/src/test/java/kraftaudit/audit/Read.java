@@ -54,7 +54,7 @@ public final class Read {
     static List<CaptureHistory> clusters(ReplayOptions options, List<Path> paths) {
         try {
             Pipe.Settings defaults = Pipe.Settings.defaults();
-            return Pipe.load(paths, new Pipe.Settings(defaults.profile(), defaults.schemas(), options, 1)).clusters();
+            return CaptureLoader.load(paths, new Pipe.Settings(defaults.profile(), defaults.schemas(), options, 1)).clusters();
         } catch (NothingFound e) {
             throw new IllegalStateException(e);
         }

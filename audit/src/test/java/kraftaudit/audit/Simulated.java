@@ -25,7 +25,7 @@ public final class Simulated {
     public static void each(long firstSeed, long histories, BiConsumer<SimulatedCapture, CaptureInput> test) {
         SimulatedCapture.each(firstSeed, histories, capture -> {
             try {
-                test.accept(capture, Pipe.load(List.of(capture.folder()), new Pipe.Settings(Profiles.builtIn().get(0),
+                test.accept(capture, CaptureLoader.load(List.of(capture.folder()), new Pipe.Settings(Profiles.builtIn().get(0),
                     Schemas.builtIn(), new ReplayOptions(capture.isStopped(), Optional.empty(), List.of()), 1)));
             } catch (NothingFound | RuntimeException failed) {
                 throw new AssertionError(capture.toString(), failed);

@@ -68,7 +68,7 @@ class SimulatedAnswersTest {
 
     private void check(SimulatedCapture capture, CaptureInput input) {
         input.clusters().stream().filter(answer -> !capture.restsOnStrain(answer)).forEach(answer -> {
-            Describe.now(answer).forEach(description -> described(capture, description));
+            Describe.now(Analyses.of(answer)).forEach(description -> described(capture, description));
             // The simulation knows what a log holds, but not what segments of two times do.
             if (!capture.isPatched()) {
                 compared(capture, answer);

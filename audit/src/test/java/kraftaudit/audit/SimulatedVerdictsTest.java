@@ -81,7 +81,7 @@ class SimulatedVerdictsTest {
         SimulatedCapture.eachAged(Simulated.SWEPT_SEED, Simulated.SWEPT_HISTORIES, capture -> {
             ReplayOptions options = new ReplayOptions(capture.isStopped(), Optional.empty(), List.of());
             try {
-                AuditReport report = ComplianceCheck.applyRules(Pipe.load(List.of(capture.folder()),
+                AuditReport report = ComplianceCheck.applyRules(CaptureLoader.load(List.of(capture.folder()),
                     new Pipe.Settings(Profiles.builtIn().get(0), Schemas.builtIn(), options, 1)));
                 for (ClusterVerdict verdict : ComplianceCheck.all(report, ComplianceRequest.DEFAULT)) {
                     Result result = verdict.compliance().verdict();

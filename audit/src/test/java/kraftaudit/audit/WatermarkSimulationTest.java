@@ -19,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.LogSpan;
-import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.Committed;
 import kraftaudit.audit.moment.Proviso;
@@ -222,8 +221,7 @@ class WatermarkSimulationTest {
     }
 
     private static List<QuorumAnswer> asAnswered(CaptureHistory cluster, long time) throws IOException {
-        ClusterReport report = new ClusterReport(cluster, List.of(), List.of(), PartitionLeaders.UNKNOWN);
-        return QuorumHistory.of(report.analysis().quorum()).atTime(time).stream()
+        return QuorumHistory.of(Analyses.of(cluster).quorum()).atTime(time).stream()
             .filter(answer -> answer.branch().isPresent() && answer.outside().isEmpty()).toList();
     }
 

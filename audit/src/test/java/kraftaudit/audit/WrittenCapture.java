@@ -112,6 +112,7 @@ public record WrittenCapture(SortedMap<String, NodeDirectory> nodes, Profile pro
         CaptureInput input = new CaptureInput(capture,
             Replay.replay(Reader.read(capture, Schemas.builtIn(), profile, 1), profile, options), profile);
         return Rules.check(capture.textLogs().isEmpty() ? input
-            : Pipe.load(capture, new Pipe.Settings(profile, Schemas.builtIn(), options, 1), Pipe.Progress.NONE));
+            : CaptureLoader.load(capture, new Pipe.Settings(profile, Schemas.builtIn(), options, 1),
+            CaptureLoader.Progress.NONE));
     }
 }

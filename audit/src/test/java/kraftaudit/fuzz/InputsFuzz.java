@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
@@ -43,7 +44,7 @@ public final class InputsFuzz {
         try {
             FOLDER = TemporaryFolder.ofOwner(Path.of(System.getProperty("java.io.tmpdir")), "inputs-fuzz").path();
             SmallCapture.write(FOLDER.resolve("capture"));
-            HISTORY = Pipe.load(List.of(FOLDER.resolve("capture")), Pipe.Settings.defaults()).clusters().get(0);
+            HISTORY = CaptureLoader.load(List.of(FOLDER.resolve("capture")), Pipe.Settings.defaults()).clusters().get(0);
         } catch (IOException | NothingFound failed) {
             throw new IllegalStateException(failed);
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.production.Production;
@@ -88,7 +89,7 @@ class HistorySliceTest {
     @Test
     void progressMovesThroughBothPasses() throws Exception {
         Production.main(folder.resolve("week").toString(), "small");
-        CaptureInput capture = Pipe.load(List.of(folder.resolve("week")), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(folder.resolve("week")), Pipe.Settings.defaults());
         List<Integer> told = new ArrayList<>();
         Analysis analysis = Analysis.of(capture.clusters(), List.of(), capture.schemas(), capture.profile(), told::add).get(0);
         analysis.coverage();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.production.DirectoryWriter;
@@ -42,7 +43,7 @@ record Trial(RandomHistory history, int first, int gapFrom, int gapTo, CaptureIn
             history.writer.smallFiles(node, log, base(history, first));
         }
         Pipe.Settings usual = Pipe.Settings.defaults();
-        return new Trial(history, first, gapFrom, gapTo, Pipe.load(List.of(folder), new Pipe.Settings(usual.profile(),
+        return new Trial(history, first, gapFrom, gapTo, CaptureLoader.load(List.of(folder), new Pipe.Settings(usual.profile(),
             usual.schemas(), usual.options(), 1)));
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
@@ -37,7 +38,7 @@ final class WeekJudge {
     static void judge(Path week) throws Exception {
         JsonNode truth = new ObjectMapper().readTree(Path.of(week + ".truth.json").toFile());
         for (Path path : List.of(week, week.resolve("controller-2"))) {
-            CaptureInput capture = Pipe.load(List.of(path), Pipe.Settings.defaults());
+            CaptureInput capture = CaptureLoader.load(List.of(path), Pipe.Settings.defaults());
             audit(capture, truth.get("incident"));
             states(capture, truth.get("incident"));
             deletions(capture, truth.get("routine"));

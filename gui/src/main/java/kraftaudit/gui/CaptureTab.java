@@ -26,6 +26,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.explore.ChosenPeriod;
 import kraftaudit.audit.explore.Explorer;
@@ -208,7 +209,7 @@ final class CaptureTab extends Tab {
         if (Reconfigurations.of(cluster.analysis()).lastRecord().filter(change -> change.status() == Status.LOST).isPresent()) {
             found.add("lost voter change");
         }
-        if (cluster.leaders().isMissing()) {
+        if (PartitionLeaders.of(cluster.analysis()).isMissing()) {
             found.add("partitions without leader");
         }
         for (Severity severity : Severity.values()) {

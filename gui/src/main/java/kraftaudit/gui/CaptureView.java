@@ -26,14 +26,14 @@ import javafx.scene.layout.VBox;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Lookup;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
-import kraftaudit.audit.Triage;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.NextCommand;
@@ -320,7 +320,8 @@ final class CaptureView extends BorderPane implements Links {
             exploration.showPeriod();
         }
         if (model.cursor().get() == ClusterViewModel.NONE) {
-            ChangeVerdicts.ofMain(model.report().analysis().quorum()).map(ChangeVerdicts::endOfPresentVoters).filter(end -> end > 0)
+            ChangeVerdicts.ofMain(model.report().analysis().quorum()).map(ChangeVerdicts::endOfPresentVoters)
+                .filter(end -> end > 0)
                 .ifPresent(end -> model.cursor().set(model.clamped(end)));
         }
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.Pipe;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Period;
@@ -74,7 +74,7 @@ final class CaseFolder extends Reading<String> {
              Archives archives = new Archives(services.limits())) {
             RunFacts facts = facts();
             boolean isCheck = order.content() == Content.CHECK;
-            CaptureInput capture = Pipe.load(CaptureFinder.findGiven(isCheck
+            CaptureInput capture = CaptureLoader.load(CaptureFinder.findGiven(isCheck
                 ? archives.givenAsSeries(paths, services.settings().threads()) : archives.given(paths)),
                 services.settings(), this, true);
             updateMessage("Writing the report");

@@ -1,6 +1,6 @@
 package kraftaudit.gui;
 
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.answers.Transition;

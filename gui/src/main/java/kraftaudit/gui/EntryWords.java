@@ -3,7 +3,7 @@ package kraftaudit.gui;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Audit;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.Pipe;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.cli.WrongUsage;
@@ -65,7 +65,8 @@ final class Loading extends Reading<Loading.Loaded> {
         boolean whole = false;
         try {
             updateMessage(paths.stream().anyMatch(Archives::isArchive) ? "Unpacking" : "Looking for log directories");
-            CaptureInput capture = Pipe.load(CaptureFinder.findWithTextLogs(archives.given(paths)), services.settings(), this);
+            CaptureInput capture = CaptureLoader.load(CaptureFinder.findWithTextLogs(archives.given(paths)), services.settings(),
+                this);
             AuditReport report = services.audit().apply(capture);
             stopIfCancelled();
             updateProgress(1, 1);
@@ -92,7 +93,7 @@ final class Loading extends Reading<Loading.Loaded> {
 
     /** Advice rests on the present, so the only diagnoses of an earlier generation are the breaks. */
     private Loaded earlier(Analysis generation, AuditReport present) {
-        CaptureInput capture = Generations.alone(present, generation);
+        CaptureInput capture = present.alone(generation);
         AuditReport report = ComplianceCheck.applyRules(capture);
         Answers answers = Answers.of(Audit.audit(Rules.ALL.stream().filter(rule -> RuleId.R03.is(rule.id())).toList(), capture));
         Explorer explorer = new Explorer(capture, present, report.clusters().get(0), answers.triage(), services.verdict());

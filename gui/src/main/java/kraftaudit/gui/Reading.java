@@ -9,10 +9,10 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.Pipe;
+import kraftaudit.audit.CaptureLoader;
 
 /** Work that reads a capture on a thread of its own, shows its progress, and can be cancelled. */
-abstract class Reading<T> extends Task<T> implements Pipe.Progress {
+abstract class Reading<T> extends Task<T> implements CaptureLoader.Progress {
     private final AtomicLong read = new AtomicLong();
     private volatile long total = -1;
 

@@ -10,6 +10,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
+import kraftaudit.audit.answers.ZoneNames;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Zone;
 import org.kordamp.ikonli.feather.Feather;
@@ -53,7 +54,7 @@ final class ZoneMenu extends MenuButton {
         use.setDefaultButton(true);
         use.setOnAction(e -> {
             try {
-                ZoneId zone = Zone.parse(text.getText());
+                ZoneId zone = ZoneNames.parse(text.getText());
                 window.sheets().close();
                 window.zone(zone);
             } catch (IllegalArgumentException unknown) {

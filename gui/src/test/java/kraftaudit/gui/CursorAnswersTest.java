@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.Rules;
@@ -21,7 +22,7 @@ class CursorAnswersTest {
     void deletedFilesAreNotMistakenForATimeOutsideTheLog(@TempDir Path folder) throws Exception {
         Path capture = folder.resolve("capture");
         Samples.copy(Samples.folder("lost-voter-change"), capture);
-        ClusterReport report = Rules.check(Pipe.load(List.of(capture), Pipe.Settings.defaults())).clusters().get(0);
+        ClusterReport report = Rules.check(CaptureLoader.load(List.of(capture), Pipe.Settings.defaults())).clusters().get(0);
         Timeline timeline = Timeline.of(report);
         CursorAnswers answers = new CursorAnswers(new ClusterViewModel(report, timeline));
         try (Stream<Path> files = Files.walk(capture)) {

@@ -22,6 +22,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
@@ -90,8 +91,9 @@ class LanesLawTest {
     @ParameterizedTest
     @MethodSource("captures")
     void inEveryPackedCapture(Path archive) throws Exception {
-        CaptureInput capture = Pipe.load(CaptureFinder.find(List.of(Captures.unpacked(archive))), Pipe.Settings.defaults(),
-            Pipe.Progress.NONE);
+        CaptureInput capture = CaptureLoader.load(CaptureFinder.find(List.of(Captures.unpacked(archive))),
+            Pipe.Settings.defaults(),
+            CaptureLoader.Progress.NONE);
         List<Analysis> generations = capture.analyses().stream().flatMap(one -> one.generations().stream()).toList();
         for (Analysis generation : generations) {
             CaptureInput own = Generations.only(capture, List.of(generation));

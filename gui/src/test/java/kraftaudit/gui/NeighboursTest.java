@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.Rules;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.Test;
 /** Next and previous items, compared with a plain search through all of them. */
 class NeighboursTest {
     private static Timeline timeline(String sample) throws Exception {
-        return Timeline.of(Rules.check(Pipe.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults())).clusters().get(0));
+        return Timeline.of(Rules.check(CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults())).clusters()
+            .get(0));
     }
 
     /** All wanted items by offset; items at the same offset from the top lane down. */
@@ -70,7 +72,7 @@ class NeighboursTest {
     /** The lost records have higher offsets than the election that came 46 seconds after them. */
     @Test
     void onTheAxisOfTimeTheNextEventIsNeverEarlier() throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Samples.folder("lost-voter-change")), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Samples.folder("lost-voter-change")), Pipe.Settings.defaults());
         ClusterReport report = Rules.check(capture).clusters().get(0);
         ClusterViewModel model = new ClusterViewModel(report, ClusterLanes.of(capture, report));
         List<Item> forward = walk(model, true);

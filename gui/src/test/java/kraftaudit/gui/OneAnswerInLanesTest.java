@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.explore.Explorer;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.Test;
 class OneAnswerInLanesTest {
     private static Explorer explorer(String archive) throws Exception {
         Path copies = Captures.unpacked(Path.of(archive + ".tar.xz"));
-        CaptureInput capture = Pipe.load(CaptureFinder.find(List.of(copies)), Pipe.Settings.defaults(), Pipe.Progress.NONE);
+        CaptureInput capture = CaptureLoader.load(CaptureFinder.find(List.of(copies)), Pipe.Settings.defaults(),
+            CaptureLoader.Progress.NONE);
         AuditReport report = Rules.check(capture);
         return new Explorer(capture, report, report.clusters().get(0), Answers.of(report).triage());
     }

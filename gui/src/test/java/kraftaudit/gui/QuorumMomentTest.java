@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.LongStream;
 import kraftaudit.KraftAudit;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.QuorumSpan;
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The quorum at the cursor, compared with what the live quorum said (about.md of the sample). */
 class QuorumMomentTest {
     private static CaptureHistory sample(String name) throws NothingFound {
-        return Rules.check(Pipe.load(List.of(Samples.folder(name)), Pipe.Settings.defaults())).clusters().get(0).cluster();
+        return Rules.check(CaptureLoader.load(List.of(Samples.folder(name)), Pipe.Settings.defaults())).clusters().get(0)
+            .cluster();
     }
 
     private static List<Integer> ids(Optional<VoterSet> set) {

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.Rules;
@@ -55,7 +56,7 @@ class ReleasedWindowStateTest {
     }
 
     private static CaptureInput capture() throws NothingFound {
-        return Pipe.load(List.of(Samples.folder("lost-voter-change")), Pipe.Settings.defaults());
+        return CaptureLoader.load(List.of(Samples.folder("lost-voter-change")), Pipe.Settings.defaults());
     }
 
     /** The rows that the window shows before it restores a session, and not afterwards. */

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.Rules;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which rows are there at first sight. */
 class RowsTest {
     private static ClusterViewModel model(Path capture) throws Exception {
-        CaptureInput input = Pipe.load(List.of(capture), Pipe.Settings.defaults());
+        CaptureInput input = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         ClusterReport report = Rules.check(input).clusters().get(0);
         return new ClusterViewModel(report, ClusterLanes.of(input, report));
     }
@@ -163,7 +164,7 @@ class RowsTest {
     }
 
     private static ClusterViewModel withCluster(String sample) throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults());
         ClusterReport report = Rules.check(capture).clusters().get(0);
         return new ClusterViewModel(report, ClusterLanes.of(capture, report));
     }

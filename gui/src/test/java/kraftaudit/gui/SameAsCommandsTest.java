@@ -20,10 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.files.ArchiveLimits;
@@ -104,8 +105,8 @@ class SameAsCommandsTest {
 
     private static List<Explorer> load(Archives archives, String path, boolean withPast) throws Exception {
         try {
-            CaptureInput present = Pipe.load(CaptureFinder.findWithTextLogs(archives.given(List.of(Path.of(path)))),
-                Pipe.Settings.defaults(), Pipe.Progress.NONE);
+            CaptureInput present = CaptureLoader.load(CaptureFinder.findWithTextLogs(archives.given(List.of(Path.of(path)))),
+                Pipe.Settings.defaults(), CaptureLoader.Progress.NONE);
             CaptureInput capture = withPast ? Generations.all(present) : present;
             AuditReport report = Rules.check(capture);
             Triage triage = Answers.of(report).triage();

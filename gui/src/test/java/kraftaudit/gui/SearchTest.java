@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.OptionalLong;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Item;
@@ -27,7 +28,8 @@ class SearchTest {
     }
 
     private static Timeline timeline(String sample) throws Exception {
-        return Timeline.of(Rules.check(Pipe.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults())).clusters().get(0));
+        return Timeline.of(Rules.check(CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults())).clusters()
+            .get(0));
     }
 
     private static Search.Result first(String typed) {

@@ -255,4 +255,9 @@ public final class Branch {
     public HeldOffsets line() {
         return held();
     }
+
+    /** Exclusive end of what is known of it: of its log, or of a checkpoint beyond that. */
+    public long knownEnd() {
+        return spans().isEmpty() ? held().endOffset() : spans().get(spans().size() - 1).to();
+    }
 }

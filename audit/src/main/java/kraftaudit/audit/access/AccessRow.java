@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import kraftaudit.audit.changes.Rows;
 import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.access.AccessRequest;
@@ -37,7 +37,7 @@ public record AccessRow(int schemaVersion, String clusterId, String principal, S
     public static AccessRow of(String clusterId, AccessSpan span) {
         AccessRequest request = span.request();
         Ruling ruling = span.ruling();
-        return new AccessRow(Documents.SCHEMA_VERSION, clusterId, request.principal(), request.host(),
+        return new AccessRow(Product.SCHEMA_VERSION, clusterId, request.principal(), request.host(),
             request.resource().type().toString(), request.resource().name(), request.operation(), ruling.decision(),
             Times.iso(span.from().time()), span.until().flatMap(point -> Times.iso(point.time())),
             AccessWords.because(span), request.resource().match(), span.from().highWatermark(),

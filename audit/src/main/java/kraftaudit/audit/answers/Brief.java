@@ -4,15 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.English;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.diagnosis.Diagnosis;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.members.MemberRows;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.record.Profile;
@@ -78,7 +79,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
 
     /** A single id would look like the number of voters. */
     private Answer voters() {
-        CommittedVoters voters = CommittedVoters.briefly(report);
+        CommittedVoters voters = CommittedVoters.ofPresent(report.analysis());
         return voters.ids().size() != 1 ? voters
             : new NodeAnswer(voters.question(), Nodes.of(report.analysis()).name(voters.ids()), voters.reason());
     }
@@ -125,7 +126,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             .ifPresent(count -> doubts.add(unproven("the last "
                 + (count == 1 ? "metadata record" : Names.count(count, "metadata record")))));
         history().main().filter(main -> !main.undecidedBeforeGaps().isEmpty())
-            .ifPresent(main -> doubts.add(unproven(Undecided.beforeGaps(main) + " in the metadata log")));
+            .ifPresent(main -> doubts.add(unproven(QuorumWords.beforeGaps(main) + " in the metadata log")));
         if (!doubts.isEmpty() && StoppedAnswer.of(report.analysis()).isPresent()) {
             doubts.add("If all nodes were stopped when you copied the files, repeat the audit with --stopped. The audit may "
                 + "then be able to prove that those records were committed.");

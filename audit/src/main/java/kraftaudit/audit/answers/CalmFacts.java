@@ -13,7 +13,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
-import kraftaudit.audit.Triage;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.diagnosis.FindingWords;
 import kraftaudit.audit.nodefacts.NodeFacts;
@@ -57,7 +57,8 @@ final class CalmFacts {
         if (change.outcome() == Reconfiguration.Outcome.COMMITTED) {
             return change.summary() + time;
         }
-        boolean hasStalled = Stalls.of(analysis.quorum()).of(change.offset(), change.epoch()).filter(Stall::isOngoing).isPresent();
+        boolean hasStalled = Stalls.of(analysis.quorum()).of(change.offset(), change.epoch()).filter(Stall::isOngoing)
+            .isPresent();
         return change.summary() + time + " (" + (hasStalled ? "stalled" : change.outcome().name().toLowerCase(Locale.ROOT)) + ")";
     }
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
-import kraftaudit.audit.Triage;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quorum.rows.CheckedLog;
@@ -74,7 +74,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         List<FindingLine> found) {
         CaptureHistory history = report.cluster();
         LastChange last = LastChange.of(report.analysis());
-        CommittedVoters voters = CommittedVoters.inDetail(report);
+        CommittedVoters voters = CommittedVoters.inDetail(report.analysis());
         Nodes nodes = Nodes.of(report.analysis());
         Members members = Members.of(report.analysis());
         RecoverFrom from = members.isForeign() && !members.isOfOtherCluster()
@@ -84,7 +84,8 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(report.analysis()), nodes::brief);
         Undecided undecided = records.with(undecidedRules,
             report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history)));
-        return new ClusterAnswers(report.clusterId(), history.copies().size(), voters, last, from, report.leaders(), kip1262,
+        return new ClusterAnswers(report.clusterId(), history.copies().size(), voters, last, from,
+            PartitionLeaders.of(report.analysis()), kip1262,
             undecided,
             voters(history), found, Overview.of(report.analysis(), voters));
     }

@@ -2,13 +2,11 @@ package kraftaudit.audit.answers;
 
 import java.util.List;
 import java.util.function.Function;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.replay.CaptureHistory;
 
 /**
  * Who votes, as far as it is proven.
@@ -20,31 +18,17 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         ids = List.copyOf(ids);
     }
 
-    /** The answer for a cluster. */
-    public static CommittedVoters of(CaptureHistory history) {
-        return inDetail(Described.withoutFindings(history));
-    }
-
     /** The answer for the first line of a screen: one word for its certainty, and a time instead of an offset. */
-    public static CommittedVoters brief(CaptureHistory history) {
-        return briefly(Described.withoutFindings(history));
-    }
-
-    /** Like {@link #brief}, and takes restores and wipes into account. */
     public static CommittedVoters ofPresent(Analysis analysis) {
-        return briefly(Described.withoutFindings(analysis));
+        return worded(analysis, AnswerWords::reason);
     }
 
-    static CommittedVoters briefly(ClusterReport report) {
-        return worded(report, AnswerWords::reason);
+    static CommittedVoters inDetail(Analysis analysis) {
+        return worded(analysis, AnswerWords::reasonInDetail);
     }
 
-    static CommittedVoters inDetail(ClusterReport report) {
-        return worded(report, AnswerWords::reasonInDetail);
-    }
-
-    private static CommittedVoters worded(ClusterReport report, Function<QuorumAnswer, String> reason) {
-        QuorumAnswer present = QuorumHistory.of(report.analysis().quorum()).present();
+    private static CommittedVoters worded(Analysis analysis, Function<QuorumAnswer, String> reason) {
+        QuorumAnswer present = QuorumHistory.of(analysis.quorum()).present();
         return new CommittedVoters(present.committed().lastKnown().orElse(List.of()), reason.apply(present));
     }
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.moment.AnswerWords;
@@ -45,33 +44,25 @@ public final class Describe {
         watermarks = Watermarks.of(analysis.quorum(), branch);
     }
 
-    /**
-     * The answers now: with the last voters that are proven, and a high watermark at which they hold. One for the main
-     * branch; more only where branches that exclude each other are both proven. Empty if no copy holds a log.
-     */
-    public static List<Description> now(CaptureHistory history) {
-        return now(Described.withoutFindings(history));
-    }
-
-    private static List<Description> now(ClusterReport report) {
-        CaptureHistory history = report.cluster();
+    /** One answer for the main branch, and more only where branches that exclude each other are both proven. */
+    public static List<Description> now(Analysis analysis) {
+        CaptureHistory history = analysis.cluster();
         return history.branches().stream()
             .filter(branch -> branch.isMain() || history.conflict() && branch.provenEnd() > branch.forkOffset().orElse(0))
-            .map(branch -> new Describe(report.analysis(), branch).now(QuorumHistory.of(report.analysis().quorum()).present(branch)))
+            .map(branch -> new Describe(analysis, branch).now(QuorumHistory.of(analysis.quorum()).present(branch)))
             .toList();
     }
 
     /** Like {@link #now}, but without an answer where a break leaves open which log is in use. A split has one for each side. */
-    static List<Description> present(ClusterReport report) {
-        Analysis analysis = report.analysis();
-        List<Description> answers = now(report);
-        if (analysis.lineage().doubt().isEmpty() && analysis.lineage().behindConflict(report.cluster()).isPresent()) {
+    static List<Description> present(Analysis analysis) {
+        List<Description> answers = now(analysis);
+        if (analysis.lineage().doubt().isEmpty() && analysis.lineage().behindConflict(analysis.cluster()).isPresent()) {
             return answers.subList(0, 1);
         }
         if (answers.size() != 1) {
             return answers;
         }
-        QuorumAnswer present = QuorumHistory.of(report.analysis().quorum()).present();
+        QuorumAnswer present = QuorumHistory.of(analysis.quorum()).present();
         Describe describe = new Describe(analysis, present.branch().orElseThrow());
         Optional<Break> replacing = analysis.quorum().replacedBy();
         if (replacing.isPresent()) {
@@ -86,27 +77,18 @@ public final class Describe {
             plain.current(), plain.logEndOffset()));
     }
 
-    /**
-     * The answers at a high watermark, one for each branch that holds it as its own and is not lost there.
-     *
-     * @param highWatermark exclusive, at least 0
-     * @return empty if no copy goes as far
-     */
-    public static List<Description> at(CaptureHistory history, long highWatermark) {
-        return at(Described.withoutFindings(history), highWatermark);
-    }
-
-    static List<Description> at(ClusterReport report, long highWatermark) {
-        return QuorumHistory.of(report.analysis().quorum()).atHighWatermark(highWatermark).stream()
-            .map(answer -> new Describe(report.analysis(), answer.branch().orElseThrow()).at(highWatermark)).toList();
+    /** One answer for each branch that holds this high watermark as its own, and is not lost there. */
+    public static List<Description> at(Analysis analysis, long highWatermark) {
+        return QuorumHistory.of(analysis.quorum()).atHighWatermark(highWatermark).stream()
+            .map(answer -> new Describe(analysis, answer.branch().orElseThrow()).at(highWatermark)).toList();
     }
 
     /** The answers at a time, in milliseconds since 1970. Each side of a split has its own high watermark then. */
-    static List<Description> atTime(ClusterReport report, long time) throws IOException {
-        List<QuorumAnswer> all = QuorumHistory.of(report.analysis().quorum()).atTime(time);
+    static List<Description> atTime(Analysis analysis, long time) throws IOException {
+        List<QuorumAnswer> all = QuorumHistory.of(analysis.quorum()).atTime(time);
         List<Description> answers = new ArrayList<>();
         for (QuorumAnswer then : all.stream().filter(answer -> answer.branch().isPresent()).toList()) {
-            Describe describe = new Describe(report.analysis(), then.branch().get());
+            Describe describe = new Describe(analysis, then.branch().get());
             if (then.outside().isEmpty()) {
                 answers.add(describe.byThen(describe.atTime(time, then), time, then.highWatermark().proven()));
             } else if (all.size() == 1) {
@@ -125,12 +107,7 @@ public final class Describe {
 
     /** The highest high watermark that can be asked for. */
     public static long highest(CaptureHistory history) {
-        return history.branches().stream().mapToLong(Describe::end).max().orElse(0);
-    }
-
-    /** Exclusive end of what is known of a branch: of its log, or of a checkpoint beyond it. */
-    public static long end(Branch branch) {
-        return branch.spans().isEmpty() ? branch.held().endOffset() : branch.spans().get(branch.spans().size() - 1).to();
+        return history.branches().stream().mapToLong(Branch::knownEnd).max().orElse(0);
     }
 
     /**
@@ -142,15 +119,16 @@ public final class Describe {
         OptionalInt epoch = present.leader().stream().mapToInt(QuorumAnswer.Leadership::epoch).findFirst();
         // Nothing ties a checkpoint ahead of the log to the records.
         boolean isCheckpointAhead = branch.isMain() && branch.provenEnd() < history.provenEnd();
-        long end = isCheckpointAhead ? branch.provenEnd() : Math.min(watermarks.verdicts().endOfPresentVoters(), end(branch));
+        long end = isCheckpointAhead ? branch.provenEnd() : Math.min(watermarks.verdicts().endOfPresentVoters(),
+            branch.knownEnd());
         boolean isOutdated = !span(range.proven()).flatMap(VoterSpan::voters).equals(span(end).flatMap(VoterSpan::voters));
         long byRecords = isOutdated ? end : range.proven();
         long highWatermark = present.stall().filter(Stall::isExact).map(Stall::highWatermark).orElse(byRecords);
-        long reached = Math.max(range.proven(), Math.min(end(branch), watermarks.verdicts().present().atLeast()));
+        long reached = Math.max(range.proven(), Math.min(branch.knownEnd(), watermarks.verdicts().present().atLeast()));
         Description.Committed committed = emptyUntilExposed(epoch, isCheckpointAhead ? range.proven() : reached)
             .<Description.Committed>map(Description.Empty::new).orElseGet(() -> committed(highWatermark));
-        return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, end(branch) - 1),
-            OptionalLong.of(end(branch)));
+        return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, branch.knownEnd() - 1),
+            OptionalLong.of(branch.knownEnd()));
     }
 
     private Description at(long highWatermark) {
@@ -263,7 +241,8 @@ public final class Describe {
 
     /** Up to its fork, a branch has the answers of the main one. */
     private Optional<VoterAnswer> atOrOnMain(long highWatermark) {
-        return watermarks.at(highWatermark).or(() -> Watermarks.of(analysis.quorum(), history.main().orElseThrow()).at(highWatermark));
+        return watermarks.at(highWatermark).or(() -> Watermarks.of(analysis.quorum(), history.main().orElseThrow())
+            .at(highWatermark));
     }
 
     private Description.Committed committed(long highWatermark) {

@@ -129,7 +129,7 @@ final class Doubts {
     /** The last recorded change, if it is undecided and leaves open which nodes vote. */
     private static Optional<Assessment> openChange(Analysis analysis) {
         CaptureHistory history = analysis.cluster();
-        boolean sameNodes = history.main().flatMap(main -> Watermarks.of(analysis.quorum(), main).evenIfLost(Describe.end(main)))
+        boolean sameNodes = history.main().flatMap(main -> Watermarks.of(analysis.quorum(), main).evenIfLost(main.knownEnd()))
             .filter(VoterAnswer::nodesAreKnown).isPresent();
         Reconfigurations changes = Reconfigurations.of(analysis);
         return changes.lastRecord().flatMap(changes::changeOf)

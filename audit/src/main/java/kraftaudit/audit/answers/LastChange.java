@@ -7,7 +7,6 @@ import java.util.function.Function;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.lineage.Break;
@@ -92,16 +91,6 @@ public record LastChange(String answer, Optional<Transition> change, String reas
         if (!voters.isEmpty()) {
             parts.add(what + names.apply(voters.stream().map(Voter::id).toList()));
         }
-    }
-
-    /** A whole sentence about a change that was lost. */
-    public static String lost(CaptureHistory history, Transition change) {
-        return VoterChangeWords.lost(history, change);
-    }
-
-    /** The same sentence with a given reason, which is a clause. */
-    public static String lostBecause(Transition change, String reason) {
-        return VoterChangeWords.subject(change) + " was lost: " + reason + ".";
     }
 
     /** Whether it is known that the change was committed or lost. */

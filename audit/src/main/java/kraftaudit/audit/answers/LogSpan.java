@@ -6,13 +6,14 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.copy.CheckpointFacts;
 
 /** From when to when the main branch of a cluster was written. This decides which day a time without a date means. */
 public record LogSpan(Instant start, Instant end) {
+    /** The end of the year 9999, after which a time cannot be printed. */
+    private static final long LAST = 253_402_300_799_999L;
     /** People round up: in a log that ends at 08:04, 08:30 is not yesterday. */
     private static final Duration ROUNDING = Duration.ofHours(1);
     /** A time of day that is closer than this to the log belongs to it, even across midnight. */
@@ -23,7 +24,7 @@ public record LogSpan(Instant start, Instant end) {
         return history.main().flatMap(main -> {
             LogClock clock = new LogClock(history, main);
             OptionalLong end = clock.end().isPresent() ? clock.end()
-                : checkpoints(history).mapToLong(CheckpointFacts::timestamp).filter(time -> time > 0 && time <= When.LAST).max();
+                : checkpoints(history).mapToLong(CheckpointFacts::timestamp).filter(time -> time > 0 && time <= LAST).max();
             return end.stream().mapToObj(last -> new LogSpan(Instant.ofEpochMilli(clock.start().orElse(last)),
                 Instant.ofEpochMilli(last))).findFirst();
         });
@@ -32,14 +33,6 @@ public record LogSpan(Instant start, Instant end) {
     static Stream<CheckpointFacts> checkpoints(CaptureHistory history) {
         return history.main().stream().flatMap(main -> main.copies().stream()).flatMap(name -> history.copy(name).stream())
             .flatMap(copy -> copy.checkpoints().stream());
-    }
-
-    /** A sentence with the offsets and times that a log covers. */
-    public static String covered(CaptureHistory history) {
-        return history.main().map(Branch::held).filter(held -> !held.isEmpty())
-            .map(held -> "It covers " + Period.ofOffsets(held.startOffset(), held.endOffset()).text() + of(history)
-                .map(span -> When.text(", from ", span.start.toEpochMilli()) + When.text(" to ", span.end.toEpochMilli()))
-                .orElse("") + ".").orElse("No copy holds a record of it.");
     }
 
     /** The last time that the clocks showed this within the log; if they never did, a time near its end or on that day. */

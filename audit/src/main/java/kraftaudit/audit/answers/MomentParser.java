@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kraftaudit.audit.words.Zone;
 
 /** Reads moments as people type them and as they paste them from reports, {@code server.log} and dashboards. */
 final class MomentParser {
@@ -83,7 +82,7 @@ final class MomentParser {
             Integer.parseInt(date.group(3)));
         String rest = date.group(4);
         if (rest == null || Character.isLetter(rest.charAt(0)) || rest.startsWith("+") || rest.startsWith("-")) {
-            return Optional.of(day(day, rest == null ? zone : Zone.parse(rest)));
+            return Optional.of(day(day, rest == null ? zone : ZoneNames.parse(rest)));
         }
         return clock(rest, zone).map(clock -> time(day, clock));
     }
@@ -150,7 +149,7 @@ final class MomentParser {
             form.group(3) == null ? 0 : Integer.parseInt(form.group(3)), form.group(4) == null ? 0 : nanos(form.group(4)));
         Duration unit = Duration.ofMillis(form.group(3) == null ? 60_000 : form.group(4) == null ? 1000 : 1);
         return Optional.of(new Moment.Clock(time, unit,
-            form.group(6) == null ? zone : Zone.parse(NAME_AFTER_OFFSET.matcher(form.group(6)).replaceFirst(""))));
+            form.group(6) == null ? zone : ZoneNames.parse(NAME_AFTER_OFFSET.matcher(form.group(6)).replaceFirst(""))));
     }
 
     private static int nanos(String fraction) {

@@ -132,4 +132,12 @@ public record Period(long from, long to, OptionalLong timeFrom, OptionalLong tim
         String until = When.text(since.isEmpty() ? " until " : " to ", timeTo.orElse(-1));
         return since + until;
     }
+
+    /** A sentence with the offsets and times that a log covers. */
+    public static String covered(CaptureHistory history) {
+        return history.main().map(Branch::held).filter(held -> !held.isEmpty())
+            .map(held -> "It covers " + ofOffsets(held.startOffset(), held.endOffset()).text() + LogSpan.of(history)
+                .map(span -> When.text(", from ", span.start().toEpochMilli()) + When.text(" to ", span.end().toEpochMilli()))
+                .orElse("") + ".").orElse("No copy holds a record of it.");
+    }
 }

@@ -113,9 +113,9 @@ public record Strain(Assumption assumption, String copy, String why) {
 
     private static boolean isStatic(CaptureHistory history) {
         for (Branch branch : history.branches()) {
-            Step<Integer> level = branch.state().kraftVersion().at(Describe.end(branch) - 1);
+            Step<Integer> level = branch.state().kraftVersion().at(branch.knownEnd() - 1);
             if (level.known() && level.value().orElse(0) == 0
-                && branch.state().voters().at(Describe.end(branch) - 1).value().isEmpty()) {
+                && branch.state().voters().at(branch.knownEnd() - 1).value().isEmpty()) {
                 return true;
             }
         }

@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import kraftaudit.audit.English;
+import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.watermarks.Leader;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ProofKind;
-import kraftaudit.replay.copy.EpochRange;
 
 /**
  * What these copies do not decide, and what would.
@@ -50,7 +50,7 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
                 "a new copy of " + names.apply(List.of(later.get().id())) + " may show what it wrote as the leader");
         }
         Optional<String> loose = history.main().filter(branch -> !branch.undecidedBeforeGaps().isEmpty())
-            .map(Undecided::beforeGaps);
+            .map(QuorumWords::beforeGaps);
         if (things.isEmpty() && loose.isPresent()) {
             return new Undecided(List.of(loose.get()), "a copy that holds the records after them may show what was committed");
         }
@@ -59,13 +59,6 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
             things.isEmpty() ? everything(history)
                 : (main.isPresent() ? "nothing proves that the last metadata records were committed; " : "")
                     + wouldDecide(history, recovery, stopped, names)));
-    }
-
-    /** Such as {@code the last 12 records before a gap}. */
-    public static String beforeGaps(Branch branch) {
-        List<EpochRange> ranges = branch.undecidedBeforeGaps();
-        return "the last " + English.count(ranges.stream().mapToLong(range -> range.endOffset() - range.baseOffset()).sum(),
-            "record") + " before " + (ranges.size() == 1 ? "a gap" : ranges.size() + " gaps");
     }
 
     /** The given high watermark and why it decided nothing; empty if none was given, or it was used. */

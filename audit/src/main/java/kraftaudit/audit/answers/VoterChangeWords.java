@@ -13,7 +13,7 @@ import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.members.Ids;
 
 /** Who wrote a change of the voters, and what became of it. */
-final class VoterChangeWords {
+public final class VoterChangeWords {
     private VoterChangeWords() {
     }
 
@@ -56,7 +56,7 @@ final class VoterChangeWords {
             + BreakWords.undone(undoing);
     }
 
-    static String lost(CaptureHistory history, Transition change) {
+    public static String lost(CaptureHistory history, Transition change) {
         Optional<Leader> next = history.main().flatMap(main -> Leaders.after(history, main, change.appended().epoch()));
         return subject(change) + " was lost: " + next.map(leader -> "it never reached the new leader, controller " + leader.id())
             .orElse("the quorum continued without it") + ".";
@@ -69,5 +69,10 @@ final class VoterChangeWords {
         }
         return change.onlyRemoved().isEmpty() ? "A change of the voters"
             : "The change that removed " + Names.nodes("controller", change.onlyRemoved()) + " from the voters";
+    }
+
+    /** A whole sentence about a lost change. The reason is a clause. */
+    public static String lostBecause(Transition change, String reason) {
+        return subject(change) + " was lost: " + reason + ".";
     }
 }

@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -52,7 +52,7 @@ public record ChangeRow(int schemaVersion, String clusterId, Optional<String> ti
     private static ChangeRow of(CaptureHistory cluster, LoggedChange logged, Difference difference, boolean exact,
         List<String> copies) {
         Change change = logged.change();
-        return new ChangeRow(Documents.SCHEMA_VERSION, String.join(";", cluster.clusterIds()),
+        return new ChangeRow(Product.SCHEMA_VERSION, String.join(";", cluster.clusterIds()),
             exact ? Times.iso(change.at().timestamp()) : Optional.empty(), exact ? OptionalLong.of(change.at().offset())
             : OptionalLong.empty(),
             exact ? OptionalInt.of(change.at().epoch()) : OptionalInt.empty(), logged.status(), change.entity().kind().toString(),

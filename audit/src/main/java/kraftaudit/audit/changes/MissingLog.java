@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
-import kraftaudit.audit.answers.LogSpan;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.upgrades.Import;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.MigrationWords;
@@ -94,10 +94,10 @@ public final class MissingLog {
                 sentences.add("This period ends before it begins.");
             } else if (to.isPresent() && to.getAsLong() <= begins - Math.floorMod(begins, SECOND)) {
                 sentences.add("The log begins at " + OutageText.time(begins) + ", which is later.");
-                sentences.add(LogSpan.covered(cluster));
+                sentences.add(Period.covered(cluster));
             } else if (to.orElse(0) - SECOND > ends && to.getAsLong() < Long.MAX_VALUE || from.orElse(0) > ends) {
                 sentences.add("The log ends at " + OutageText.time(ends) + ": what happened later is not in these copies.");
-                sentences.add(LogSpan.covered(cluster));
+                sentences.add(Period.covered(cluster));
             }
         }
         return sentences;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Origin;
@@ -27,7 +27,7 @@ public record OutageRow(int schemaVersion, String clusterId, String partition, O
 
     /** The row of an outage. */
     public static OutageRow of(CaptureHistory cluster, Outage outage) {
-        return new OutageRow(Documents.SCHEMA_VERSION, String.join(";", cluster.clusterIds()), outage.partition(),
+        return new OutageRow(Product.SCHEMA_VERSION, String.join(";", cluster.clusterIds()), outage.partition(),
             outage.problem(), Times.iso(outage.from().timestamp()), outage.from().offset(),
             outage.to().flatMap(to -> Times.iso(to.timestamp())),
             outage.to().map(Origin::offset).map(OptionalLong::of).orElse(OptionalLong.empty()), outage.milliseconds(),

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -32,7 +32,7 @@ public record StateRow(int schemaVersion, String clusterId, String kind, String 
         return IntStream.range(0, entity.size()).filter(i -> entity.value(i) != Value.NONE).mapToObj(i -> {
             Origin origin = entity.origin(i);
             boolean exact = !origin.checkpoint();
-            return new StateRow(Documents.SCHEMA_VERSION, String.join(";", cluster.clusterIds()), entity.kind().toString(),
+            return new StateRow(Product.SCHEMA_VERSION, String.join(";", cluster.clusterIds()), entity.kind().toString(),
                 entity.name(), entity.attribute(i), entity.value(i).toString(),
                 exact ? OptionalLong.of(origin.offset()) : OptionalLong.empty(),
                 exact ? OptionalInt.of(origin.epoch()) : OptionalInt.empty(),

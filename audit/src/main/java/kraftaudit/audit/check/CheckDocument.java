@@ -8,7 +8,7 @@ import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.voters.QuorumDocument;
 
@@ -34,7 +34,7 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
     }
 
     public static CheckDocument of(List<Checked> clusters) {
-        return new CheckDocument(Documents.SCHEMA_VERSION, Checked.verdictOf(clusters),
+        return new CheckDocument(Product.SCHEMA_VERSION, Checked.verdictOf(clusters),
             clusters.stream().map(CheckDocument::cluster).toList());
     }
 

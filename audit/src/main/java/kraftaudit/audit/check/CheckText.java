@@ -17,8 +17,8 @@ import kraftaudit.audit.compliance.NextStep;
 import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
-import kraftaudit.audit.report.Words;
 import kraftaudit.audit.voters.LinesText;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.collect.RedactedCopy;
 
 /** The text of {@code check}: the verdict, and below it the controls or the history. */
@@ -122,6 +122,6 @@ public final class CheckText {
 
     private void heading(Checked cluster) {
         page.blank().line(0, 2, cluster.capture().map(name -> name + ": ").orElse("")
-            + Words.cluster(cluster.compliance().clusterId()) + ", " + cluster.decision().period());
+            + Names.cluster(cluster.compliance().clusterId()) + ", " + cluster.decision().period());
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.casefile.CsvForm;
@@ -273,7 +274,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
             + ProgressLine.bytes(bytes) + " are read, and " + capture.others().size() + " files and folders beside them");
         CaptureInput loaded;
         try (ProgressLine line = new ProgressLine(err, System::nanoTime)) {
-            loaded = loader.load(capture, settings, drawsProgress() ? line : Pipe.Progress.NONE, hashes);
+            loaded = loader.load(capture, settings, drawsProgress() ? line : CaptureLoader.Progress.NONE, hashes);
         }
         remark(() -> String.format(Locale.ROOT, "read and replayed in %.1f s", (System.nanoTime() - begun) / 1e9));
         if (ClusterIdRequirement.isWaived(settings.profile())

@@ -11,11 +11,12 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
-import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.compliance.WholeHistory;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.original.OriginalResult;
@@ -54,7 +55,8 @@ final class CommandResults {
     }
 
     private static List<OriginalResult> ofAudit(AuditReport report) {
-        List<OriginalResult> results = new ArrayList<>(Answers.of(report).triage().diagnoses().stream().map(OriginalResult::of)
+        List<OriginalResult> results = new ArrayList<>(Answers.of(report).triage().diagnoses().stream()
+            .map(CommandResults::originalOf)
             .toList());
         // Findings that are part of no diagnosis can still decide an exit code.
         report.worst().filter(worst -> results.stream().noneMatch(one -> one.severity().equals(Optional.of(worst))))
@@ -80,5 +82,11 @@ final class CommandResults {
                 .map(worst -> OriginalResult.of(settings.answer().headline, new BrokenRule("settings", worst))),
             ofLogs.stream().limit(1)
                 .map(worst -> OriginalResult.of("The text logs show a problem.", new BrokenRule("logs", worst)))).toList();
+    }
+
+    private static OriginalResult originalOf(Diagnosis diagnosis) {
+        return new OriginalResult(diagnosis.clusterId(), diagnosis.urgency(), diagnosis.summary(), diagnosis.findings().stream()
+            .map(finding -> new BrokenRule(finding.ruleId(), finding.severity())).distinct().toList(), diagnosis.nodes(),
+            diagnosis.partitions(), diagnosis.causeKind(), diagnosis.causeNodes());
     }
 }

@@ -58,11 +58,11 @@ final class DescribeCommand extends CaptureCommand {
         OptionalLong high = at.highWatermark(capture.clusters(),
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
         List<Described> described = new ArrayList<>();
-        for (Described cluster : Described.of(QuorumFindings.of(capture).clusters(), high)) {
+        List<ClusterReport> reports = QuorumFindings.of(capture).clusters();
+        for (Described cluster : Described.of(reports, high)) {
             OptionalLong time = at.time(cluster.cluster());
-            described.add(time.isPresent() ? cluster.atTime(time.getAsLong(), cluster.report().analysis()) : cluster);
+            described.add(time.isPresent() ? cluster.atTime(time.getAsLong(), cluster.analysis()) : cluster);
         }
-        List<ClusterReport> reports = described.stream().map(Described::report).toList();
         tellOfMissing(at.outside(reports));
         tellOfMissing(at.withinSecond(reports));
         print(switch (format.format()) {

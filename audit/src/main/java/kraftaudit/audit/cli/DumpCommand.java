@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
@@ -119,7 +120,7 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
             Optional<Look> look = look(capture, given.locator());
             Optional<Period> offsets = period.ofOffsets();
             List<Analysis> clusters = status || committed || offsets.isEmpty()
-                ? Generations.all(Pipe.load(capture, settings, Pipe.Progress.NONE)).analyses() : List.of();
+                ? Generations.all(CaptureLoader.load(capture, settings, CaptureLoader.Progress.NONE)).analyses() : List.of();
             return dump(capture, given.locator(), look, status || committed ? clusters : List.of(), settings,
                 offsets.isPresent() ? offsets.get() : part(clusters.stream().map(Analysis::cluster).toList()));
         }
@@ -178,7 +179,7 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
                     place.map(DumpCommand::named).map(text -> text + ": nothing is there")
                         .orElse("no records match these options"));
                 if (period.isGiven()) {
-                    tellOfPeriod(Pipe.load(capture, settings, Pipe.Progress.NONE).clusters(), part);
+                    tellOfPeriod(CaptureLoader.load(capture, settings, CaptureLoader.Progress.NONE).clusters(), part);
                 }
             }
             return done.problems().isEmpty() ? ExitCode.NOTHING : ExitCode.INPUT;

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Profiles;
+import kraftaudit.audit.answers.ZoneNames;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
-import kraftaudit.audit.words.Zone;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -149,9 +149,9 @@ final class InputOptions {
             for (String given : logZones) {
                 String[] parts = given.split("=", 2);
                 if (parts.length == 1) {
-                    all = Optional.of(Zone.parse(given));
+                    all = Optional.of(ZoneNames.parse(given));
                 } else {
-                    byNode.put(new NodeIdConverter().convert(parts[0]), Zone.parse(parts[1]));
+                    byNode.put(new NodeIdConverter().convert(parts[0]), ZoneNames.parse(parts[1]));
                 }
             }
         } catch (IllegalArgumentException | TypeConversionException bad) {

@@ -9,7 +9,7 @@ import java.util.Set;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Triage;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.answers.Answers;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Triage;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;

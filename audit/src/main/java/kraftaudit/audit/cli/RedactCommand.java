@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.Access;
 import kraftaudit.audit.files.Archives;
@@ -64,7 +65,7 @@ final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
                 ProgressLine line = new ProgressLine(spec.commandLine().getErr(), System::nanoTime)) {
             Capture capture = CaptureFinder.findWithTextLogsOrSettings(archives.given(input.paths()));
             summary = Redaction.write(capture, settings, !withoutTextLogs, writing,
-                output.progress() ? line : Pipe.Progress.NONE, CommandResults::of);
+                output.progress() ? line : CaptureLoader.Progress.NONE, CommandResults::of);
             if (isPacked) {
                 Files.createDirectories(folder.toAbsolutePath().getParent());
                 PackedCopy.write(writing.unfinished(), folder);

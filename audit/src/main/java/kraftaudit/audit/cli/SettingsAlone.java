@@ -20,7 +20,6 @@ import kraftaudit.audit.diagnosis.UnusedSettings;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.audit.release.Behaviour;
-import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Product;
 import kraftaudit.audit.settings.Acceptance;
 import kraftaudit.audit.settings.Doubt;
@@ -234,7 +233,7 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
             settings(node.file()).nodeId(), node.release().map(Release::toString), node.acceptance().refusals().stream()
                 .map(refusal -> new SettingsDocument.Obstacle(refusal.key(), refusal.what())).toList(),
             node.notExamined(), node.unset())).toList();
-        return new SettingsDocument(Documents.SCHEMA_VERSION, Product.THIS, answer().name(),
+        return new SettingsDocument(Product.SCHEMA_VERSION, Product.THIS, answer().name(),
             nodes.isEmpty() ? "Nothing was audited." : headline(), each, findings(), absent, remarks);
     }
 }

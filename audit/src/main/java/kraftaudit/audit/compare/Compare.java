@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Copies;
-import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.reader.identity.DirectoryId;
@@ -68,7 +67,7 @@ public final class Compare {
     private static Comparison.Told told(CaptureHistory cluster) {
         Copies.Tip tip = cluster.copies().stream().map(Copies::tip).max(Copies.Tip::compareTo).orElse(new Copies.Tip(-1, 0));
         TreeSet<Integer> voters = new TreeSet<>();
-        cluster.main().ifPresent(main -> main.state().voters().at(Describe.end(main) - 1).value()
+        cluster.main().ifPresent(main -> main.state().voters().at(main.knownEnd() - 1).value()
             .ifPresentOrElse(set -> voters.addAll(set.ids()), () -> voters.addAll(main.staticVoters().ids())));
         return new Comparison.Told(cluster.copies().stream().map(r -> r.id().label()).toList(),
             cluster.copies().stream().flatMap(r -> r.id().nodeId().stream().boxed()).distinct().toList(), tip.epoch(),

@@ -132,7 +132,7 @@ public final class CompareDocuments {
 
     /** The document of {@code compare}. */
     public static CompareDocument compare(List<Comparison> clusters, List<Comparison.Unrelated> unrelated) {
-        return new CompareDocument(Documents.SCHEMA_VERSION, Product.THIS,
+        return new CompareDocument(Product.SCHEMA_VERSION, Product.THIS,
             clusters.stream().map(CompareDocuments::cluster).toList(),
             unrelated.stream().map(u -> new UnrelatedDocument(u.clusterId(), u.histories().stream()
                 .map(t -> new ToldDocument(t.folders(), t.nodes(), epoch(t.lastEpoch()), t.endOffset(), t.voters())).toList()))

@@ -17,6 +17,7 @@ import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.EpochRange;
@@ -114,7 +115,7 @@ final class ExpectedVoters {
     }
 
     private static NextStep copyTogether(List<Integer> missing) {
-        return NextStep.of("Copy " + QuorumWords.controllers(missing) + " together with the other voters, within "
+        return NextStep.of("Copy " + Names.controllers(missing) + " together with the other voters, within "
             + TOLERANCE.toSeconds() + " seconds.");
     }
 

@@ -15,7 +15,6 @@ import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.PeriodEdge;
 import kraftaudit.audit.quorum.QuorumTable;
-import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
@@ -73,7 +72,7 @@ final class OneHistory implements PeriodControl {
             return OpenChanges.undecided(open.get(), whole.cluster().analysis());
         }
         return Judgement.incomplete("The log" + When.text(" after ", log.timeOf(majority.reach() - 1)) + " was copied from "
-            + tooFew, NextStep.of("Add a current copy of " + QuorumWords.controllers(toCopy(missing, end)) + "."));
+            + tooFew, NextStep.of("Add a current copy of " + Names.controllers(toCopy(missing, end)) + "."));
     }
 
     /** The voters at the end come first: they can stand for the earlier ones, which may no longer exist. */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.members.Members;
-import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
@@ -124,7 +124,7 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
             return Optional.empty();
         }
         Interval lately = new Interval(Math.max(since, end.time() - REPEATED_MS), end.time());
-        NextStep step = NextStep.of("Copy " + QuorumWords.controllers(uncopied) + " with meta.properties, and run "
+        NextStep step = NextStep.of("Copy " + Names.controllers(uncopied) + " with meta.properties, and run "
             + "`kraft-audit audit`.");
         return end.analysis().textLogs().nodes().stream().flatMap(node -> refusals(node, lately)).findFirst()
             .map(event -> Judgement.incomplete("A voter may be unable to vote: a request for it reached a node with another id "

@@ -7,7 +7,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.quorum.Extent;
-import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.traces.StaticList;
@@ -33,7 +33,7 @@ final class StaticJumps {
         if (unseen.size() <= change.before().size() / 2) {
             return Optional.empty();
         }
-        String nodes = QuorumWords.controllers(unseen);
+        String nodes = Names.controllers(unseen);
         return Optional.of(Judgement.incomplete("The static voters changed so much at once that " + nodes + " may have gone on "
             + "as a second quorum.", NextStep.of("Copy " + nodes + " again. If they no longer exist, begin the period after that "
             + "change.")).shownBy(OpenChanges.describe(change)).during(Extent.of(offset + 1, offset + 1)));

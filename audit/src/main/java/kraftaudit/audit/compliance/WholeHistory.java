@@ -7,7 +7,6 @@ import java.util.Optional;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.PeriodParts;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -40,7 +39,7 @@ public final class WholeHistory {
         if (report.clusters().stream().anyMatch(one -> one.cluster() == generation.cluster())) {
             return report;
         }
-        return generation.derived(Applied.class, self -> new Applied(ComplianceCheck.applyRules(Generations.alone(report, self))))
+        return generation.derived(Applied.class, self -> new Applied(ComplianceCheck.applyRules(report.alone(self))))
             .report();
     }
 }

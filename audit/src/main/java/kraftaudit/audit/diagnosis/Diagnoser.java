@@ -16,11 +16,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Examined;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Attachment;
@@ -34,6 +32,7 @@ import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.tools.KafkaTools;
@@ -176,7 +175,7 @@ public final class Diagnoser {
         List<Action> all = cluster.analysis().precedesTrouble() ? List.of(AUDIT_PRESENT)
             : Repairs.of(analysis, StaleNodes.heldIn(cluster.analysis(), wanted)).actions();
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
-        Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), Members.of(analysis).quorum(), worded,
+        Plan plan = Plan.of(Nodes.of(analysis), RestartModel.of(analysis).cluster(), Members.of(analysis).quorum(), worded,
             cluster.clusterId(), several ? "Cluster " + name + ": " : "", steps.size() + 1,
             new StepWords.Commands(analysis.upgrade(), Pods.of(analysis), folder,
                 ClusterEnd.of(analysis).in(NodeEnd.State.STARTING), ClusterEnd.of(analysis).in(NodeEnd.State.PERHAPS_STARTING),

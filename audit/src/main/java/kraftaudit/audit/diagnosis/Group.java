@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;

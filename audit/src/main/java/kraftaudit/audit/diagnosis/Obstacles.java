@@ -5,7 +5,6 @@ import java.util.EnumSet;
 import java.util.List;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.advice.Action;

@@ -9,7 +9,6 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
@@ -38,7 +37,7 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
             return new Repairs(asked, Repair.NONE, List.of());
         }
         Nodes nodes = Nodes.of(analysis);
-        RestartModel model = Nodes.model(analysis);
+        RestartModel model = RestartModel.of(analysis);
         List<Integer> emptyDisks = analysis.replicas().nodes().stream().filter(BrokerCopy::isUnformatted).map(BrokerCopy::id)
             .toList();
         RoutePlaces route = new RoutePlaces(asked);
@@ -119,7 +118,7 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
             List<Step> steps = triage.effects().getOrDefault(cluster.clusterId(), List.of());
             if (!steps.isEmpty()) {
                 List<Step> earlier = steps.stream().filter(Step.Serve.class::isInstance).toList();
-                RepairPlanner.plan(Nodes.model(cluster.analysis()).cluster(), earlier, Set.of()).choices()
+                RepairPlanner.plan(RestartModel.of(cluster.analysis()).cluster(), earlier, Set.of()).choices()
                     .forEach(choice -> partitions.add(choice.partition()));
             }
         }

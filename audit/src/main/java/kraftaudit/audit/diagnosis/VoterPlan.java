@@ -12,6 +12,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.members.PrintedSteps;
 import kraftaudit.audit.members.VoterRequest;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -111,6 +112,6 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
     private static Plan plan(ClusterReport cluster, List<Action> actions) {
         Analysis analysis = cluster.analysis();
         List<Action> worded = Releases.isConfluent(analysis) ? actions.stream().map(Action::forConfluent).toList() : actions;
-        return Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(), "", 1);
+        return Plan.of(Nodes.of(analysis), RestartModel.of(analysis).cluster(), worded, cluster.clusterId(), "", 1);
     }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Product;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Damage;
@@ -77,7 +76,7 @@ final class JsonLines extends Lines {
     void begin(JsonBytes out) {
         out.startObject();
         text(out, "kind", "dump");
-        number(out, "schemaVersion", Documents.SCHEMA_VERSION);
+        number(out, "schemaVersion", Product.SCHEMA_VERSION);
         out.name("tool");
         out.startObject();
         text(out, "name", Product.THIS.name());

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.FileState;
 import kraftaudit.audit.evidence.Difference.Change;
 import kraftaudit.audit.evidence.Difference.Part;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.reader.capture.Capture;
 
 /**
@@ -67,7 +67,7 @@ public record Verification(int schemaVersion, boolean verified, Optional<String>
                 differences.add(new Difference(Part.EVIDENCE, Change.UNREADABLE, "the copies", copies.get().problem()));
             }
         }
-        return new Verification(Documents.SCHEMA_VERSION, differences.isEmpty(), checked.manifestSha256(),
+        return new Verification(Product.SCHEMA_VERSION, differences.isEmpty(), checked.manifestSha256(),
             manifestSha256.isPresent(), checked.manifest().map(StoredManifest::started),
             checked.manifest().map(manifest -> manifest.outputs().size() + UNLISTED).orElse(0), withEvidence, evidence.hashed(),
             evidence.partly(), evidence.unrecorded(), differences);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.ClusterEnd;

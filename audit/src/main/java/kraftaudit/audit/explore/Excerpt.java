@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.replicas.MessageLoss;
 import kraftaudit.audit.timeline.Timeline;

@@ -2,7 +2,7 @@ package kraftaudit.audit.explore;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.replay.health.Incident;
 
 /**

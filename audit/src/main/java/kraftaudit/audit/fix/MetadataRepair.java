@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.replicas.BrokerCopy;
 
 /**
  * Changes the end of one controller's metadata log. The controller is blocked before the first write, and stays so until it is
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
  * plan blocks the controller.
  */
 public final class MetadataRepair {
-    /** Kafka cannot parse this as the name of a segment. It stops before it opens another one, and names this file. */
-    public static final String BLOCK = "0-REPAIR-IN-PROGRESS.log";
+    /** The constant is compiled in, so that the repair needs no other class. */
+    public static final String BLOCK = BrokerCopy.REPAIR_BLOCK;
     /** Stands for the file of a repair that adds nothing. */
     public static final String NO_RECORDS = "-";
     static final String FOLDER = "__cluster_metadata-0";

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.audit.report.AnswersDocument;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.voters.BreakEntry;
@@ -95,7 +95,7 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
     }
 
     public static IncidentsDocument of(List<ClusterIncidents> clusters) {
-        return new IncidentsDocument(Documents.SCHEMA_VERSION, clusters);
+        return new IncidentsDocument(Product.SCHEMA_VERSION, clusters);
     }
 
     static List<IncidentEntry> entries(ChosenIncidents cluster) {

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.replay.Branch;
@@ -45,12 +44,6 @@ public final class Generations {
             capture.clusters().stream().flatMap(history -> history.others().stream()).toList(), capture.profile(),
             capture.clusters().get(0).options(), List.of());
         return new CaptureInput(capture.capture(), histories, capture.profile(), capture.schemas(), capture.files());
-    }
-
-    /** One generation by itself, for rules to be applied to. */
-    public static CaptureInput alone(AuditReport report, Analysis generation) {
-        return new CaptureInput(report.capture(), List.of(generation.cluster()), report.profile(), generation.schemas(),
-            report.files(), List.of(generation), generation.textLogs());
     }
 
     public static Generation of(Analysis analysis) {

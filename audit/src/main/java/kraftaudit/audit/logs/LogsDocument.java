@@ -10,7 +10,7 @@ import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -66,7 +66,7 @@ public record LogsDocument(int schemaVersion, List<TroubleEntry> trouble, List<N
     }
 
     public static LogsDocument of(ChosenLogs logs) {
-        return new LogsDocument(Documents.SCHEMA_VERSION, logs.trouble().stream().map(LogsDocument::entry).toList(),
+        return new LogsDocument(Product.SCHEMA_VERSION, logs.trouble().stream().map(LogsDocument::entry).toList(),
             logs.nodes().stream().map(LogsDocument::entry).toList(), logs.files().stream().map(file -> new FileEntry(file.name(),
                 file.lines(), file.notUnderstood(), file.shortened(), file.overLimit(), file.failure())).toList());
     }

@@ -12,7 +12,6 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
-import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.crash.Liveness;
@@ -81,19 +80,6 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
 
     private static List<Integer> registered(Analysis analysis, Kind kind) {
         return analysis.end().stream().flatMap(end -> end.entities(kind)).map(Entity::nodeId).toList();
-    }
-
-    /** The cluster as the model of a restart sees it. Worked out once for each analysis. */
-    @SuppressWarnings("exports")
-    public static RestartModel model(Analysis analysis) {
-        return analysis.derived(RestartModel.class, any -> model(analysis, List.of()));
-    }
-
-    /** @param alsoCrashed nodes to take for crashed, although nothing shows it */
-    @SuppressWarnings("exports")
-    public static RestartModel model(Analysis analysis, List<Integer> alsoCrashed) {
-        Nodes nodes = of(analysis);
-        return RestartModel.of(analysis, nodes.quorum, nodes.all, alsoCrashed::contains);
     }
 
     /** The nodes during a recovery, which stops each of them before it starts it. */

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
@@ -67,12 +66,6 @@ public record OriginalResult(String clusterId, Urgency urgency, String summary, 
         public List<Severity> severitiesOf(String command) {
             return severities.getOrDefault(command, results.stream().flatMap(result -> result.severity().stream()).toList());
         }
-    }
-
-    public static OriginalResult of(Diagnosis diagnosis) {
-        return new OriginalResult(diagnosis.clusterId(), diagnosis.urgency(), diagnosis.summary(), diagnosis.findings().stream()
-            .map(finding -> new BrokenRule(finding.ruleId(), finding.severity())).distinct().toList(), diagnosis.nodes(),
-            diagnosis.partitions(), diagnosis.causeKind(), diagnosis.causeNodes());
     }
 
     /** A result that is not a diagnosis. */

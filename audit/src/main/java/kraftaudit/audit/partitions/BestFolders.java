@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.replay.crash.BestReplica;
@@ -19,7 +19,7 @@ import kraftaudit.replay.crash.ClusterAtEnd.Partition;
 record BestFolders(Map<String, Integer> byModel) {
     static BestFolders of(Analysis analysis) {
         return analysis.derived(BestFolders.class, any -> {
-            ClusterAtEnd cluster = Nodes.model(analysis).cluster();
+            ClusterAtEnd cluster = RestartModel.of(analysis).cluster();
             List<Partition> withGaps = cluster.partitions().stream().filter(BestFolders::hasGap).toList();
             return new BestFolders(BestReplica.afterRepair(cluster, withGaps));
         });

@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.diagnosis.DiagnosisEntry;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Fate;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.start.LeaderAdvice;
@@ -60,7 +60,7 @@ public record PartitionsDocument(int schemaVersion, List<DiagnosisEntry> diagnos
     }
 
     public static PartitionsDocument of(List<ChosenPartitions> clusters, Triage triage) {
-        return new PartitionsDocument(Documents.SCHEMA_VERSION, TriageTables.entries(triage), triage.plan(),
+        return new PartitionsDocument(Product.SCHEMA_VERSION, TriageTables.entries(triage), triage.plan(),
             clusters.stream().map(chosen -> cluster(chosen, triage)).toList());
     }
 

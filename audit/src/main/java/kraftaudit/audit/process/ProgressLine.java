@@ -4,13 +4,13 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import kraftaudit.audit.Pipe;
+import kraftaudit.audit.CaptureLoader;
 
 /**
  * A progress line on a terminal, for work that takes longer than a second: how much is done, how fast, and how long it will still
  * take. It is erased at the end.
  */
-public final class ProgressLine implements Pipe.Progress, AutoCloseable {
+public final class ProgressLine implements CaptureLoader.Progress, AutoCloseable {
     private static final long SECOND = 1_000_000_000L;
     private static final long BETWEEN = SECOND / 5;
 

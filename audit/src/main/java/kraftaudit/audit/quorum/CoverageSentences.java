@@ -198,6 +198,6 @@ public final class CoverageSentences {
     }
 
     private static String controllers(List<BlindSpot> spots) {
-        return QuorumWords.controllers(spots.stream().map(BlindSpot::node).distinct().sorted().toList());
+        return Names.controllers(spots.stream().map(BlindSpot::node).distinct().sorted().toList());
     }
 }

@@ -15,7 +15,6 @@ import kraftaudit.audit.Family;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -35,6 +34,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdProblem;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.StaticList;
 
@@ -167,11 +167,6 @@ public final class QuorumWords {
                 + Names.number(asked - 1) + " " + whose(cluster, lost.branch()) + " was lost.").orElse("");
     }
 
-    /** Such as {@code controllers 1, 2 and 3}. */
-    public static String controllers(List<Integer> ids) {
-        return (ids.size() == 1 ? "controller " : "controllers ") + English.and(ids);
-    }
-
     /** Such as {@code 1, 2, 3}. */
     public static String voters(VoterSpan span) {
         return span.voters().map(set -> set.ids().isEmpty() ? "none" : English.list(List.copyOf(set.ids()))).orElse("unknown");
@@ -252,7 +247,7 @@ public final class QuorumWords {
         return "The log is proven up to "
             + (open == 0 ? "its end" : "high watermark " + Names.number(main.provenEnd()))
             + (open > 0 ? " of " + Names.number(main.held().endOffset()) : "")
-            + (whole ? "" : ", except for " + Undecided.beforeGaps(main)) + ".";
+            + (whole ? "" : ", except for " + beforeGaps(main)) + ".";
     }
 
     /** A sentence that counts them. */
@@ -272,5 +267,12 @@ public final class QuorumWords {
             words.add(Names.number(inProgress) + " in progress at the end of the period");
         }
         return Names.count(changes.size(), "voter change") + ": " + English.and(words) + ".";
+    }
+
+    /** Such as {@code the last 12 records before a gap}. */
+    public static String beforeGaps(Branch branch) {
+        List<EpochRange> ranges = branch.undecidedBeforeGaps();
+        return "the last " + English.count(ranges.stream().mapToLong(range -> range.endOffset() - range.baseOffset()).sum(),
+            "record") + " before " + (ranges.size() == 1 ? "a gap" : ranges.size() + " gaps");
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
@@ -30,7 +31,7 @@ public record Split(long offset, Side main, Side other) {
     public record Side(Branch branch, List<Integer> controllers, List<Integer> brokers) {
         /** Such as {@code controllers 1 and 2}; the names of its copies if no controller is known. */
         public String name() {
-            return controllers.isEmpty() ? English.and(branch.holders()) : QuorumWords.controllers(controllers);
+            return controllers.isEmpty() ? English.and(branch.holders()) : Names.controllers(controllers);
         }
     }
 

@@ -34,6 +34,7 @@ import kraftaudit.audit.repair.ChoiceWords;
 import kraftaudit.audit.repair.KeptLog;
 import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.repair.RepairRecords;
+import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.repair.SeenLimits;
 import kraftaudit.audit.rules.CheckpointWords;
 import kraftaudit.audit.rules.Rules;
@@ -194,7 +195,7 @@ public final class Planner {
             throw RecoveryRefused.usage(notOffered.get());
         }
         RepairBatch batch = repairs.repair().batch();
-        corrections = wentBack || !batch.isEmpty() ? corrections.with(RepairRecords.of(batch, Nodes.model(after)))
+        corrections = wentBack || !batch.isEmpty() ? corrections.with(RepairRecords.of(batch, RestartModel.of(after)))
             : Corrections.NONE;
         if (end > Long.MAX_VALUE - 2 - corrections.records().size()) {
             throw RecoveryRefused.input(copy.id().name() + " ends at offset " + end + ", which leaves no room for more records; "
@@ -217,7 +218,7 @@ public final class Planner {
             voters);
         Preparation preparation = new Preparation(new Obstacles(found.diagnoses(), needed), corrections,
             Preparation.topicNames(List.of(before, after)), Preparation.addresses(known, before.settings().values()),
-            unexamined, isNeeded, RepairActions.isUntried(before), Nodes.model(after).cluster(), batch,
+            unexamined, isNeeded, RepairActions.isUntried(before), RestartModel.of(after).cluster(), batch,
             OffsetTable.of(after, repairs.repair().rescues()), Preparation.segments(voters, copies),
             cluster.series().current().stream().filter(hasStayed).anyMatch(one -> !CopyDates.isDisk(one)), brokerStop);
         return new RecoveryPlan(clusterId(), dynamic, source, addition,

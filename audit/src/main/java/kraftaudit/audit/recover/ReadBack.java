@@ -3,6 +3,7 @@ package kraftaudit.audit.recover;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.event.Voter;
@@ -18,7 +19,7 @@ final class ReadBack {
     static void check(Path log, RecoveryPlan plan) throws RecoveryRefused {
         List<CopyHistory> copies;
         try {
-            copies = Pipe.load(List.of(log), Pipe.Settings.defaults()).clusters().stream()
+            copies = CaptureLoader.load(List.of(log), Pipe.Settings.defaults()).clusters().stream()
                 .flatMap(cluster -> cluster.copies().stream()).toList();
         } catch (NothingFound nothing) {
             throw RecoveryRefused.input("what was written could not be read back, so it was deleted: "

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
@@ -45,7 +46,7 @@ public final class Redaction {
     private final Pipe.Settings settings;
     private final boolean withTextLogs;
     private final OutputFolder folder;
-    private final Pipe.Progress progress;
+    private final CaptureLoader.Progress progress;
     private final Copy copy;
     private final Set<String> clusterIds;
     private final Removals removals;
@@ -54,7 +55,8 @@ public final class Redaction {
     private final KnownWords words = KnownWords.ofKafka();
     private final Set<String> marks = new LinkedHashSet<>();
 
-    private Redaction(Capture found, Pipe.Settings settings, boolean withTextLogs, OutputFolder folder, Pipe.Progress progress)
+    private Redaction(Capture found, Pipe.Settings settings, boolean withTextLogs, OutputFolder folder,
+        CaptureLoader.Progress progress)
             throws IOException {
         capture = readable(TransitDamage.setAside(found));
         files = Stream.concat(capture.directories().stream().flatMap(one -> one.files().stream()), capture.others().stream())
@@ -80,7 +82,7 @@ public final class Redaction {
 
     /** Writes the copy. The caller commits the folder. */
     public static Summary write(Capture capture, Pipe.Settings settings, boolean withTextLogs, OutputFolder folder,
-            Pipe.Progress progress, Judgement.Judge judge) throws IOException, OutputRefused, RedactionRefused {
+            CaptureLoader.Progress progress, Judgement.Judge judge) throws IOException, OutputRefused, RedactionRefused {
         if (RedactedCopy.is(capture)) {
             throw new RedactionRefused("these files are a redacted copy already; give the original");
         }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.files.ArchiveLimits;
@@ -121,6 +122,6 @@ final class VerdictGuard implements AutoCloseable {
     }
 
     private CaptureInput load(Capture capture) {
-        return Pipe.load(capture, settings, Pipe.Progress.NONE);
+        return CaptureLoader.load(capture, settings, CaptureLoader.Progress.NONE);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Replicas;
@@ -67,5 +68,18 @@ public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, 
         return outlooks.get(partition).replicas().stream()
             .filter(replica -> replica.broker() == broker && replica.folder().isPresent() && replica.place().equals(place))
             .findFirst().orElseThrow();
+    }
+
+    /** The cluster as the model of a restart sees it. Worked out once for each analysis. */
+    @SuppressWarnings("exports")
+    public static RestartModel of(Analysis analysis) {
+        return analysis.derived(RestartModel.class, any -> of(analysis, List.of()));
+    }
+
+    /** @param alsoCrashed nodes to take for crashed, although nothing shows it */
+    @SuppressWarnings("exports")
+    public static RestartModel of(Analysis analysis, List<Integer> alsoCrashed) {
+        Nodes nodes = Nodes.of(analysis);
+        return of(analysis, nodes.quorum(), nodes.all(), alsoCrashed::contains);
     }
 }

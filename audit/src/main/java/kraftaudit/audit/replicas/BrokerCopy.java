@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
@@ -27,6 +26,9 @@ import kraftaudit.replay.state.Kind;
  */
 public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadataEnd, boolean changing, boolean whole,
     boolean blank) {
+    /** Kafka cannot parse this as the name of a segment. It stops before it opens another one, and names this file. */
+    public static final String REPAIR_BLOCK = "0-REPAIR-IN-PROGRESS.log";
+
     static BrokerCopy of(NodeCopy node, CaptureHistory cluster, Optional<ClusterState> state) {
         int id = node.id();
         Optional<Entity> registration = state.flatMap(end -> end.entities(Kind.BROKER).filter(one -> one.nodeId() == id)
@@ -80,7 +82,7 @@ public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadat
 
     /** Whether a repair that was begun keeps the node of a copy from starting. */
     public static boolean isBlocked(CopyHistory copy) {
-        return copy.scan().directory().files().stream().anyMatch(file -> file.ownName().equals(MetadataRepair.BLOCK));
+        return copy.scan().directory().files().stream().anyMatch(file -> file.ownName().equals(REPAIR_BLOCK));
     }
 
     /**

@@ -120,7 +120,7 @@ public final class CapturesReport {
 
     /** The summary as JSON. */
     public static CapturesDocument document(List<CaptureSummary> captures) {
-        return new CapturesDocument(Documents.SCHEMA_VERSION, Product.THIS, verdict(captures),
+        return new CapturesDocument(Product.SCHEMA_VERSION, Product.THIS, verdict(captures),
             captures.stream().map(capture -> new CaptureDocument(
             capture.capture(), Optional.of(capture.problem()).filter(p -> !p.isEmpty()), capture.exitCode(), capture.clusters(),
             capture.findings())).toList());

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.VoterDifference;
@@ -123,5 +124,14 @@ public final class ChangeDocuments {
     static StrainDocument strain(Strain strain) {
         return new StrainDocument(strain.assumption().text(), Optional.of(strain.copy()).filter(copy -> !copy.isEmpty()),
             strain.why());
+    }
+
+    /** What would be proven if every node was stopped when it was copied. */
+    public record StoppedDocument(long provenEnd, long provenEndThen, List<ChangeDocument> decided) {
+    }
+
+    static StoppedDocument stopped(StoppedAnswer answer) {
+        return new StoppedDocument(answer.provenEnd(), answer.provenEndThen(),
+            answer.decided().stream().map(ChangeDocuments::change).toList());
     }
 }

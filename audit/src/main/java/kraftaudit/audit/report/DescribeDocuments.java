@@ -8,7 +8,6 @@ import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.answers.NodeState;
 import kraftaudit.audit.answers.QuorumAt;
-import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.watermarks.Stall;
@@ -30,7 +29,7 @@ public final class DescribeDocuments {
      * @param stoppedProves what {@code --stopped} would decide, null if nothing
      */
     public record ClusterDescription(String clusterId, List<AnswerDocument> answers,
-        List<ChangeDocuments.StrainDocument> strained, Optional<StoppedDocument> stoppedProves) {
+        List<ChangeDocuments.StrainDocument> strained, Optional<ChangeDocuments.StoppedDocument> stoppedProves) {
     }
 
     /**
@@ -108,22 +107,13 @@ public final class DescribeDocuments {
                                   OptionalLong lastFetchTimestamp, OptionalLong lastCaughtUpTimestamp, Optional<String> note) {
     }
 
-    /** What would be proven if every node was stopped when it was copied. */
-    public record StoppedDocument(long provenEnd, long provenEndThen, List<ChangeDocuments.ChangeDocument> decided) {
-    }
-
     /** The document of {@code describe}. */
     public static DescribeDocument describe(List<Described> clusters, OptionalLong at) {
-        return new DescribeDocument(Documents.SCHEMA_VERSION, Product.THIS, at,
+        return new DescribeDocument(Product.SCHEMA_VERSION, Product.THIS, at,
             clusters.stream().map(described -> new ClusterDescription(
             Words.clusterId(described.cluster()), described.answers().stream().map(one -> answer(described, one)).toList(),
             described.strains().stream().map(ChangeDocuments::strain).toList(),
-            described.stopped().map(DescribeDocuments::stopped))).toList());
-    }
-
-    static StoppedDocument stopped(StoppedAnswer answer) {
-        return new StoppedDocument(answer.provenEnd(), answer.provenEndThen(),
-            answer.decided().stream().map(ChangeDocuments::change).toList());
+            described.stopped().map(ChangeDocuments::stopped))).toList());
     }
 
     private static AnswerDocument answer(Described described, Description answer) {

@@ -51,7 +51,7 @@ final class DescribeEvidence {
         for (Transition change : answer.pending()) {
             page.line(2, 6, "This high watermark excludes the change at offset " + Names.number(change.offset()) + ": "
                 + VoterChangesText.what(change.change()) + " (outcome: "
-                + outcome(change, Watermarks.of(described.report().analysis().quorum(), quorum.branch().orElseThrow())).word() + ")");
+                + outcome(change, Watermarks.of(described.analysis().quorum(), quorum.branch().orElseThrow())).word() + ")");
         }
         ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
         described.stopped().filter(any -> atEnd || !answer.exposed())

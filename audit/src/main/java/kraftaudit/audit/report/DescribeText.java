@@ -104,8 +104,8 @@ public final class DescribeText {
     private static String plain(Described described) {
         Page page = new Page(Style.PLAIN);
         render(page, new Described(described.cluster(), described.answers(), described.strains(), Optional.empty(),
-            described.ofTime(), described.report(), described.time()), Part.BOTH, false,
-            Split.sentences(described.report().analysis()));
+            described.ofTime(), described.analysis(), described.time()), Part.BOTH, false,
+            Split.sentences(described.analysis()));
         return page.toString();
     }
 

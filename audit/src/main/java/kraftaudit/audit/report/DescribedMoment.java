@@ -18,7 +18,7 @@ final class DescribedMoment {
     }
 
     static QuorumAnswer of(Described described, Description answer) {
-        QuorumHistory history = QuorumHistory.of(described.report().analysis().quorum());
+        QuorumHistory history = QuorumHistory.of(described.analysis().quorum());
         Branch branch = branch(described.cluster(), answer);
         if (!described.ofTime() && answer.asked().isEmpty()) {
             return history.present(branch);

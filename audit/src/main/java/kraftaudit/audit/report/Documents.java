@@ -51,9 +51,6 @@ import kraftaudit.replay.copy.VoterSet;
 
 /** The JSON documents of the commands. A component that can be unknown is optional and becomes {@code null}. */
 public final class Documents {
-    /** Raised when a field changes its meaning or goes away; new fields leave it as it is. */
-    public static final int SCHEMA_VERSION = 1;
-
     private Documents() {
     }
 
@@ -102,7 +99,7 @@ public final class Documents {
 
     /** A cluster in {@code voters}; {@code stoppedProves} is what {@code --stopped} would decide, null if nothing. */
     public record ClusterVoters(String clusterId, List<CopyDocument> copies, List<BranchDocument> branches,
-        List<ChangeDocuments.StrainDocument> strained, Optional<DescribeDocuments.StoppedDocument> stoppedProves) {
+        List<ChangeDocuments.StrainDocument> strained, Optional<ChangeDocuments.StoppedDocument> stoppedProves) {
     }
 
     /** @param needs what must be in the capture, in words */
@@ -128,7 +125,7 @@ public final class Documents {
     public record ClusterDocument(String clusterId, List<String> clusterIds, boolean conflict, List<String> tiedByIdOnly,
         List<CopyDocument> copies, List<DirectoryDocument> otherDirectories, List<BranchDocument> branches,
         List<ChangeDocuments.ChangeDocument> changes, List<ChangeDocuments.StrainDocument> strained,
-        Optional<DescribeDocuments.StoppedDocument> stoppedProves, List<ClusterIdDocument> clusterIdRecords,
+        Optional<ChangeDocuments.StoppedDocument> stoppedProves, List<ClusterIdDocument> clusterIdRecords,
         List<OutcomeDocument> outcomes) {
     }
 
@@ -240,7 +237,8 @@ public final class Documents {
             report.count(Outcome.NotApplicable.class), report.count(Outcome.Undecided.class), report.count(Severity.VIOLATION),
             report.count(Severity.IRREGULAR), report.count(Severity.NOTE));
         Answers answers = Answers.of(report).readWith(options);
-        return new AuditDocument(SCHEMA_VERSION, Product.THIS, TriageTables.entries(answers.triage()), answers.triage().plan(),
+        return new AuditDocument(Product.SCHEMA_VERSION, Product.THIS, TriageTables.entries(answers.triage()), answers.triage()
+            .plan(),
             answers.triage().examined(), AnswersDocument.of(answers), profile(report.profile()),
             Words.verdict(report, answers.triage()), report.worst(), counts,
             report.clusters().stream().map(Documents::cluster).toList(),
@@ -256,7 +254,7 @@ public final class Documents {
 
     /** The same, with a high watermark for each branch. */
     public static VotersDocument voters(CaptureInput input, OptionalLong at, Function<Branch, OptionalLong> onBranch) {
-        return new VotersDocument(SCHEMA_VERSION, Product.THIS, at, Rules.checkStrains(input).stream().map(report ->
+        return new VotersDocument(Product.SCHEMA_VERSION, Product.THIS, at, Rules.checkStrains(input).stream().map(report ->
             voters(report, at, onBranch)).toList());
     }
 
@@ -268,9 +266,10 @@ public final class Documents {
         if (standing.isEmpty() && at.isPresent() && input.clusters().size() == 1) {
             Analysis analysis = input.analyses().get(0);
             standing = analysis.cluster().branches().stream()
-                .flatMap(branch -> Watermarks.of(analysis.quorum(), branch).at(at.getAsLong()).stream()).findFirst().map(asked::standing);
+                .flatMap(branch -> Watermarks.of(analysis.quorum(), branch).at(at.getAsLong()).stream()).findFirst()
+                .map(asked::standing);
         }
-        return new VotersDocument(SCHEMA_VERSION, Product.THIS, asked.isBeyondRows() ? OptionalLong.empty() : at,
+        return new VotersDocument(Product.SCHEMA_VERSION, Product.THIS, asked.isBeyondRows() ? OptionalLong.empty() : at,
             voters(input, at, asked::on).clusters(), standing.map(Standing::word));
     }
 
@@ -280,12 +279,12 @@ public final class Documents {
             cluster.branches().stream().map(branch -> branch(cluster, branch, onBranch.apply(branch)))
             .filter(b -> at.isEmpty() || !b.committedVoters().isEmpty())
                 .toList(), Strain.of(cluster, report.findings()).stream().map(ChangeDocuments::strain).toList(),
-            StoppedAnswer.of(cluster).map(DescribeDocuments::stopped));
+            StoppedAnswer.of(cluster).map(ChangeDocuments::stopped));
     }
 
     /** The document of {@code rules}. */
     public static RulesDocument rules(List<Rule> rules) {
-        return new RulesDocument(SCHEMA_VERSION, Product.THIS,
+        return new RulesDocument(Product.SCHEMA_VERSION, Product.THIS,
             rules.stream().map(rule -> new RuleDocument(rule.id(), rule.title(),
             rule.severity(), rule.needs().stream().map(need -> need.thing()).toList(), rule.explainedBy())).toList());
     }
@@ -303,7 +302,7 @@ public final class Documents {
             cluster.branches().stream().map(branch -> branch(cluster, branch, OptionalLong.empty())).toList(),
             Reconfigurations.of(report.analysis()).records().stream().map(ChangeDocuments::change).toList(),
             Strain.of(cluster, report.findings()).stream().map(ChangeDocuments::strain).toList(),
-            StoppedAnswer.of(cluster).map(DescribeDocuments::stopped),
+            StoppedAnswer.of(cluster).map(ChangeDocuments::stopped),
             cluster.main().map(branch -> clusterIds(ClusterIdRecords.of(branch.state()))).orElse(List.of()),
             report.outcomes().stream().map(Documents::outcome).toList());
     }

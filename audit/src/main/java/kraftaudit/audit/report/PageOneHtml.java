@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
@@ -106,7 +106,7 @@ final class PageOneHtml {
     }
 
     private void oneCluster(ClusterCase cluster, Optional<String> picture) {
-        page.clamped("h2", 1).text(Words.cluster(cluster.report().clusterId())).close("h2");
+        page.clamped("h2", 1).text(Names.cluster(cluster.report().clusterId())).close("h2");
         limited(period(cluster));
         ControlsHtml.verdict(page, List.of(cluster.compliance()), room);
         ControlsHtml.brief(page, cluster.compliance(), room);
@@ -143,7 +143,7 @@ final class PageOneHtml {
         for (int i = 0; i < clusters.size(); i++) {
             ClusterCase cluster = clusters.get(i);
             if (clusters.size() > 1) {
-                page.element("h3", Words.cluster(cluster.report().clusterId()));
+                page.element("h3", Names.cluster(cluster.report().clusterId()));
                 entries(Stream.concat(period(cluster).stream(), access(cluster).stream()).toList(), false);
             }
             ControlsHtml.full(page, cluster.verdict().decision());

@@ -5,6 +5,9 @@ import kraftaudit.audit.bundled.Bundled;
 
 /** The product's name and version, as the build knows it. */
 public record Product(String name, String version) {
+    /** Raised when a field changes its meaning or goes away; new fields leave it as it is. */
+    public static final int SCHEMA_VERSION = 1;
+
     /** This build. */
     public static final Product THIS = new Product("kraft-audit", build().get(0));
 

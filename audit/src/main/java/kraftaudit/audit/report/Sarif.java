@@ -18,7 +18,7 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Severity;
-import kraftaudit.audit.Triage;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.rules.Rules;

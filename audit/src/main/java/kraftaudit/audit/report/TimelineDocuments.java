@@ -74,7 +74,7 @@ public final class TimelineDocuments {
 
     /** The document of several clusters. */
     public static TimelineDocument of(List<Timeline> timelines) {
-        return new TimelineDocument(Documents.SCHEMA_VERSION, Product.THIS,
+        return new TimelineDocument(Product.SCHEMA_VERSION, Product.THIS,
             timelines.stream().map(TimelineDocuments::cluster).toList());
     }
 

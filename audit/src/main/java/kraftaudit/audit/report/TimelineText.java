@@ -24,6 +24,7 @@ import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.TimelineSvg;
 import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.audit.words.Names;
 
 /** {@code timeline} for a terminal: the lanes in plain characters, and below them what happened in the order of the log. */
 public final class TimelineText {
@@ -52,7 +53,7 @@ public final class TimelineText {
             Optional<Period> part = parts.isEmpty() ? Optional.empty() : Optional.of(parts.get(i));
             Timeline timeline = timelines.get(i);
             if (part.isPresent()) {
-                page.line(0, 2, Words.cluster(timeline.clusterId()));
+                page.line(0, 2, Names.cluster(timeline.clusterId()));
                 events(page, timeline, part);
                 if (part.get().isEmpty()) {
                     continue;
@@ -71,7 +72,7 @@ public final class TimelineText {
         int columns = page.width() - NAMES - 2;
         Axis shown = timeline.hasTimes() ? axis : Axis.OFFSET;
         Viewport viewport = Viewport.all(timeline, shown, columns);
-        page.line(0, 2, Words.cluster(timeline.clusterId()) + ": "
+        page.line(0, 2, Names.cluster(timeline.clusterId()) + ": "
             + (shown == Axis.OFFSET ? "log offsets " + timeline.offsetFrom() + " to " + (timeline.offsetTo() - 1)
                 : Times.shown(timeline.timeFrom()) + " to " + Times.shown(timeline.timeTo())
                 + ", according to the leaders' clocks"));

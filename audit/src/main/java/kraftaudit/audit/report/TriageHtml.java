@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.English;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.Triage;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.nodefacts.NodeFact;
 

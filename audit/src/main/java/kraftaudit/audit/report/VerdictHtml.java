@@ -9,6 +9,7 @@ import kraftaudit.audit.casefile.QuorumSentences;
 import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.compliance.Decision;
 import kraftaudit.audit.quorum.CoverageSentences;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.collect.RedactedCopy;
 
 /** The report of {@code check}. Page one is what an auditor signs, and the later pages have the evidence. No text is cut. */
@@ -66,7 +67,7 @@ final class VerdictHtml {
     private void summary(ClusterVerdict verdict) {
         Decision decision = verdict.decision();
         QuorumSentences sentences = new QuorumSentences(verdict.history());
-        page.element("h2", Words.cluster(verdict.compliance().clusterId())).open("dl");
+        page.element("h2", Names.cluster(verdict.compliance().clusterId())).open("dl");
         entries("Period", List.of(sentences.period()));
         entries("Not covered", sentences.notCovered().stream().toList());
         entries("Text logs", verdict.history().blindSpot().stream().toList());
@@ -91,7 +92,7 @@ final class VerdictHtml {
         page.section(id, heading);
         for (ClusterVerdict verdict : verdicts) {
             if (verdicts.size() > 1) {
-                page.element("h3", Words.cluster(verdict.compliance().clusterId()));
+                page.element("h3", Names.cluster(verdict.compliance().clusterId()));
             }
             content.accept(verdict);
         }

@@ -7,9 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Profiles;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.lineage.Generations;
@@ -18,7 +16,6 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -59,13 +56,6 @@ public final class VotersCsv {
             rows(cells, report, asked::on, span -> true, asked);
         }
         return cells.toString();
-    }
-
-    /** The spans that overlap a period of each cluster. No rules are applied, so the cluster id check is empty. */
-    public static String render(List<CaptureHistory> clusters, List<Period> periods, boolean raw) {
-        return during(clusters.stream().map(cluster -> new Analysis(cluster, Schemas.builtIn(), Profiles.builtIn().get(0)))
-            .map(analysis -> new ClusterReport(analysis.cluster(), List.of(), List.of(), PartitionLeaders.UNKNOWN, analysis))
-            .toList(), periods, raw);
     }
 
     /** The same for histories that were loaded with their generations, and checked. */

@@ -12,7 +12,6 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.Strain;
-import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -119,7 +118,8 @@ public final class VotersText {
         return "everything below offset " + branch.provenEnd()
             + (branch.provenEnd() <= branch.held().endOffset() ? " (the log ends at " + branch.held().endOffset() + ")"
                 : ", beyond every log here,")
-            + " is proven" + exposed + (branch.undecidedBeforeGaps().isEmpty() ? "" : ", except " + Undecided.beforeGaps(branch));
+            + " is proven" + exposed + (branch.undecidedBeforeGaps().isEmpty() ? "" : ", except "
+            + QuorumWords.beforeGaps(branch));
     }
 
     /** The proofs of that bound. */

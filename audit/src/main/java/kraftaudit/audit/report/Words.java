@@ -15,7 +15,7 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Outcome;
 import kraftaudit.audit.Severity;
-import kraftaudit.audit.Triage;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
@@ -122,12 +122,7 @@ public final class Words {
 
     /** Such as {@code Cluster kRaftAuditSampleClust0}, to begin a line with. */
     public static String cluster(CaptureHistory cluster) {
-        return cluster(clusterId(cluster));
-    }
-
-    /** @param id empty if it is not known */
-    public static String cluster(String id) {
-        return "Cluster " + Names.clusterId(id);
+        return Names.cluster(clusterId(cluster));
     }
 
     /** The cluster id from meta.properties; several are separated by {@code ;}, and it is empty if none is known. */

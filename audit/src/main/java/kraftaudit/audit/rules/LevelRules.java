@@ -17,7 +17,6 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
-import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.upgrades.Release;
@@ -71,7 +70,7 @@ final class LevelRules {
     }
 
     private static Step<Integer> levelAtEnd(Branch branch) {
-        return VersionRules.steps(branch.state()).at(Math.max(branch.held().endOffset(), Describe.end(branch)));
+        return VersionRules.steps(branch.state()).at(Math.max(branch.held().endOffset(), branch.knownEnd()));
     }
 
     // ---- M04 ----

@@ -15,10 +15,10 @@ import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
-import kraftaudit.audit.answers.LastChange;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.answers.VoterChangeWords;
 import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.Shortfall;
@@ -228,8 +228,9 @@ final class LostBranches {
         Optional<Shortfall> shortfall = LostRecords.of(analysis).shortfalls().stream()
             .filter(one -> one.change().offset().equals(OptionalLong.of(change.offset()))
                 && one.change().epoch().equals(OptionalInt.of(change.appended().epoch()))).findFirst();
-        String summary = shortfall.flatMap(MajorityWords::neverReached).map(reason -> LastChange.lostBecause(change, reason))
-            .orElseGet(() -> LastChange.lost(history, change));
+        String summary = shortfall.flatMap(MajorityWords::neverReached).map(reason -> VoterChangeWords.lostBecause(change,
+            reason))
+            .orElseGet(() -> VoterChangeWords.lost(history, change));
         Assessment assessment = explained(Assessment.of(open ? Urgency.LOST : Urgency.OVER, cause, summary), analysis, shortfall)
             .as(Assessment.Role.CAUSE).at(change.appended().timestamp())
             .because("The files of " + Copies.owners(analysis, change.holders())

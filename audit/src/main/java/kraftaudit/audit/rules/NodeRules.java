@@ -23,7 +23,6 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.nodes.Nodes;
@@ -120,7 +119,7 @@ final class NodeRules {
     private static void votersDirectory(ClusterInput input, Verdict verdict) {
         Optional<Branch> main = input.cluster().main();
         Step<VoterSet> last = main.orElseThrow().state().voters()
-            .at(Math.max(main.get().held().endOffset(), Describe.end(main.get())));
+            .at(Math.max(main.get().held().endOffset(), main.get().knownEnd()));
         if (!last.known()) {
             verdict.undecided("which directories the voters have, as the last voter set is unknown");
             return;

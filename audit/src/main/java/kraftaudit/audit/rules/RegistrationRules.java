@@ -22,7 +22,6 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.stalls.Stalls;
@@ -65,7 +64,7 @@ final class RegistrationRules {
             Registrations registrations = input.registrations().orElseThrow();
             if (registrations.whyNot().isEmpty()) {
                 check.accept(new AtEnd(branch, registrations,
-                    branch.state().voters().at(Math.max(branch.held().endOffset(), Describe.end(branch)))));
+                    branch.state().voters().at(Math.max(branch.held().endOffset(), branch.knownEnd()))));
             } else {
                 verdict.undecided(unknown + ", as " + registrations.whyNot());
             }
@@ -93,7 +92,8 @@ final class RegistrationRules {
 
     /** While its removal has stalled, a controller is still a committed voter. */
     private static boolean isKeptByStall(int node, ClusterInput input) {
-        return Stalls.of(input.analysis().quorum()).all().stream().anyMatch(stall -> stall.isOngoing() && stall.before().hasId(node));
+        return Stalls.of(input.analysis().quorum()).all().stream().anyMatch(stall -> stall.isOngoing() && stall.before()
+            .hasId(node));
     }
 
     private static void noVoter(Verdict verdict, Registrations.Registration controller, VoterSet voters) {

@@ -17,7 +17,6 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Outcome;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.RuleOutcome;
-import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Unread;
 import kraftaudit.audit.meaning.RuleId;
@@ -40,19 +39,16 @@ public final class Rules {
     private Rules() {
     }
 
-    /** Applies all rules, and looks for partitions without a leader. A redacted copy adds what only its original showed. */
+    /** Applies all rules. A redacted copy adds what only its original showed. */
     public static AuditReport check(CaptureInput capture) {
         AuditReport report = Audit.audit(ALL, capture);
-        List<ClusterReport> clusters = report.clusters().stream().map(cluster -> new ClusterReport(cluster.cluster(),
-            cluster.outcomes(), cluster.findings(), PartitionLeaders.of(cluster.analysis()), cluster.analysis(),
-            cluster.textLogs())).toList();
         List<RuleOutcome> shared = new ArrayList<>(report.shared());
         List<Finding> findings = new ArrayList<>(report.findings());
         OriginalResult.in(report.capture()).stream().flatMap(result -> result.findings(ALL).stream()).forEach(finding -> {
             shared.add(new RuleOutcome(finding.rule(), new Outcome.Broken(List.of(finding), 1, "")));
             findings.add(finding);
         });
-        return new AuditReport(report.capture(), report.profile(), clusters, shared, report.files(), findings);
+        return new AuditReport(report.capture(), report.profile(), report.clusters(), shared, report.files(), findings);
     }
 
     /** What could not be read of a capture. */

@@ -62,7 +62,7 @@ final class CrashChecks {
         }
         List<Step> earlier = others.stream().flatMap(problem -> problem.assessment().stream())
             .flatMap(assessment -> assessment.actions().stream()).flatMap(action -> action.effects().stream()).toList();
-        CrashChecks checks = new CrashChecks(analysis, Nodes.model(analysis), earlier);
+        CrashChecks checks = new CrashChecks(analysis, RestartModel.of(analysis), earlier);
         List<Problem> found = new ArrayList<>(checks.shortLeaders());
         boolean anyShort = !found.isEmpty();
         for (Problem discard : Discards.of(analysis, checks.model, checks.stakes.unavoidable())) {
@@ -268,7 +268,7 @@ final class CrashChecks {
             return Optional.empty();
         }
         Nodes nodes = Nodes.of(analysis);
-        RestartModel assumed = Nodes.model(analysis, unsure);
+        RestartModel assumed = RestartModel.of(analysis, unsure);
         // A crash removes no folder, but a live copy can miss one.
         List<String> partitions = partitions(Stakes.of(assumed.cluster(), List.of()).avoidable().stream()
             .filter(loss -> assumed.outlooks().get(loss.partition()).served(loss.leader()).isPresent()).toList());

@@ -113,7 +113,7 @@ final class EarlierRepairs {
         if (!ids(Trace.BLOCKED).isEmpty()) {
             return Assessment.of(Urgency.ACT_NOW, Shared.BLOCKED_BY_REPAIR, "").as(Role.DETAIL);
         }
-        String summary = Nodes.model(analysis).cluster().isUnsettled()
+        String summary = RestartModel.of(analysis).cluster().isUnsettled()
             ? "A repair was begun, and the files do not show it on all the controllers that need it."
             : "The repair is in the metadata log, and no quorum has started from it yet.";
         return Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, summary).as(Role.CAUSE).needs(Action.start(nodes.all()));

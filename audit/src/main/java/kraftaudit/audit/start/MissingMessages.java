@@ -58,7 +58,7 @@ final class MissingMessages {
 
     private MissingMessages(Analysis analysis) {
         this.analysis = analysis;
-        model = Nodes.model(analysis);
+        model = RestartModel.of(analysis);
         running = model.cluster().running();
     }
 
@@ -78,7 +78,7 @@ final class MissingMessages {
 
     /** Whether committed offsets are on none of the examined replicas of a partition that has others too. */
     static boolean isUndecided(Analysis analysis) {
-        return analysis.replicas().areExamined() && Nodes.model(analysis).cluster().partitions().stream()
+        return analysis.replicas().areExamined() && RestartModel.of(analysis).cluster().partitions().stream()
             .filter(partition -> logs(partition).count() < partition.replicas().size())
             .anyMatch(partition -> logs(partition).mapToLong(ReplicaLog::highWatermark).max().orElse(0)
                 > logs(partition).mapToLong(ReplicaLog::end).max().orElse(0));

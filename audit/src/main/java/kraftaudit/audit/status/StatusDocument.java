@@ -3,7 +3,7 @@ package kraftaudit.audit.status;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.reader.collect.LastRound;
 import kraftaudit.reader.collect.NewestRecord;
@@ -35,7 +35,7 @@ public record StatusDocument(int schemaVersion, boolean works, List<Node> nodes)
     }
 
     public static StatusDocument of(List<NodeStatus> nodes) {
-        return new StatusDocument(Documents.SCHEMA_VERSION, NodeStatus.allWork(nodes),
+        return new StatusDocument(Product.SCHEMA_VERSION, NodeStatus.allWork(nodes),
             nodes.stream().map(StatusDocument::node).toList());
     }
 

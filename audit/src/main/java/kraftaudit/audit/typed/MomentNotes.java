@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.When;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine;
@@ -55,10 +56,10 @@ public final class MomentNotes {
         long end = cluster.copies().stream().mapToLong(copy -> copy.held().endOffset()).reduce(Moment.end(cluster), Math::max);
         boolean exclusive = moment instanceof Moment.Offset && (!period || option.equals("--until"));
         if (offset > end || offset == end && !exclusive) {
-            return Optional.of(option + " " + offset + " is beyond the end of the log. " + LogSpan.covered(cluster));
+            return Optional.of(option + " " + offset + " is beyond the end of the log. " + Period.covered(cluster));
         }
         if (offset > 0 && cluster.main().filter(main -> offset < main.held().startOffset()).isPresent()) {
-            return Optional.of(option + " " + offset + " is before the start of the log. " + LogSpan.covered(cluster));
+            return Optional.of(option + " " + offset + " is before the start of the log. " + Period.covered(cluster));
         }
         return Optional.empty();
     }

@@ -2,7 +2,7 @@ package kraftaudit.audit.typed;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.answers.ZoneNames;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -14,7 +14,7 @@ public final class ZoneOption implements ITypeConverter<ZoneId> {
     @Override
     public ZoneId convert(String value) {
         try {
-            return Zone.parse(value);
+            return ZoneNames.parse(value);
         } catch (IllegalArgumentException unknown) {
             throw new TypeConversionException(unknown.getMessage());
         }
@@ -25,10 +25,10 @@ public final class ZoneOption implements ITypeConverter<ZoneId> {
         try {
             for (int i = 0; i < arguments.length && !arguments[i].equals("--"); i++) {
                 if (arguments[i].startsWith(NAME + "=")) {
-                    return Zone.parse(arguments[i].substring(NAME.length() + 1));
+                    return ZoneNames.parse(arguments[i].substring(NAME.length() + 1));
                 }
                 if (arguments[i].equals(NAME) && i + 1 < arguments.length) {
-                    return Zone.parse(arguments[i + 1]);
+                    return ZoneNames.parse(arguments[i + 1]);
                 }
             }
         } catch (IllegalArgumentException unknown) {

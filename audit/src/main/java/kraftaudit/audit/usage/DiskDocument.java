@@ -6,11 +6,11 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.audit.DiskUsage;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.diagnosis.DiagnosisEntry;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.tools.KafkaTools;
@@ -46,7 +46,7 @@ public record DiskDocument(int schemaVersion, List<DiagnosisEntry> diagnoses, Li
     }
 
     public static DiskDocument of(List<ClusterDisks> clusters, Triage triage) {
-        return new DiskDocument(Documents.SCHEMA_VERSION, TriageTables.entries(triage), triage.plan(), clusters);
+        return new DiskDocument(Product.SCHEMA_VERSION, TriageTables.entries(triage), triage.plan(), clusters);
     }
 
     private static DirectoryEntry entry(DiskUsage usage, KafkaTools tools) {

@@ -13,7 +13,7 @@ import kraftaudit.audit.moment.EffectWords;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.timing.TookEffect;
 
@@ -43,7 +43,7 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
     }
 
     public static ChangesDocument of(List<QuorumTable> tables) {
-        return new ChangesDocument(Documents.SCHEMA_VERSION,
+        return new ChangesDocument(Product.SCHEMA_VERSION,
             tables.stream().filter(table -> tables.size() == 1 || !SecondLogs.repeatsEarlier(table.cluster().analysis()))
                 .flatMap(table -> table.parts().stream())
                 .flatMap(ChangesDocument::rows).toList(),

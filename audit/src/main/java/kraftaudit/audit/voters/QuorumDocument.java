@@ -21,7 +21,7 @@ import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.report.VoterChangesText;
 import kraftaudit.audit.watermarks.Standing;
@@ -55,7 +55,7 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
 
     public static QuorumDocument of(List<QuorumTable> clusters, AskedFor at) {
         List<QuorumTable> tables = clusters.stream().flatMap(cluster -> cluster.parts().stream()).toList();
-        return new QuorumDocument(Documents.SCHEMA_VERSION, rows(tables, at::rows, at),
+        return new QuorumDocument(Product.SCHEMA_VERSION, rows(tables, at::rows, at),
             tables.stream().flatMap(QuorumDocument::lost).toList(),
             rows(tables, table -> table.others().stream().filter(at::includes).toList(), at), clusters.stream()
                 .flatMap(table -> table.breaks().stream().map(one -> BreakEntry.of(table.cluster().clusterId(), one))).toList());

@@ -95,4 +95,14 @@ public final class Names {
     public static String clusterId(String id) {
         return id.isEmpty() ? "(no cluster.id)" : id;
     }
+
+    /** Such as {@code controllers 1, 2 and 3}. */
+    public static String controllers(List<Integer> ids) {
+        return (ids.size() == 1 ? "controller " : "controllers ") + English.and(ids);
+    }
+
+    /** @param id empty if it is not known */
+    public static String cluster(String id) {
+        return "Cluster " + clusterId(id);
+    }
 }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Moment;
@@ -157,7 +158,7 @@ class AuthorizerOracleTest {
     }
 
     private void compare(List<Asked> questions, Path file, Authorizer settings) throws Exception {
-        Analysis analysis = Pipe.load(List.of(file), Pipe.Settings.defaults()).analyses().get(0);
+        Analysis analysis = CaptureLoader.load(List.of(file), Pipe.Settings.defaults()).analyses().get(0);
         for (int i = 0; i < questions.size(); i++) {
             Asked asked = questions.get(i);
             AccessRequest request = asked.request();

@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Moment;
@@ -39,7 +40,7 @@ class BrokerAnswersTest {
     void agreesWithTheBrokers(String campaign) throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             Path folder = archives.unpack(RECORDED).path().resolve(campaign);
-            Analysis analysis = Pipe.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0);
+            Analysis analysis = CaptureLoader.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0);
             List<String> answers = Files.readAllLines(folder.resolve("answers.csv"));
             List<String> differences = new ArrayList<>();
             Set<Ruling.Reason> reasons = EnumSet.noneOf(Ruling.Reason.class);

@@ -7,11 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.changes.ClusterChanges;
 import kraftaudit.audit.changes.Outage;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.report.AnswersText;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.rules.Rules;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The answers for captured clusters, whose stories their {@code about.md} tell. */
 class AnswersTest {
     private static Answers answers(String sample) throws Exception {
-        return Answers.of(Rules.check(Pipe.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults())));
+        return Answers.of(Rules.check(CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults())));
     }
 
     @Test
@@ -84,12 +85,12 @@ class AnswersTest {
     @ValueSource(strings = {"night-of-trouble", "wrong-checkpoint", "unclean-stop", "reconfiguration", "static-3.9",
         "static-3.3.2"})
     void theSearchForOutagesMissesNone(String sample) throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults());
         CaptureHistory cluster = capture.clusters().get(0);
         List<Outage> outages = new ArrayList<>();
         new ClusterChanges(capture, cluster, 0, Moment.end(cluster)).outages(outages::add);
         boolean ended = outages.stream().anyMatch(o -> o.problem() == Outage.Problem.NO_LEADER && o.to().isPresent());
-        assertEquals(ended, Rules.check(capture).clusters().get(0).leaders().isMissing(), outages::toString);
+        assertEquals(ended, PartitionLeaders.of(capture.analyses().get(0)).isMissing(), outages::toString);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import kraftaudit.audit.Analyses;
 import kraftaudit.audit.Read;
 import kraftaudit.audit.compare.CompareTest;
 import kraftaudit.replay.CaptureHistory;
@@ -37,13 +38,13 @@ class DescribeTest {
     private Path folder;
 
     private static Description now(CaptureHistory history) {
-        List<Description> answers = Describe.now(history);
+        List<Description> answers = Describe.now(Analyses.of(history));
         assertEquals(1, answers.size());
         return answers.get(0);
     }
 
     private static Description at(CaptureHistory history, long highWatermark) {
-        List<Description> answers = Describe.at(history, highWatermark);
+        List<Description> answers = Describe.at(Analyses.of(history), highWatermark);
         assertEquals(1, answers.size());
         return answers.get(0);
     }
@@ -131,8 +132,8 @@ class DescribeTest {
         assertEquals("its log diverges at offset 52 and ends at 58", node(now(history), 1).note());
         assertEquals(OptionalLong.of(52), node(now(history), 1).logEndOffset());
 
-        assertEquals(List.of(true), Describe.at(history, 55).stream().map(a -> a.branch().main()).toList());
-        assertEquals(1, Describe.at(history, 52).size(), "below the fork the branches are one");
+        assertEquals(List.of(true), Describe.at(Analyses.of(history), 55).stream().map(a -> a.branch().main()).toList());
+        assertEquals(1, Describe.at(Analyses.of(history), 52).size(), "below the fork the branches are one");
     }
 
     // ---- KIP-1204 ----
@@ -234,7 +235,7 @@ class DescribeTest {
     @Test
     void noLogAtAll() {
         NodeDirectory bare = new NodeDirectory().identity("id", 1, WrittenVoter.directory(1, 1)).quorumState(2, 7);
-        assertTrue(Describe.now(copies("node1", bare)).isEmpty());
+        assertTrue(Describe.now(Analyses.of(copies("node1", bare))).isEmpty());
     }
 
     @Test
@@ -286,7 +287,7 @@ class DescribeTest {
         assertInstanceOf(Description.Empty.class, at(history, 102).committed());
         assertEquals(List.of(1, 2), List.copyOf(
             ((Description.Recorded) at(history, 103).committed()).span().voters().get().ids()));
-        assertTrue(Describe.at(history, 105).isEmpty(), "beyond the log");
+        assertTrue(Describe.at(Analyses.of(history), 105).isEmpty(), "beyond the log");
         assertEquals(104, Describe.highest(history));
     }
 
@@ -362,7 +363,8 @@ class DescribeTest {
 
     @Test
     void branchesThatAreBothProvenAreBothDescribed() {
-        List<Description> answers = Describe.now(Read.written(ReplayOptions.NONE, folder, CompareTest.splitQuorum()));
+        List<Description> answers = Describe.now(Analyses.of(Read.written(ReplayOptions.NONE, folder,
+            CompareTest.splitQuorum())));
         assertEquals(2, answers.size());
         assertEquals(List.of(List.of(0, 1, 2), List.of(0)),
             answers.stream().map(a -> List.copyOf(a.current().voters().get().ids())).toList());

@@ -211,7 +211,7 @@ class LeaderCasesTest {
         AuditReport report = WrittenCapture.of(withEpoch31(1, 3, 32, -1), withEpoch31(2, 1, 31, -1), withEpoch31(3, 3, 32, -1))
             .audit(folder);
         assertEquals(List.of(), broken(report));
-        assertEquals(OptionalInt.of(32), Describe.now(report.clusters().get(0).cluster()).get(0).leaderEpoch());
+        assertEquals(OptionalInt.of(32), Describe.now(report.clusters().get(0).analysis()).get(0).leaderEpoch());
         assertEquals(List.of(), broken(WrittenCapture.of(withEpoch31(1, -1, 32, 2)).audit(folder)));
     }
 

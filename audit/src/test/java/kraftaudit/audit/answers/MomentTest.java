@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.written.Samples;
@@ -22,7 +23,7 @@ class MomentTest {
 
     @BeforeAll
     static void load() throws Exception {
-        history = Pipe.load(List.of(Samples.folder("reconfiguration")), Pipe.Settings.defaults()).clusters().get(0);
+        history = CaptureLoader.load(List.of(Samples.folder("reconfiguration")), Pipe.Settings.defaults()).clusters().get(0);
     }
 
     @ParameterizedTest

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.changes.Outage.Problem;
@@ -50,7 +51,7 @@ class GapsTest {
 
     @BeforeAll
     static void load() throws Exception {
-        undamaged = Pipe.load(List.of(Samples.folder("night-of-trouble").resolve("node2")), Pipe.Settings.defaults());
+        undamaged = CaptureLoader.load(List.of(Samples.folder("night-of-trouble").resolve("node2")), Pipe.Settings.defaults());
     }
 
     /** A node's log in which the batches with these offsets are damaged. */
@@ -71,7 +72,7 @@ class GapsTest {
             }
         }
         Files.write(copy.resolve(LOG), log.array());
-        return Pipe.load(List.of(copy), Pipe.Settings.defaults());
+        return CaptureLoader.load(List.of(copy), Pipe.Settings.defaults());
     }
 
     private static StateFold fold(CaptureInput capture, long highWatermark) throws IOException {

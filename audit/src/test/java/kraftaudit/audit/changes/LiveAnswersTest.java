@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
@@ -38,7 +39,7 @@ class LiveAnswersTest {
 
     @BeforeAll
     static void load() throws Exception {
-        capture = Pipe.load(List.of(SAMPLE), Pipe.Settings.defaults());
+        capture = CaptureLoader.load(List.of(SAMPLE), Pipe.Settings.defaults());
     }
 
     static List<Moment> moments() throws IOException {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -25,7 +26,7 @@ class QuotaNamesTest {
         new NodeDirectory().segment(0, Batches.data(0, 1, 1_795_983_200_000L, quota(1, "user", "CN=a"),
             quota(2, "user", "CN=a, OU=b"), quota(3, "client-id", "app", "user", "CN=a"),
             quota(4, "client-id", "app, user CN=a"))).write(folder);
-        CaptureInput capture = Pipe.load(List.of(folder), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(folder), Pipe.Settings.defaults());
         List<Entity> quotas = capture.analyses().get(0).end().orElseThrow().entities(Kind.QUOTA).toList();
 
         assertEquals(List.of("1.0", "2.0", "3.0", "4.0"), rates(quotas, null, null));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Outcome;
@@ -20,10 +21,10 @@ import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Answers;
-import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.report.AuditText;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AuditExitCodeTest {
     /** The audit of a sample whose outcomes are held, with those of some rules put in their place. */
     private static AuditReport with(Outcome... outcomes) throws Exception {
-        AuditReport sound = Rules.check(Pipe.load(List.of(Samples.folder("mv-upgrade")), Pipe.Settings.defaults()));
+        AuditReport sound = Rules.check(CaptureLoader.load(List.of(Samples.folder("mv-upgrade")), Pipe.Settings.defaults()));
         List<RuleOutcome> changed = new ArrayList<>(sound.clusters().get(0).outcomes());
         List<String> rules = Arrays.asList("V04", "V05", "V06");
         for (int i = 0; i < outcomes.length; i++) {
@@ -43,7 +44,8 @@ class AuditExitCodeTest {
             changed.replaceAll(o -> o.rule().id().equals(id) ? new RuleOutcome(o.rule(), outcome) : o);
         }
         return new AuditReport(sound.capture(), sound.profile(),
-            List.of(new ClusterReport(sound.clusters().get(0).cluster(), changed, PartitionLeaders.UNKNOWN)), sound.shared(),
+            List.of(new ClusterReport(sound.clusters().get(0).cluster(), changed, changed.stream().flatMap(one -> one.findings()
+            .stream()).toList(), sound.clusters().get(0).analysis(), TextLogs.NONE)), sound.shared(),
             sound.files());
     }
 
@@ -75,7 +77,7 @@ class AuditExitCodeTest {
         Samples.copy(Samples.folder("lost-voter-change"), fleet.resolve("lost"));
         assertEquals(0, Ran.run("audit", "--fail-on", "irregular", fleet.toString()).code());
         assertEquals(1, Ran.run("audit", "--each", fleet.toString()).code());
-        assertEquals(1, ExitCode.of(Rules.check(Pipe.load(List.of(fleet), Pipe.Settings.defaults()))));
+        assertEquals(1, ExitCode.of(Rules.check(CaptureLoader.load(List.of(fleet), Pipe.Settings.defaults()))));
     }
 
     @Test

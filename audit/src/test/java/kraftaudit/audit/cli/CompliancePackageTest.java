@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.ArchiveWriter;
@@ -317,8 +318,8 @@ class CompliancePackageTest {
     }
 
     /** Does something once, when a number of bytes was read. */
-    private static Pipe.Progress when(long bytes, Runnable then) {
-        return new Pipe.Progress() {
+    private static CaptureLoader.Progress when(long bytes, Runnable then) {
+        return new CaptureLoader.Progress() {
             private long read;
             private boolean done;
 
@@ -348,7 +349,7 @@ class CompliancePackageTest {
         Path segment = copy.resolve("node2/__cluster_metadata-0/00000000000000000000.log");
         long length = Files.size(segment);
         Capture capture = CaptureFinder.find(List.of(copy));
-        CaptureInput input = Pipe.load(capture, Pipe.Settings.defaults(), when(1, () -> {
+        CaptureInput input = CaptureLoader.load(capture, Pipe.Settings.defaults(), when(1, () -> {
             try {
                 Files.write(segment, new byte[7], StandardOpenOption.APPEND);
             } catch (IOException e) {
@@ -360,8 +361,8 @@ class CompliancePackageTest {
         assertEquals("changed while it was read: its length went from " + length + " to " + (length + 7),
             findings.get(0).found());
         assertEquals("node2", findings.get(0).where().copy());
-        assertEquals(List.of(), changed(Pipe.load(CaptureFinder.find(List.of(copy)), Pipe.Settings.defaults(),
-            Pipe.Progress.NONE)));
+        assertEquals(List.of(), changed(CaptureLoader.load(CaptureFinder.find(List.of(copy)), Pipe.Settings.defaults(),
+            CaptureLoader.Progress.NONE)));
     }
 
     private static void flipUnderItsOldTime(Path file) {
@@ -385,7 +386,7 @@ class CompliancePackageTest {
     }
 
     /** Counts what is read of a capture with hashes. */
-    private static final class Counted implements Pipe.Progress {
+    private static final class Counted implements CaptureLoader.Progress {
         private final AtomicLong total = new AtomicLong();
         private final AtomicLong read = new AtomicLong();
 
@@ -402,7 +403,7 @@ class CompliancePackageTest {
 
     private static Counted counted(Path path) throws Exception {
         Counted counted = new Counted();
-        Pipe.load(CaptureFinder.find(List.of(path)), Pipe.Settings.defaults(), counted, true);
+        CaptureLoader.load(CaptureFinder.find(List.of(path)), Pipe.Settings.defaults(), counted, true);
         return counted;
     }
 
@@ -437,7 +438,7 @@ class CompliancePackageTest {
         Path copy = copied();
         long all = counted(copy).total.get();
         Path file = copy.resolve("node3/meta.properties");
-        CaptureInput input = Pipe.load(CaptureFinder.find(List.of(copy)), Pipe.Settings.defaults(),
+        CaptureInput input = CaptureLoader.load(CaptureFinder.find(List.of(copy)), Pipe.Settings.defaults(),
             when(all, () -> flipUnderItsOldTime(file)), true);
         assertTrue(changed(input).stream().anyMatch(
             f -> f.found().equals("changed while it was read: its bytes have changed")
@@ -457,7 +458,8 @@ class CompliancePackageTest {
         Pipe.Settings defaults = Pipe.Settings.defaults();
         tick(file);
         Pipe.Settings oneThread = new Pipe.Settings(defaults.profile(), defaults.schemas(), defaults.options(), 1);
-        CaptureInput input = Pipe.load(CaptureFinder.find(List.of(copy)), oneThread, when(1, () -> flipUnderItsOldTime(file)),
+        CaptureInput input = CaptureLoader.load(CaptureFinder.find(List.of(copy)), oneThread,
+            when(1, () -> flipUnderItsOldTime(file)),
             true);
         assertTrue(changed(input).stream().anyMatch(f -> f.found().equals(
             "changed while it was read: it was written to, replaced or renamed, or its times or permissions changed")
@@ -472,7 +474,7 @@ class CompliancePackageTest {
         Path gone = copy.resolve("node1/meta.properties");
         Path replaced = copy.resolve("node2/__cluster_metadata-0/00000000000000000000.log");
         long length = Files.size(replaced);
-        CaptureInput input = Pipe.load(CaptureFinder.find(List.of(copy)), Pipe.Settings.defaults(), when(all, () -> {
+        CaptureInput input = CaptureLoader.load(CaptureFinder.find(List.of(copy)), Pipe.Settings.defaults(), when(all, () -> {
             try {
                 Files.delete(gone);
                 Files.delete(replaced);

@@ -14,8 +14,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.OldNames;
+import kraftaudit.audit.report.Product;
 
 /** Derives the JSON Schema from the components of a record. The published schemas have to be the same. */
 final class JsonSchemas {
@@ -38,10 +38,10 @@ final class JsonSchemas {
             case "quorum" -> "kraft-audit voters --table --format json";
             case "outages" -> "kraft-audit changes --outages --format json";
             default -> "kraft-audit " + command + " --format json";
-        } + ", schemaVersion " + Documents.SCHEMA_VERSION);
+        } + ", schemaVersion " + Product.SCHEMA_VERSION);
         schema.setAll(schemas.object(document));
         ((ObjectNode) schema.get("properties"))
-            .set("schemaVersion", JSON.createObjectNode().put("const", Documents.SCHEMA_VERSION));
+            .set("schemaVersion", JSON.createObjectNode().put("const", Product.SCHEMA_VERSION));
         if (!List.of("manifest", "recovery", "recover", "captures", "rules", "verify").contains(command)) {
             ((ObjectNode) schema.get("properties")).putObject("redactionNotice").put("type", "string")
                 .put("description", "only present if the files are a redacted copy");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
@@ -20,7 +21,8 @@ final class RecentLoads implements Loader {
     }
 
     @Override
-    public synchronized CaptureInput load(Capture capture, Pipe.Settings settings, Pipe.Progress progress, boolean hashes) {
+    public synchronized CaptureInput load(Capture capture, Pipe.Settings settings, CaptureLoader.Progress progress,
+        boolean hashes) {
         Question question = new Question(capture, fileTimes(capture), settings, hashes);
         CaptureInput input = loaded.computeIfAbsent(question, any -> FROM_FILES.load(capture, settings, progress, hashes));
         if (loaded.size() > KEPT) {

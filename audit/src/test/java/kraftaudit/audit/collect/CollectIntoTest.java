@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.CliAccess;
 import kraftaudit.audit.cli.Main;
@@ -88,7 +89,7 @@ class CollectIntoTest {
     @Test
     void aFolderThatGrowsWhileItIsReadIsIntact() throws Exception {
         collectAll(START, 1);
-        Pipe.Progress growing = new Pipe.Progress() {
+        CaptureLoader.Progress growing = new CaptureLoader.Progress() {
             @Override
             public void total(long bytes) {
                 collectAll(START.then("lead 2; noop 5"), 2);
@@ -98,7 +99,8 @@ class CollectIntoTest {
             public void read(long bytes) {
             }
         };
-        CaptureInput capture = Pipe.load(CaptureFinder.find(List.of(Path.of(into()))), Pipe.Settings.defaults(), growing);
+        CaptureInput capture = CaptureLoader.load(CaptureFinder.find(List.of(Path.of(into()))), Pipe.Settings.defaults(),
+            growing);
         assertFalse(capture.files().changed().isEmpty());
         assertEquals(List.of(),
             Rules.check(capture).findings().stream().filter(found -> found.rule().id().startsWith("F")).toList());

@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.audit.Auditing;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Read;
@@ -393,7 +394,7 @@ public class CompareTest {
         for (int id = 1; id <= 5; id++) {
             nodes.add(WrittenCapture.node(log.upTo(log.endOffset() - id), id, 1).write(folder.resolve("once/node" + id)));
         }
-        CaptureHistory history = Pipe.load(nodes, Pipe.Settings.defaults()).clusters().get(0);
+        CaptureHistory history = CaptureLoader.load(nodes, Pipe.Settings.defaults()).clusters().get(0);
         Comparison before = compare(history);
         assertEquals(10, before.pairs().size());
         for (Path node : nodes) {

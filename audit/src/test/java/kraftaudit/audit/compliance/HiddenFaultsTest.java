@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Compliance;
@@ -93,7 +94,7 @@ class HiddenFaultsTest {
     private static List<Interval> faultsOf(Path cluster) {
         List<Interval> faults = new ArrayList<>();
         try {
-            CaptureInput capture = Pipe.load(List.of(cluster), Pipe.Settings.defaults());
+            CaptureInput capture = CaptureLoader.load(List.of(cluster), Pipe.Settings.defaults());
             for (CaptureHistory history : capture.clusters()) {
                 Analysis analysis = capture.analysis(history);
                 Reconfigurations changes = Reconfigurations.of(analysis);

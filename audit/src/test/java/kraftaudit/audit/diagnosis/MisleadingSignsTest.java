@@ -17,8 +17,6 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.Diagnosis;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.ExitCode;

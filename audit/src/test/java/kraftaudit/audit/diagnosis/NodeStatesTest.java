@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.cli.Ran;
@@ -101,7 +102,7 @@ class NodeStatesTest {
     @Test
     void aBrokerThatIsOutOfSyncHasItsOwnRow() throws Exception {
         Captures.unpack(Path.of(archive("throttled-replica")), folder);
-        NodeTable table = MemberRows.table(Pipe.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0));
+        NodeTable table = MemberRows.table(CaptureLoader.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0));
 
         assertEquals(List.of("Quorum", "Node 1", "Node 2", "Node 3"), table.rows().stream().map(NodeTable.Row::name).toList());
     }
@@ -111,7 +112,7 @@ class NodeStatesTest {
         Captures.unpack(Path.of(archive("connection-limit")), folder);
         Path log = folder.resolve("connection-limit/node2/logs/server.log");
         Files.writeString(log, Files.readString(log).replace("INFO Rejected connection", "WARN Turned away a caller"));
-        NodeTable table = MemberRows.table(Pipe.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0));
+        NodeTable table = MemberRows.table(CaptureLoader.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0));
 
         assertEquals(List.of("Quorum", "Node 3", "Node 1", "Node 2"), table.rows().stream().map(NodeTable.Row::name).toList());
     }
@@ -120,7 +121,7 @@ class NodeStatesTest {
     @Test
     void onlyVoterThatWritesNothingAndThenFencesItsBrokerWasFrozen() throws Exception {
         Captures.unpack(Path.of("src/test/packed/stalled-vm.tar.xz"), folder);
-        Analysis analysis = Pipe.load(List.of(folder), Pipe.Settings.defaults().withoutTextLogs()).analyses().get(0);
+        Analysis analysis = CaptureLoader.load(List.of(folder), Pipe.Settings.defaults().withoutTextLogs()).analyses().get(0);
 
         assertEquals(List.of("FROZEN 21:13:52 14", "FROZEN 21:14:12 14", "FROZEN 21:14:32 14"),
             Histories.of(analysis).chronicle().faults().stream().map(fault -> fault.cause() + " "

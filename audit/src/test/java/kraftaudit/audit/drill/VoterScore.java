@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -207,7 +208,7 @@ public final class VoterScore {
     /** The driver stops all nodes at the end, so this is {@code --stopped}. */
     static Listed listed(List<Path> paths) throws Exception {
         List<QuorumTable> tables = new ArrayList<>();
-        for (ClusterReport cluster : Rules.checkQuorum(Pipe.load(paths, Pipe.Settings.defaults().withStoppedNodes()))) {
+        for (ClusterReport cluster : Rules.checkQuorum(CaptureLoader.load(paths, Pipe.Settings.defaults().withStoppedNodes()))) {
             tables.add(QuorumTable.of(cluster));
         }
         return new Listed(tables.stream().flatMap(table -> table.changes().stream()).toList(),

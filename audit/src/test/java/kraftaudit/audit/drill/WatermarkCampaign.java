@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
@@ -137,7 +138,8 @@ public final class WatermarkCampaign {
     /** Returns how many answers were outside our range. A leader that has been replaced does not know the high watermark. */
     private int judge(String name, List<Integer> nodes, String... parts) throws Exception {
         List<Path> paths = nodes.stream().flatMap(node -> Stream.of(parts).map(folderOf(node)::resolve)).toList();
-        QuorumHistory answers = QuorumHistory.of(Rules.checkQuorum(Pipe.load(paths, Pipe.Settings.defaults())).get(0).analysis().quorum());
+        QuorumHistory answers = QuorumHistory.of(Rules.checkQuorum(CaptureLoader.load(paths, Pipe.Settings.defaults())).get(0)
+            .analysis().quorum());
         int epoch = 0;
         int wrong = 0;
         List<Long> widths = new ArrayList<>();

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.replay.CaptureHistory;
@@ -303,7 +304,7 @@ class DumpFiltersTest {
     @ValueSource(strings = {"lost-voter-change", "unclean-stop", "reconfiguration", "static-3.9", "snapshots"})
     void statusIsThatOfTheReplay(String sample) throws Exception {
         Path path = Samples.folder(sample);
-        List<CaptureHistory> clusters = Pipe.load(List.of(path), Pipe.Settings.defaults()).clusters();
+        List<CaptureHistory> clusters = CaptureLoader.load(List.of(path), Pipe.Settings.defaults()).clusters();
         assertEquals(1, clusters.size());
         Dumped all = Dumped.json("--status", path);
         for (JsonNode record : all.all("record")) {

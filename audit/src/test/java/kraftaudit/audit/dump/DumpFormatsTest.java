@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Product;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Damaging;
@@ -159,7 +158,7 @@ class DumpFormatsTest {
     @Test
     void theFirstLineNamesTheSchemaAndTheTool() {
         JsonNode first = Dumped.json(Samples.folder("static-3.9")).all().get(0);
-        assertEquals("{\"kind\":\"dump\",\"schemaVersion\":" + Documents.SCHEMA_VERSION
+        assertEquals("{\"kind\":\"dump\",\"schemaVersion\":" + Product.SCHEMA_VERSION
             + ",\"tool\":{\"name\":\"kraft-audit\",\"version\":\""
             + Product.THIS.version() + "\"},\"profile\":\"kip-1262\"}", first.toString());
     }

@@ -10,11 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.changes.ChangeWords;
 import kraftaudit.audit.changes.ClusterChanges;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.written.Captures;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class ChangeIndexTest {
     @ParameterizedTest
     @ValueSource(strings = {"night-of-trouble", "lost-fencing", "changes-on-both-sides"})
     void everyScopeHasTheLinesOfTheCommand(String name) throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Captures.folder(name)), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Captures.folder(name)), Pipe.Settings.defaults());
         AuditReport report = Rules.check(capture);
         ClusterReport cluster = report.clusters().get(0);
         ChangeIndex index = ChangeIndex.read(capture, cluster.cluster(), () -> false);
@@ -50,7 +51,7 @@ class ChangeIndexTest {
 
     @Test
     void aPartitionHasItsOwnChangesAndNoneOfItsNeighbours() throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Captures.folder("night-of-trouble")), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Captures.folder("night-of-trouble")), Pipe.Settings.defaults());
         ChangeIndex index = ChangeIndex.read(capture, capture.clusters().get(0), () -> false);
         Map<String, List<ChangeEntry.Part>> byPartition = changedPartitions(index, Scope.ALL)
             .collect(Collectors.groupingBy(part -> part.words().split(":? ")[1]));

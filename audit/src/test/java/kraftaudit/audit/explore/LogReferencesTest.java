@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
@@ -19,7 +20,7 @@ class LogReferencesTest {
     /** The numbers are those of "Latest set of voters ... at offset 29" and "Truncated to offset 27" in the files. */
     @Test
     void aLostChangeWhoseEvidenceCitesNoLineStillHasItsLines() throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Captures.unpacked(Samples.all().resolve("voter-changes.tar.xz"))),
+        CaptureInput capture = CaptureLoader.load(List.of(Captures.unpacked(Samples.all().resolve("voter-changes.tar.xz"))),
             Pipe.Settings.defaults());
         AuditReport report = Rules.check(capture);
         Explorer explorer = new Explorer(capture, report, report.clusters().get(0), Triage.NONE);

@@ -5,12 +5,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Profiles;
-import kraftaudit.audit.Triage;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.diagnosis.Diagnosis;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
@@ -34,7 +35,7 @@ public record Heard(List<Diagnosis> diagnoses, List<PlanStep> plan, Map<Command,
 
     public static Heard of(Path folder) throws NothingFound {
         Capture files = CaptureFinder.findWithTextLogs(List.of(CaptureFinder.Given.inPlace(folder)));
-        CaptureInput capture = Pipe.load(files, SETTINGS, Pipe.Progress.NONE);
+        CaptureInput capture = CaptureLoader.load(files, SETTINGS, CaptureLoader.Progress.NONE);
         Map<Command, List<Told>> told = new EnumMap<>(Command.class);
         List<Diagnosis> diagnoses = List.of();
         List<PlanStep> plan = List.of();

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.incidents.Unrecorded;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.replay.health.Episode;
@@ -83,6 +84,6 @@ class LastMomentsTest {
     }
 
     private Analysis analysis() throws Exception {
-        return Pipe.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0);
+        return CaptureLoader.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0);
     }
 }

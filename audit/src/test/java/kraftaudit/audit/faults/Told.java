@@ -3,7 +3,7 @@ package kraftaudit.audit.faults;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.audit.incidents.Unrecorded;

@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -69,8 +70,8 @@ class LogLinesTest {
     }
 
     private LogLines lines() throws Exception {
-        CaptureInput input = Pipe.load(CaptureFinder.findWithTextLogs(List.of(CaptureFinder.Given.inPlace(folder))),
-            Pipe.Settings.defaults(), Pipe.Progress.NONE);
+        CaptureInput input = CaptureLoader.load(CaptureFinder.findWithTextLogs(List.of(CaptureFinder.Given.inPlace(folder))),
+            Pipe.Settings.defaults(), CaptureLoader.Progress.NONE);
         return new LogLines(input, input.textLogs(), LogWords::node);
     }
 

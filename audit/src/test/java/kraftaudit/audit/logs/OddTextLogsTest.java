@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
@@ -92,7 +93,7 @@ class OddTextLogsTest {
     private List<LogTrouble.Kind> troubleIn(String log) throws Exception {
         Files.writeString(folder.resolve("server.log"), log);
         Capture files = CaptureFinder.findWithTextLogs(List.of(CaptureFinder.Given.inPlace(folder)));
-        return LogTrouble.of(Pipe.load(files, Pipe.Settings.defaults(), Pipe.Progress.NONE).textLogs()).stream()
+        return LogTrouble.of(CaptureLoader.load(files, Pipe.Settings.defaults(), CaptureLoader.Progress.NONE).textLogs()).stream()
             .map(LogTrouble::kind).toList();
     }
 

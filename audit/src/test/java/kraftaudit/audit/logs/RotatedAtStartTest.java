@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.replay.WrittenCopies;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -21,7 +22,8 @@ class RotatedAtStartTest {
             + "[2023-11-14 22:13:24,000] INFO App info kafka.server for 1 unregistered (org.apache.kafka.AppInfoParser)\n");
         Files.writeString(folder.resolve("node1/server.log"), started("22:13:28"));
 
-        List<KafkaProcess> processes = Pipe.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0).textLogs().nodes()
+        List<KafkaProcess> processes = CaptureLoader.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0).textLogs()
+            .nodes()
             .get(0).processes();
 
         assertEquals(List.of("2023-11-14T22:13:24Z", "2023-11-14T22:13:28.500Z"),

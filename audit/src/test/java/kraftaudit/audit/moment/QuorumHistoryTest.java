@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.Analyses;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.WrittenCapture;
@@ -42,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The edges of the one answer. Times, voters and high watermarks are those of the live quorum, in each capture's notes. */
 class QuorumHistoryTest {
     private static ClusterReport report(Path capture) throws Exception {
-        return Rules.checkQuorum(Pipe.load(List.of(capture), Pipe.Settings.defaults())).get(0);
+        return Rules.checkQuorum(CaptureLoader.load(List.of(capture), Pipe.Settings.defaults())).get(0);
     }
 
     @ParameterizedTest
@@ -59,7 +61,8 @@ class QuorumHistoryTest {
     /** A record of the lost tail proves the addition of controller 3, also after the next election. */
     @Test
     void whatWasProvenStaysProven() throws Exception {
-        QuorumHistory history = QuorumHistory.of(report(Captures.unpacked(Path.of("src/test/voters/queued-change-real.tar.xz"))).analysis().quorum());
+        QuorumHistory history = QuorumHistory.of(report(Captures.unpacked(Path.of("src/test/voters/queued-change-real.tar.xz")))
+            .analysis().quorum());
         long first = Instant.parse("2026-12-30T07:55:56Z").toEpochMilli();
         long proven = 0;
         for (long time = first; time < first + 17_000; time += 100) {
@@ -91,7 +94,8 @@ class QuorumHistoryTest {
         List<Path> paths = Stream.of(1, 2, 4, 11, 12)
             .flatMap(node -> Stream.of(files.split(" ")).map(name -> capture.resolve("copies/node" + node).resolve(name)))
             .toList();
-        QuorumHistory history = QuorumHistory.of(Rules.checkQuorum(Pipe.load(paths, Pipe.Settings.defaults())).get(0).analysis().quorum());
+        QuorumHistory history = QuorumHistory.of(Rules.checkQuorum(CaptureLoader.load(paths, Pipe.Settings.defaults())).get(0)
+            .analysis().quorum());
         for (String line : Files.readAllLines(capture.resolve("truth.csv")).stream().skip(1).toList()) {
             String[] poll = line.split(",");
             QuorumAnswer first = history.atTime(Instant.parse(poll[0]).toEpochMilli()).get(0);
@@ -109,7 +113,7 @@ class QuorumHistoryTest {
     @Test
     void eachSideOfACloneUsesOnlyItsOwnCopies() throws Exception {
         Path capture = Captures.unpacked(Path.of("src/test/histories/clone-borrows-watermark.tar.xz"));
-        Description drill = Describe.now(report(capture).cluster()).stream()
+        Description drill = Describe.now(report(capture).analysis()).stream()
             .filter(side -> side.leader().orElseThrow().id() == 3).findFirst().orElseThrow();
         assertTrue(drill.bounds().durableEnd() <= 41 && drill.highWatermark() <= 41, drill.bounds()::toString);
         assertEquals(List.of(List.of("node1@drill"), List.of("node2@drill"), List.of("node3@drill")),
@@ -123,8 +127,8 @@ class QuorumHistoryTest {
         CaptureHistory cluster = WrittenCapture.of(log.node(WrittenCapture.ID, 1, 1), log.node(WrittenCapture.ID, 2, 1),
             neverStarted)
             .audit(folder).clusters().get(0).cluster();
-        assertEquals(List.of(2), Describe.now(cluster).get(0).observers().stream().map(NodeState::id).toList());
-        assertEquals(List.of(), Describe.at(report(Samples.folder("lost-voter-change")).cluster(), 0).get(0).observers());
+        assertEquals(List.of(2), Describe.now(Analyses.of(cluster)).get(0).observers().stream().map(NodeState::id).toList());
+        assertEquals(List.of(), Describe.at(report(Samples.folder("lost-voter-change")).analysis(), 0).get(0).observers());
     }
 
     @Test
@@ -147,7 +151,8 @@ class QuorumHistoryTest {
     /** Another leader can replace the tail, and have a voter change among its own records. */
     @Test
     void aTailThatChangesNoVoterHasTheSameVotersIfItWasReached() throws Exception {
-        QuorumAnswer end = QuorumHistory.of(report(Samples.folder("night-of-trouble")).analysis().quorum()).atHighWatermark(480).get(0);
+        QuorumAnswer end = QuorumHistory.of(report(Samples.folder("night-of-trouble")).analysis().quorum()).atHighWatermark(480)
+            .get(0);
         assertEquals(Certainty.UNDECIDED, end.certainty());
         assertEquals(Optional.of(List.of(1, 2, 3)), end.committed().voters());
         assertTrue(end.highWatermark().proven() < 480, end.highWatermark()::toString);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -55,7 +56,7 @@ public final class TimeJudge {
 
     void judge(Path history, boolean withTextLogs) throws Exception {
         LivePolls live = LivePolls.read(history);
-        ClusterReport report = Rules.checkQuorum(Pipe.load(paths(history, withTextLogs), Pipe.Settings.defaults()
+        ClusterReport report = Rules.checkQuorum(CaptureLoader.load(paths(history, withTextLogs), Pipe.Settings.defaults()
             .withStoppedNodes())).get(0);
         assertEquals(withTextLogs, !report.analysis().textLogs().nodes().isEmpty());
         QuorumHistory answers = QuorumHistory.of(report.analysis().quorum());

@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
+import kraftaudit.audit.Analyses;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Simulated;
 import kraftaudit.audit.answers.BranchName;
@@ -95,7 +97,7 @@ class OneAnswerTest {
             assertLibraryAgrees(audit, cluster, spans);
             List<CSVRecord> listed = Ran.onLoaded("voters", "--format", "csv", path.toString()).csv();
             Timeline timeline = Timeline.of(cluster, List.of());
-            CaptureInput input = Pipe.load(List.of(path), Pipe.Settings.defaults());
+            CaptureInput input = CaptureLoader.load(List.of(path), Pipe.Settings.defaults());
             for (QuorumSpan span : spans) {
                 for (long h = span.first(); h <= span.last(); h++) {
                     assertDescribeAgrees(cluster, span, h);
@@ -162,7 +164,8 @@ class OneAnswerTest {
     }
 
     private static void assertDescribeAgrees(CaptureHistory cluster, QuorumSpan span, long h) {
-        Description answer = Describe.at(cluster, h).stream().filter(any -> any.branch().equals(span.branch())).findFirst()
+        Description answer = Describe.at(Analyses.of(cluster), h).stream().filter(any -> any.branch().equals(span.branch()))
+            .findFirst()
             .orElseThrow();
         Optional<VoterSpan> voters = Optional.empty();
         if (answer.committed() instanceof Description.Recorded recorded) {

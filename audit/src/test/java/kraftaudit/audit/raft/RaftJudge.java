@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -72,7 +73,7 @@ final class RaftJudge {
             cutTextLogs(history, logs);
             Pipe.Settings settings = history.wasStopped() ? Pipe.Settings.defaults().withStoppedNodes()
                 : Pipe.Settings.defaults();
-            List<ClusterReport> reports = Rules.checkQuorum(Pipe.load(List.of(history.copies()), settings));
+            List<ClusterReport> reports = Rules.checkQuorum(CaptureLoader.load(List.of(history.copies()), settings));
             if (reports.get(0).cluster().main().isPresent()) {
                 new RaftJudge(history, logs, score, reports.get(0)).judge();
             }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.cli.CommandLineTool;
@@ -285,7 +286,8 @@ public final class Campaign {
     private void unreplayable() throws Exception {
         Set<String> facts = begin(Map.of(1, "broker,controller"));
         cluster.stop(1);
-        CopyHistory log = Pipe.load(List.of(cluster.data(1)), Pipe.Settings.defaults()).clusters().get(0).copies().get(0);
+        CopyHistory log = CaptureLoader.load(List.of(cluster.data(1)), Pipe.Settings.defaults()).clusters().get(0).copies()
+            .get(0);
         Files.write(log.scan().segments().get(0).file().path(), Batches.data(log.endOffset(), log.held().lastEpoch().getAsInt(),
             System.currentTimeMillis(), DataValues.of(new RemoveTopicRecord().setTopicId(new Uuid(7, 7)), 0)),
             StandardOpenOption.APPEND);
@@ -480,7 +482,7 @@ public final class Campaign {
         for (int node : nodes) {
             cluster.stop(node);
         }
-        CaptureInput capture = Pipe.load(List.of(capture("afterwards", nodes)), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(capture("afterwards", nodes)), Pipe.Settings.defaults());
         List<String> found = Rules.check(capture).clusters().stream().flatMap(cluster -> cluster.findings().stream())
             .filter(finding -> finding.severity().atLeast(Severity.IRREGULAR))
             .map(finding -> finding.ruleId() + " " + finding.subject()).toList();

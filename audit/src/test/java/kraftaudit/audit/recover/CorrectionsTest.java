@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.repair.BatchEncoder;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class CorrectionsTest {
 
     private static RecoveryPlan plan(String capture) throws Exception {
-        CaptureInput read = Pipe.load(List.of(Captures.folder(capture)), Pipe.Settings.defaults());
+        CaptureInput read = CaptureLoader.load(List.of(Captures.folder(capture)), Pipe.Settings.defaults());
         return Planner.plan(read, new Request(WantedVoter.parse("1"), Optional.empty(), false, 10, 1_800_000_000_000L,
             () -> new DirectoryId(7, 7)));
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.Access;
 import kraftaudit.audit.files.OutputFolder;
@@ -30,7 +31,7 @@ final class FormerControllersTest {
     private Path folder;
 
     private RecoveryPlan recover(Path capture) throws Exception {
-        CaptureInput read = Pipe.load(List.of(capture), Pipe.Settings.defaults());
+        CaptureInput read = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         RecoveryPlan plan = Planner.plan(read, read.clusters().get(0), new Request(WantedVoter.parse("1"), Optional.empty(),
             false, 10, 1_800_000_000_000L, () -> new DirectoryId(7, 7)));
         try (OutputFolder writing = OutputFolder.openNew(folder.resolve("out"), Access.OWNER_ONLY, List.of())) {
@@ -52,7 +53,8 @@ final class FormerControllersTest {
     void deadControllersBlockAnUpgradeUntilOthersHaveTheirIds() throws Exception {
         RecoveryPlan plan = recover(Samples.folder("dynamic-4.1"));
         Map<Integer, VersionRange> registered = new TreeMap<>();
-        Pipe.load(List.of(folder.resolve("out/node1")), Pipe.Settings.defaults()).clusters().get(0).copies().get(0).scan()
+        CaptureLoader.load(List.of(folder.resolve("out/node1")), Pipe.Settings.defaults()).clusters().get(0).copies().get(0)
+            .scan()
             .segments().stream().flatMap(segment -> segment.events().stream())
             .filter(Event.RegisterController.class::isInstance).map(Event.RegisterController.class::cast)
             .forEach(controller -> registered.put(controller.controllerId(), range(controller)));

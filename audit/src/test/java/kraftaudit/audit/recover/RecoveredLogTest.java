@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.Access;
 import kraftaudit.audit.files.OutputFolder;
@@ -39,7 +40,7 @@ final class RecoveredLogTest {
     private Path folder;
 
     private static RecoveryPlan plan(Path capture, String voters, long margin) throws Exception {
-        CaptureInput read = Pipe.load(List.of(capture), Pipe.Settings.defaults());
+        CaptureInput read = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         return Planner.plan(read, read.clusters().get(0),
             new Request(WantedVoter.parse(voters), Optional.empty(), false, margin, 1_800_000_000_000L,
             () -> new DirectoryId(7, 7)));
@@ -197,7 +198,7 @@ final class RecoveredLogTest {
         Files.move(ahead, capture.resolve("node11"));
         Files.writeString(capture.resolve("node11/meta.properties"),
             "version=1\ncluster.id=kRaftAuditSampleClust0\nnode.id=11\ndirectory.id=AAAAAAAAAAcAAAAAAAAABw\n");
-        CaptureInput read = Pipe.load(List.of(capture), Pipe.Settings.defaults());
+        CaptureInput read = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         RecoveryPlan plan = Planner.plan(read, read.clusters().get(0),
             new Request(WantedVoter.parse("1=new:9093"), Optional.of("node1"), false, 10, 0, () -> new DirectoryId(7, 7)));
         assertEquals(List.of(11), plan.nodes().stream().filter(RecoveryPlan.Node::ahead).map(RecoveryPlan.Node::id).toList());
@@ -262,7 +263,7 @@ final class RecoveredLogTest {
 
     @Test
     void aStaticQuorumBecomesDynamic() throws Exception {
-        CaptureInput read = Pipe.load(List.of(Samples.folder("static-3.9")), Pipe.Settings.defaults());
+        CaptureInput read = CaptureLoader.load(List.of(Samples.folder("static-3.9")), Pipe.Settings.defaults());
         Request request = new Request(WantedVoter.parse("1=new:9093,2=other:9093"), Optional.empty(), true, 10, 0,
             () -> new DirectoryId(7, 7));
         RecoveryPlan plan = Planner.plan(read, read.clusters().get(0), request);

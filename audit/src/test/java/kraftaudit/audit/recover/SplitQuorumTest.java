@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.RecoverFrom;
 import kraftaudit.audit.answers.Recovering;
@@ -36,7 +37,7 @@ class SplitQuorumTest {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
             file.setLength(file.length() - 1);
         }
-        CaptureInput capture = Pipe.load(List.of(folder), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(folder), Pipe.Settings.defaults());
         CaptureHistory cluster = capture.clusters().get(0);
         Loss loss = plan(capture, cluster).loss();
         assertFalse(loss.none());
@@ -47,7 +48,7 @@ class SplitQuorumTest {
 
     @Test
     void theLogOfTheMajorityNeedsNoWarning() throws Exception {
-        CaptureInput capture = Pipe.load(List.of(SAMPLE), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(SAMPLE), Pipe.Settings.defaults());
         CaptureHistory cluster = capture.clusters().get(0);
         assertEquals("node3", plan(capture, cluster).source().copy());
         assertEquals(Optional.empty(), plan(capture, cluster).loss().minority());

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.reader.identity.DirectoryId;
@@ -32,7 +33,7 @@ class WrongCheckpointTest {
             Files.delete(checkpoint);
             Files.copy(SAMPLE.resolve("node2/__cluster_metadata-0").resolve(name), checkpoint);
         }
-        return Pipe.load(List.of(folder), Pipe.Settings.defaults());
+        return CaptureLoader.load(List.of(folder), Pipe.Settings.defaults());
     }
 
     @Test
@@ -52,7 +53,7 @@ class WrongCheckpointTest {
     }
 
     private static String loss(String onlyCopy) throws Exception {
-        CaptureInput capture = Pipe.load(List.of(SAMPLE.resolve(onlyCopy)), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(SAMPLE.resolve(onlyCopy)), Pipe.Settings.defaults());
         return String.join(" ", Sentences.loss(plan(capture)));
     }
 

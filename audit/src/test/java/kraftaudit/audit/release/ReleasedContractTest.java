@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.files.ArchiveLimits;
@@ -79,7 +80,8 @@ class ReleasedContractTest {
             Ran.run("state", "--format", "csv", stored("collect-1.tar")));
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             Capture capture = CaptureFinder.findGiven(archives.given(List.of(RELEASED.resolve("collect-1.tar"))));
-            DirectoryScan scan = Pipe.load(capture, Pipe.Settings.defaults(), Pipe.Progress.NONE).clusters().get(0).copies()
+            DirectoryScan scan = CaptureLoader.load(capture, Pipe.Settings.defaults(), CaptureLoader.Progress.NONE).clusters()
+                .get(0).copies()
                 .get(0).scan();
             assertEquals(List.of(), scan.copyNotes().orElseThrow().oddities());
         }
@@ -89,7 +91,8 @@ class ReleasedContractTest {
     void theNotesOnSpaceAndOwnersOpen() throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             Capture capture = CaptureFinder.findGiven(archives.given(List.of(RELEASED.resolve("collect-d8f5ca48.tar.xz"))));
-            DirectoryScan scan = Pipe.load(capture, Pipe.Settings.defaults(), Pipe.Progress.NONE).clusters().get(0).copies()
+            DirectoryScan scan = CaptureLoader.load(capture, Pipe.Settings.defaults(), CaptureLoader.Progress.NONE).clusters()
+                .get(0).copies()
                 .get(0).scan();
             assertEquals(List.of(), scan.copyNotes().orElseThrow().oddities());
         }

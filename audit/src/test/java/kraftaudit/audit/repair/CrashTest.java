@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.RepairPlanner;
@@ -90,7 +89,7 @@ class CrashTest {
     @Test
     void aRestoredDiskDoesNotLeadTheTopicsThatItHasMissed() throws Exception {
         try (KraftAudit capture = KraftAudit.read(Captures.folder("restored-before-topic"))) {
-            ClusterAtEnd cluster = Nodes.model(capture.audit().clusters().get(0).analysis()).cluster();
+            ClusterAtEnd cluster = RestartModel.of(capture.audit().clusters().get(0).analysis()).cluster();
             RepairBatch batch = RepairPlanner.plan(cluster, List.of(), Set.of()).batch();
             assertFalse(batch.elections().get("scratch-0").isr().contains(13), batch::toString);
         }

@@ -24,7 +24,6 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.cli.Terminal;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Repair;
@@ -62,7 +61,7 @@ class DamageBeyondTheTailTest {
 
     private static Repair repair(Path capture, String... lossAccepted) throws Exception {
         try (KraftAudit audit = KraftAudit.read(capture)) {
-            ClusterAtEnd cluster = Nodes.model(audit.audit().clusters().get(0).analysis()).cluster();
+            ClusterAtEnd cluster = RestartModel.of(audit.audit().clusters().get(0).analysis()).cluster();
             return RepairPlanner.plan(cluster.acceptingLossIn(Set.of(lossAccepted)), List.of(), Set.of());
         }
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Urgency;

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.Rules;
@@ -36,7 +37,7 @@ class AuditHtmlTest {
     Path folder;
 
     private static AuditReport report(Path path) throws Exception {
-        return Rules.check(Pipe.load(List.of(path), Pipe.Settings.defaults()));
+        return Rules.check(CaptureLoader.load(List.of(path), Pipe.Settings.defaults()));
     }
 
     private static List<Element> elements(String html) throws Exception {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Described;
@@ -104,7 +105,7 @@ class CsvAgainstJsonTest {
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#share")
     void voters(String sample) throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         List<List<String>> told = new ArrayList<>(List.of(VotersCsv.HEADER));
         for (JsonNode cluster : JSON.readTree(Json.write(Documents.voters(capture, OptionalLong.empty()))).get("clusters")) {
             for (JsonNode branch : cluster.get("branches")) {
@@ -134,7 +135,7 @@ class CsvAgainstJsonTest {
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#share")
     void audit(String sample) throws Exception {
-        AuditReport report = Rules.check(Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()));
+        AuditReport report = Rules.check(CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()));
         JsonNode document = JSON.readTree(Json.write(Documents.audit(report)));
         List<List<String>> told = new ArrayList<>(List.of(AuditCsv.HEADER));
         for (JsonNode cluster : document.get("clusters")) {
@@ -148,7 +149,7 @@ class CsvAgainstJsonTest {
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#share")
     void findings(String sample) throws Exception {
-        AuditReport report = Rules.check(Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()));
+        AuditReport report = Rules.check(CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()));
         List<List<String>> rows = parse(AuditCsv.findings(report, true));
         assertEquals(AuditCsv.FINDINGS, rows.get(0));
         List<String> locators = new ArrayList<>();
@@ -177,7 +178,8 @@ class CsvAgainstJsonTest {
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#share")
     void timeline(String sample) throws Exception {
-        List<Timeline> timelines = Rules.check(Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()))
+        List<Timeline> timelines = Rules.check(CaptureLoader.load(List.of(Samples.all().resolve(sample)),
+            Pipe.Settings.defaults()))
             .clusters().stream()
             .map(Timeline::of).toList();
         List<List<String>> told = new ArrayList<>(List.of(TimelineCsv.HEADER));
@@ -199,7 +201,7 @@ class CsvAgainstJsonTest {
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#share")
     void describe(String sample) throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         List<Described> described = Described.of(Rules.checkStrains(capture), OptionalLong.empty());
         List<List<String>> rows = parse(DescribeCsv.render(described, true));
         assertEquals(DescribeCsv.HEADER, rows.get(0));
@@ -228,7 +230,7 @@ class CsvAgainstJsonTest {
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#share")
     void compare(String sample) throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         Schemas schemas = Schemas.builtIn().with(capture.profile());
         List<Comparison> comparisons = capture.clusters().stream().map(cluster -> Compare.compare(cluster, schemas, Set.of()))
             .toList();

@@ -20,11 +20,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
@@ -48,7 +49,8 @@ class SarifTest {
     }
 
     private static AuditReport report(Path folder) throws Exception {
-        return Rules.check(Pipe.load(CaptureFinder.find(List.of(folder)), Pipe.Settings.defaults(), Pipe.Progress.NONE, true));
+        return Rules.check(CaptureLoader.load(CaptureFinder.find(List.of(folder)), Pipe.Settings.defaults(),
+            CaptureLoader.Progress.NONE, true));
     }
 
     @Sampled

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.Auditing;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Outcome;
 import kraftaudit.audit.Pipe;
@@ -203,7 +204,7 @@ class CopyCasesTest {
         for (int id = 1; id <= 5; id++) {
             nodes.add(node(log, id).write(folder.resolve("node" + id)));
         }
-        CaptureInput input = Pipe.load(nodes, Pipe.Settings.defaults());
+        CaptureInput input = CaptureLoader.load(nodes, Pipe.Settings.defaults());
         for (Path node : nodes) {
             Files.delete(node.resolve(Auditing.SEGMENT));
         }

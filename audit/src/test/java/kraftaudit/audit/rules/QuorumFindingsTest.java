@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Profiles;
 import kraftaudit.reader.record.Schemas;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class QuorumFindingsTest {
     @Test
     void theFindingsAreThoseOfTheFullRules() throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Samples.folder("lost-voter-change")),
+        CaptureInput capture = CaptureLoader.load(List.of(Samples.folder("lost-voter-change")),
             new Pipe.Settings(Profiles.builtIn().get(0), Schemas.builtIn(), ReplayOptions.NONE, 1));
         AuditReport quick = QuorumFindings.of(capture);
         assertTrue(quick.findings().stream().anyMatch(finding -> finding.ruleId().equals("V10")));

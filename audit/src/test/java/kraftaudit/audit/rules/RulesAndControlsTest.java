@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Outcome;
@@ -63,7 +64,7 @@ class RulesAndControlsTest {
     @ParameterizedTest
     @MethodSource("safetyRules")
     void theCheckAppliesEverySafetyRuleAndFailsOnItsViolation(String id) throws Exception {
-        AuditReport healthy = ComplianceCheck.applyRules(Pipe.load(List.of(Samples.folder("made/at-format")),
+        AuditReport healthy = ComplianceCheck.applyRules(CaptureLoader.load(List.of(Samples.folder("made/at-format")),
             Pipe.Settings.defaults()));
         assertEquals(Compliance.Result.PASS, Checked.verdictOf(checked(healthy)));
         Rule rule = healthy.outcomes().stream().map(RuleOutcome::rule).filter(one -> one.id().equals(id)).findAny().orElseThrow();

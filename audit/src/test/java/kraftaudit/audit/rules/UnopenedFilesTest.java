@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Unread;
@@ -26,7 +27,7 @@ class UnopenedFilesTest {
         Captures.unpack(Samples.all().resolve("voter-changes.tar.xz"), folder);
         Capture capture = CaptureFinder.find(List.of(folder.resolve("voter-changes")));
         Files.delete(folder.resolve("voter-changes").resolve(name));
-        AuditReport report = Rules.check(Pipe.load(capture, Pipe.Settings.defaults(), Pipe.Progress.NONE));
+        AuditReport report = Rules.check(CaptureLoader.load(capture, Pipe.Settings.defaults(), CaptureLoader.Progress.NONE));
         String sentence = Unread.sentence(report.findings()).orElseThrow();
         assertTrue(sentence.contains(name + " (no such file"), sentence);
         assertEquals(List.of(), report.findings().stream().map(Finding::ruleId).filter(List.of("I02", "N08")::contains).toList());

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.PlanStep;
@@ -16,6 +16,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
@@ -43,8 +44,8 @@ public record Screen(List<Path> copies, List<String> options, CaptureInput input
         ReplayOptions said = new ReplayOptions(options.contains("--stopped"), Optional.empty(), List.of(),
             ids(options, "--stopped="), options.contains("--running"), ids(options, "--running="));
         try {
-            CaptureInput input = Pipe.load(CaptureFinder.findGiven(archives.given(copies)),
-                new Pipe.Settings(usual.profile(), usual.schemas(), said, 1), Pipe.Progress.NONE);
+            CaptureInput input = CaptureLoader.load(CaptureFinder.findGiven(archives.given(copies)),
+                new Pipe.Settings(usual.profile(), usual.schemas(), said, 1), CaptureLoader.Progress.NONE);
             AuditReport report = Rules.check(input);
             return Optional.of(new Screen(copies, options, input, report, Answers.of(report)));
         } catch (NothingFound nothing) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.Examined;
 import kraftaudit.audit.Examined.Source;
 import kraftaudit.audit.PlanStep;

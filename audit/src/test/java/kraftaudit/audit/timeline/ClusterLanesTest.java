@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
@@ -30,7 +31,7 @@ class ClusterLanesTest {
 
     @Test
     void brokersAndPartitionsAreAsTheLiveClusterSaid() throws Exception {
-        CaptureInput capture = Pipe.load(List.of(SAMPLE), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(SAMPLE), Pipe.Settings.defaults());
         ClusterReport report = Rules.check(capture).clusters().get(0);
         Timeline timeline = ClusterLanes.with(Timeline.of(report), capture, report.cluster());
         List<String> moments = Files.readAllLines(SAMPLE.resolve("live/moments.csv"));
@@ -52,7 +53,8 @@ class ClusterLanesTest {
     /** Leader 1 wrote its last record, which was lost, at 20:07:00.600Z; leader 3 its first one at 20:07:44.391Z. */
     @Test
     void nobodyWroteBetweenTheLastLostRecordAndTheNextLeader() throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Path.of("..", "samples", "lost-voter-change")), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Path.of("..", "samples", "lost-voter-change")),
+            Pipe.Settings.defaults());
         ClusterReport report = Rules.check(capture).clusters().get(0);
         Timeline timeline = ClusterLanes.with(Timeline.of(report), capture, report.cluster());
         assertEquals(List.of("no records for 43 s"), timeline.lanes().stream().flatMap(lane -> lane.items().stream())
@@ -76,7 +78,7 @@ class ClusterLanesTest {
 
     @Test
     void thePictureHasAColumnForWhatLastsUnlessItEndsBeforeTheLog() throws Exception {
-        CaptureInput capture = Pipe.load(List.of(SAMPLE), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(SAMPLE), Pipe.Settings.defaults());
         Timeline timeline = ClusterLanes.of(capture, Rules.check(capture).clusters().get(0));
         int last = count(timeline, Kind.LEADERLESS, timeline.mainEnd() - 1);
         String svg = TimelineSvg.svg(timeline, Axis.TIME, 1400, Palette.LIGHT);
@@ -88,7 +90,7 @@ class ClusterLanesTest {
     /** Broker 11 started and was fenced within a minute of a log that covers two weeks. */
     @Test
     void aWideBarHasItsLabelAlthoughAnotherOneBeginsAtTheSamePixel() throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Path.of("..", "samples", "recovered")), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Path.of("..", "samples", "recovered")), Pipe.Settings.defaults());
         String svg = TimelineSvg.svg(ClusterLanes.of(capture, Rules.check(capture).clusters().get(0)), Axis.TIME, 1400,
             Palette.LIGHT);
         assertEquals(2, svg.split(">fenced<", -1).length - 1, "on the bar and in the column at the end");
@@ -97,7 +99,8 @@ class ClusterLanesTest {
     /** Leader 3 had written one record when all nodes were stopped. */
     @Test
     void wordsUnderALaterBarAreNotWritten() throws Exception {
-        CaptureInput capture = Pipe.load(List.of(Path.of("..", "samples", "wrong-checkpoint")), Pipe.Settings.defaults());
+        CaptureInput capture = CaptureLoader.load(List.of(Path.of("..", "samples", "wrong-checkpoint")),
+            Pipe.Settings.defaults());
         ClusterReport report = Rules.check(capture).clusters().get(0);
         Timeline withEpochs = ClusterLanes.with(Timeline.of(report), capture, report.cluster());
         String svg = TimelineSvg.svg(withEpochs, Axis.TIME, 1400, Palette.LIGHT);

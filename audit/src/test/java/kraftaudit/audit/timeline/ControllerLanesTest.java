@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.figures.ChangeFigure;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The controllers' lanes when there is little evidence, and when there is too much to draw. */
 class ControllerLanesTest {
     private static Timeline timeline(Path capture) throws Exception {
-        CaptureInput input = Pipe.load(List.of(capture), Pipe.Settings.defaults());
+        CaptureInput input = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         return ClusterLanes.of(input, Rules.check(input).clusters().get(0));
     }
 

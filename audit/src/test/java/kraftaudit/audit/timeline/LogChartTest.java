@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.figures.Symbol;
@@ -41,7 +42,7 @@ class LogChartTest {
     }
 
     private Timeline timeline(Pipe.Settings settings, Path... capture) throws Exception {
-        CaptureInput input = Pipe.load(List.of(capture), settings);
+        CaptureInput input = CaptureLoader.load(List.of(capture), settings);
         report = Rules.check(input).clusters().get(0);
         return ClusterLanes.of(input, report);
     }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.explore.Explorer;
@@ -51,7 +52,7 @@ class NodeLanesTest {
     }
 
     private static Explorer explorer(Path capture) throws Exception {
-        CaptureInput input = Pipe.load(List.of(capture), Pipe.Settings.defaults());
+        CaptureInput input = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         AuditReport report = Rules.check(input);
         return new Explorer(input, report, report.clusters().get(0), Answers.of(report).triage());
     }

@@ -18,7 +18,7 @@ import kraftaudit.reader.event.Remark;
  * @param length       bytes scanned
  * @param regions      in the order of the file, covering {@code [0, length)}
  * @param events       in the order of the file
- * @param remarks      in the order of the file, at most {@link #REMARKS_KEPT} of each kind
+ * @param remarks      in the order of the file, at most {@link RemarkList#KEPT} of each kind
  * @param remarkCounts number of remarks of each kind, kept or not
  * @param recordCounts number of records by key, as in {@code Schemas}: data records by api key, control records by
  *                     {@code -1 - type}
@@ -26,9 +26,6 @@ import kraftaudit.reader.event.Remark;
  */
 public record Scan(CapturedFile file, long length, List<Region> regions, List<Event> events, List<Remark> remarks,
     Map<Remark.Kind, Long> remarkCounts, SortedMap<Integer, Long> recordCounts, Fingerprints fingerprints) {
-    /** How many remarks of one kind a scan keeps. */
-    public static final int REMARKS_KEPT = 100;
-
     public Scan {
         regions = List.copyOf(regions);
         events = List.copyOf(events);

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import kraftaudit.reader.batch.Scan;
 
-/** The remarks of one file. All are counted, and the first {@link Scan#REMARKS_KEPT} of each kind are kept. */
+/** The remarks of one file. All are counted, and the first {@link #KEPT} of each kind are kept. */
 public final class RemarkList {
+    /** How many remarks of one kind a scan keeps. */
+    public static final int KEPT = 100;
+
     private final List<Remark> kept = new ArrayList<>();
     private final Map<Remark.Kind, Long> counts = new EnumMap<>(Remark.Kind.class);
 
@@ -15,7 +17,7 @@ public final class RemarkList {
     }
 
     public void add(Remark.Kind kind, RecordAt at, String expected, Object found) {
-        if (counts.merge(kind, 1L, Long::sum) <= Scan.REMARKS_KEPT) {
+        if (counts.merge(kind, 1L, Long::sum) <= KEPT) {
             kept.add(new Remark(kind, at, expected, String.valueOf(found)));
         }
     }

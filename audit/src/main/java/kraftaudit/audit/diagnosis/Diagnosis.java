@@ -1,8 +1,9 @@
-package kraftaudit.audit;
+package kraftaudit.audit.diagnosis;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.Finding;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.CauseKind;

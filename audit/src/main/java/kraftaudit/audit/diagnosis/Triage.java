@@ -1,8 +1,11 @@
-package kraftaudit.audit;
+package kraftaudit.audit.diagnosis;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import kraftaudit.audit.Examined;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.analysis.Urgency;
