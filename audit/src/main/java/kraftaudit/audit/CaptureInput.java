@@ -28,21 +28,10 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
         analyses = List.copyOf(analyses);
     }
 
-    /** Without text logs. */
-    public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Schemas schemas, Witnessed files,
-        List<Analysis> analyses) {
-        this(capture, clusters, profile, schemas, files, analyses, TextLogs.NONE);
-    }
-
     /** With analyses that do not report their progress. */
     public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Schemas schemas, Witnessed files) {
         this(capture, clusters, profile, schemas, files, Analysis.of(clusters, capture.others(), schemas, profile,
-            percent -> { }));
-    }
-
-    /** For histories without a check whether their files have changed. */
-    public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile) {
-        this(capture, clusters, profile, Schemas.builtIn(), new Witnessed(List.of(), List.of(), List.of()));
+            percent -> { }), TextLogs.NONE);
     }
 
     /** The same capture, for rules that also ask what stands in the way of a release. */
@@ -73,11 +62,5 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
         }
         return ClusterLogs.of(textLogs, clusters, cluster,
             SecondMachines.of(clusters, capture.others(), one -> analysis(one).lineage()));
-    }
-
-    /** @deprecated use a constructor with schemas */
-    @Deprecated
-    public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Witnessed files) {
-        this(capture, clusters, profile, Schemas.builtIn(), files);
     }
 }

@@ -57,12 +57,7 @@ public final class CaptureLoader {
 
     /** Finds, reads and replays. */
     public static CaptureInput load(List<Path> paths, Settings settings) throws NothingFound {
-        return load(paths, settings, Progress.NONE);
-    }
-
-    /** Like {@link #load(List, Settings)}, and reports its progress. */
-    public static CaptureInput load(List<Path> paths, Settings settings, Progress progress) throws NothingFound {
-        return load(CaptureFinder.find(paths), settings, progress);
+        return load(CaptureFinder.find(paths), settings, Progress.NONE);
     }
 
     /** Reads and replays files that were found already, and reports its progress. */

@@ -26,26 +26,10 @@ public record Finding(Rule rule, Severity severity, Where where, String subject,
         nodes = List.copyOf(nodes);
     }
 
-    /** A finding whose subject names no node. */
-    public Finding(Rule rule, Severity severity, Where where, String subject, String expected, String found, long count,
-        List<Assessment> assessments) {
-        this(rule, severity, where, subject, expected, found, count, assessments, List.of());
-    }
-
-    /** A finding without assessments. */
-    public Finding(Rule rule, Severity severity, Where where, String subject, String expected, String found, long count) {
-        this(rule, severity, where, subject, expected, found, count, List.of());
-    }
-
     /** Without the assessments, which can name many partitions. */
     @Override
     public int hashCode() {
         return Objects.hash(rule.id(), where, found);
-    }
-
-    /** A single finding. */
-    public Finding(Rule rule, Severity severity, Where where, String subject, String expected, String found) {
-        this(rule, severity, where, subject, expected, found, 1);
     }
 
     /** Id of the rule. */

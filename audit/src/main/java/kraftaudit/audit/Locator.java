@@ -90,10 +90,4 @@ public record Locator(String copy, long offset, String file, long position) {
         }
         return offset >= 0 ? copy + OFFSET + offset : copy + ":";
     }
-
-    /** @deprecated use {@link #copy()} */
-    @Deprecated
-    public String replica() {
-        return copy();
-    }
 }

@@ -95,16 +95,4 @@ public record Where(String copy, OptionalLong offset, OptionalInt epoch, Optiona
             || from.get().file().equals(to.get().file()) && from.get().position() <= to.get().position();
         return oneCopy && before;
     }
-
-    /** @deprecated use {@link #copy()} */
-    @Deprecated
-    public String replica() {
-        return copy();
-    }
-
-    /** @deprecated use {@link #copy(String)} */
-    @Deprecated
-    public static Where replica(String name) {
-        return copy(name);
-    }
 }

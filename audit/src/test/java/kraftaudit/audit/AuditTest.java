@@ -92,7 +92,7 @@ class AuditTest {
     }
 
     private static Finding finding(String rule, Severity severity, Where where) {
-        return new Finding(Rules.find(rule).orElseThrow(), severity, where, "", "", "");
+        return new Finding(Rules.find(rule).orElseThrow(), severity, where, "", "", "", 1, List.of(), List.of());
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import kraftaudit.reader.batch.RecordDetail;
+import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class LookupTest {
     void progressAddsUp() throws Exception {
         AtomicLong total = new AtomicLong();
         AtomicLong read = new AtomicLong();
-        CaptureLoader.load(sample("snapshots"), SETTINGS, new CaptureLoader.Progress() {
+        CaptureLoader.load(CaptureFinder.find(sample("snapshots")), SETTINGS, new CaptureLoader.Progress() {
             @Override
             public void total(long bytes) {
                 total.addAndGet(bytes);
@@ -61,7 +62,7 @@ class LookupTest {
     void loadingCanBeStopped() {
         for (int threads : new int[] {1, 4}) {
             Pipe.Settings settings = new Pipe.Settings(SETTINGS.profile(), SETTINGS.schemas(), SETTINGS.options(), threads);
-            assertThrows(CancellationException.class, () -> CaptureLoader.load(sample("snapshots"), settings,
+            assertThrows(CancellationException.class, () -> CaptureLoader.load(CaptureFinder.find(sample("snapshots")), settings,
                 new CaptureLoader.Progress() {
                 @Override
                 public void total(long bytes) {

@@ -10,6 +10,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.report.AuditHtml;
 import kraftaudit.audit.report.AuditText;
 import kraftaudit.audit.report.CaseFile;
@@ -42,13 +43,13 @@ class NewTroubleTest {
 
         String text = AuditText.render(report, "COPIES", Style.PLAIN);
         assertTrue(text.startsWith("ACT NOW  " + SUMMARY) && text.contains("1. On controller 3: " + STEP), text);
-        String html = AuditHtml.render(report, report.clusters().stream().map(Timeline::of).toList(), CaseFile.NONE);
+        String html = AuditHtml.render(report, report.clusters().stream().map(Timeline::of).toList(), CaseFile.NONE, List.of());
         String incidents = html.substring(html.indexOf("<dt>Incidents"), html.indexOf("</header>"));
         assertTrue(html.contains(STEP) && incidents.contains(SUMMARY), html);
         assertTrue(incidents.indexOf(SUMMARY) < incidents.indexOf("was lost"), incidents);
         assertTrue(TriageTables.diagnosesCsv(answers.triage(), false).lines().toList().get(1).contains(SUMMARY));
-        assertTrue(TriageTables.planCsv(answers.triage(), false).lines().toList().get(1).contains(STEP));
-        assertTrue(Sarif.render(report).contains(SUMMARY));
+        assertTrue(TriageTables.planCsv(answers.triage(), new CsvForm(false, false)).lines().toList().get(1).contains(STEP));
+        assertTrue(Sarif.render(report, List.of()).contains(SUMMARY));
     }
 
     /** Without the failure, this plan starts all three nodes. */

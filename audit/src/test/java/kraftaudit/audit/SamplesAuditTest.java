@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.NothingFound;
@@ -155,8 +156,10 @@ class SamplesAuditTest {
 
     private static AuditReport audit(String sample, Profile profile) throws IOException, NothingFound {
         Capture capture = CaptureFinder.find(List.of(Samples.all().resolve(sample)));
-        List<CaptureHistory> clusters = Replay.replay(Reader.read(capture, Schemas.builtIn(), profile, 1), profile,
+        List<CaptureHistory> clusters = Replay.replay(Reader.read(capture, Schemas.builtIn(), profile, 1, Optional.empty(),
+            Optional.empty()), profile,
             ReplayOptions.NONE);
-        return Rules.check(new CaptureInput(capture, clusters, profile));
+        return Rules.check(new CaptureInput(capture, clusters, profile, Schemas.builtIn(), new Witnessed(List.of(), List.of(),
+            List.of())));
     }
 }

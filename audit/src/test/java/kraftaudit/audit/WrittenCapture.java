@@ -1,15 +1,16 @@
 package kraftaudit.audit;
 
-import kraftaudit.audit.rules.Rules;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.Reader;
 import kraftaudit.reader.capture.Capture;
@@ -109,8 +110,9 @@ public record WrittenCapture(SortedMap<String, NodeDirectory> nodes, Profile pro
         nodes.forEach((name, directory) -> directory.write(folder.resolve(name)));
         Capture capture = CaptureFinder.find(List.of(folder));
         meanwhile.accept(folder);
-        CaptureInput input = new CaptureInput(capture,
-            Replay.replay(Reader.read(capture, Schemas.builtIn(), profile, 1), profile, options), profile);
+        CaptureInput input = new CaptureInput(capture, Replay.replay(Reader.read(capture, Schemas.builtIn(), profile, 1,
+            Optional.empty(), Optional.empty()), profile,
+            options), profile, Schemas.builtIn(), new Witnessed(List.of(), List.of(), List.of()));
         return Rules.check(capture.textLogs().isEmpty() ? input
             : CaptureLoader.load(capture, new Pipe.Settings(profile, Schemas.builtIn(), options, 1),
             CaptureLoader.Progress.NONE));

@@ -43,7 +43,7 @@ final class CollectedController {
     }
 
     void collect(Instant now) {
-        try (Collector collector = new Collector(evidence, List.of(data), Optional.of(logs))) {
+        try (Collector collector = new Collector(evidence, List.of(data), Optional.of(logs), Optional.empty())) {
             logUntil(now);
             for (Notice notice : collector.collect(now)) {
                 if (notice.kind() != Notice.Kind.EVENT) {

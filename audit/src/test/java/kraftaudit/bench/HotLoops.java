@@ -84,7 +84,7 @@ public class HotLoops {
     public void setUp() throws IOException {
         Path segment = Captures.segments(new Captures(Path.of(folder)).log(shape, MEGABYTES, MEGABYTES)).get(0);
         file = new CapturedFile(segment, "log", FileKind.SEGMENT, Files.size(segment), "");
-        scanner = new LogScan(Schemas.builtIn(), Profiles.builtIn().get(0));
+        scanner = new LogScan(Schemas.builtIn(), Profiles.builtIn().get(0), Optional.empty(), Optional.empty());
     }
 
     /** What the audit does with a segment. */
@@ -194,7 +194,7 @@ public class HotLoops {
             List<List<Double>> seconds = List.of(new ArrayList<>(), new ArrayList<>());
             for (int turn = 0; turn < 2 * TURNS; turn++) {
                 long start = System.nanoTime();
-                Reader.read(capture, schemas, profile, 1 + turn % 2);
+                Reader.read(capture, schemas, profile, 1 + turn % 2, Optional.empty(), Optional.empty());
                 seconds.get(turn % 2).add((System.nanoTime() - start) / 1e9);
             }
             double one = Measured.median(seconds.get(0));

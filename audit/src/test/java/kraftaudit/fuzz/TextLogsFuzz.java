@@ -23,7 +23,9 @@ import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lives.LogScanner;
+import kraftaudit.replay.lives.NodeFolders;
 import kraftaudit.replay.lives.NodeLogs;
+import kraftaudit.replay.lives.RecordedTimes;
 
 /** What a fuzzer calls for text logs. Any bytes must give an answer in every format, without a control character in its text. */
 public final class TextLogsFuzz {
@@ -79,7 +81,8 @@ public final class TextLogsFuzz {
 
     public static void fuzzerTestOneInput(byte[] input) throws IOException {
         Sniffer.isTextLog(new ByteArrayInputStream(input));
-        TextLogs logs = NodeLogs.of(List.of(LogScanner.scan("server.log", new ByteArrayInputStream(input), 1)), LogZones.NONE);
+        TextLogs logs = NodeLogs.of(List.of(LogScanner.scan("server.log", new ByteArrayInputStream(input), 1)), LogZones.NONE,
+            new RecordedTimes(List.of()), NodeFolders.NONE);
         for (NodeLog node : logs.nodes()) {
             node.truncations();
             node.denials();

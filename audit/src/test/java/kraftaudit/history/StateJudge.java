@@ -38,8 +38,8 @@ final class StateJudge {
 
     void judge() throws IOException {
         CaptureHistory cluster = trial.analysis().cluster();
-        try (StateFold fold = new StateFold(cluster, cluster.main().orElseThrow(), trial.capture().schemas(),
-            trial.capture().profile())) {
+        try (StateFold fold = new StateFold(cluster, cluster.main().orElseThrow(), trial.capture().schemas(), trial.capture()
+            .profile(), true)) {
             Map<String, Map<String, String>> after = null;
             for (int batch : trial.held()) {
                 Map<String, Map<String, String>> before = batch == trial.first() || batch == trial.gapTo()

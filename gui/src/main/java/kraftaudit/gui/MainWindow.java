@@ -39,7 +39,6 @@ import kraftaudit.audit.Output;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.files.ArchiveLimits;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.words.Zone;
@@ -65,14 +64,6 @@ final class MainWindow extends StackPane {
     private final ToolBarPane tools;
     private Remembered remembered;
     private Palette palette;
-
-    /**
-     * @param limits for unpacking archives
-     * @param memory file with what the window remembers from one run to the next
-     */
-    MainWindow(Pipe.Settings settings, ArchiveLimits limits, Path memory) {
-        this(settings, List.of(), limits, Rules::check, memory);
-    }
 
     /** See {@link WindowServices}. */
     MainWindow(Pipe.Settings settings, List<String> options, ArchiveLimits limits, Function<CaptureInput, AuditReport> audit,

@@ -29,6 +29,7 @@ import kraftaudit.audit.explore.PartitionEntry;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.replay.health.Incident;
 
@@ -92,7 +93,7 @@ public final class AnswerBenchmark {
         Path memory = Files.createTempDirectory("benchmark").resolve("window.json");
         AtomicReference<MainWindow> window = new AtomicReference<>();
         Screenshots.onWindow(() -> {
-            window.set(new MainWindow(Pipe.Settings.defaults(), ArchiveLimits.DEFAULT, memory));
+            window.set(new MainWindow(Pipe.Settings.defaults(), List.of(), ArchiveLimits.DEFAULT, Rules::check, memory));
             Stage stage = new Stage();
             stage.setScene(new Scene(window.get(), 1366, 736));
             stage.show();

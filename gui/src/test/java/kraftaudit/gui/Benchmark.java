@@ -15,6 +15,7 @@ import javafx.scene.Scene;
 import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Viewport;
@@ -55,7 +56,7 @@ public final class Benchmark {
         CountDownLatch loaded = new CountDownLatch(1);
         long start = System.nanoTime();
         Screenshots.onWindow(() -> {
-            window.set(new MainWindow(Pipe.Settings.defaults(), ArchiveLimits.DEFAULT, memory));
+            window.set(new MainWindow(Pipe.Settings.defaults(), List.of(), ArchiveLimits.DEFAULT, Rules::check, memory));
             Stage stage = new Stage();
             stage.setScene(new Scene(window.get(), 1600, 900));
             stage.show();

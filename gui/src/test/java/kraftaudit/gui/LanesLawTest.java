@@ -27,6 +27,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.controllers.Leadership;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.figures.Figure;
@@ -98,7 +99,8 @@ class LanesLawTest {
         for (Analysis generation : generations) {
             CaptureInput own = Generations.only(capture, List.of(generation));
             AuditReport report = Rules.check(own);
-            compare(new Explorer(own, report, report.clusters().get(0), Answers.of(report).triage()), report.clusters().get(0));
+            compare(new Explorer(own, report, report.clusters().get(0), Answers.of(report).triage(), ComplianceRequest.DEFAULT),
+                report.clusters().get(0));
         }
         assertEquals(Map.of(), contradictions);
     }

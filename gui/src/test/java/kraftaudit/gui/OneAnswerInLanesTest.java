@@ -14,6 +14,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Item;
@@ -30,7 +31,7 @@ class OneAnswerInLanesTest {
         CaptureInput capture = CaptureLoader.load(CaptureFinder.find(List.of(copies)), Pipe.Settings.defaults(),
             CaptureLoader.Progress.NONE);
         AuditReport report = Rules.check(capture);
-        return new Explorer(capture, report, report.clusters().get(0), Answers.of(report).triage());
+        return new Explorer(capture, report, report.clusters().get(0), Answers.of(report).triage(), ComplianceRequest.DEFAULT);
     }
 
     private static List<String> labelsAt(Explorer explorer, String row, String time) {

@@ -18,6 +18,8 @@ import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
+import kraftaudit.gui.model.Session.Question;
+import kraftaudit.gui.model.Session.Reading;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
@@ -64,7 +66,8 @@ class ReleasedWindowStateTest {
         ClusterReport report = Rules.check(capture()).clusters().get(0);
         ClusterViewModel model = new ClusterViewModel(report, Timeline.of(report));
         model.restore(new Session(session.paths(), 0, session.axis(), 0, 0, session.cursor(), session.pin(), Optional.empty(),
-            new Layout.Choice(List.of(), List.of(), Set.of(), Set.of()), session.filter(), List.of()));
+            new Layout.Choice(List.of(), List.of(), Set.of(), Set.of()), session.filter(), List.of(), "", Reading.NONE,
+            Question.NONE));
         Set<String> rows = new TreeSet<>();
         model.layout().get().lines().forEach(line -> line.row().ifPresent(row -> rows.add(row.key())));
         model.restore(session);

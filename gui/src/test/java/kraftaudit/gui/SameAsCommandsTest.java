@@ -23,6 +23,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.explore.Explorer;
@@ -110,7 +111,8 @@ class SameAsCommandsTest {
             CaptureInput capture = withPast ? Generations.all(present) : present;
             AuditReport report = Rules.check(capture);
             Triage triage = Answers.of(report).triage();
-            return report.clusters().stream().map(cluster -> new Explorer(capture, report, cluster, triage)).toList();
+            return report.clusters().stream().map(cluster -> new Explorer(capture, report, cluster, triage,
+                ComplianceRequest.DEFAULT)).toList();
         } catch (NothingFound onlySettings) {
             return List.of();
         }

@@ -16,6 +16,7 @@ import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.TemporaryFolder;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Palette;
 
 /**
@@ -73,7 +74,7 @@ public final class Screenshots {
         AtomicReference<CaptureTab> tab = new AtomicReference<>();
         CountDownLatch loaded = new CountDownLatch(1);
         onWindow(() -> {
-            MainWindow window = new MainWindow(Pipe.Settings.defaults(), ArchiveLimits.DEFAULT, memory);
+            MainWindow window = new MainWindow(Pipe.Settings.defaults(), List.of(), ArchiveLimits.DEFAULT, Rules::check, memory);
             window.theme(palette);
             stage.set(new Stage());
             stage.get().setScene(new Scene(window, size.getWidth(), size.getHeight()));

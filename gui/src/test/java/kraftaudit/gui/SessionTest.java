@@ -20,6 +20,8 @@ import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.gui.model.Filter;
 import kraftaudit.gui.model.Session;
+import kraftaudit.gui.model.Session.Question;
+import kraftaudit.gui.model.Session.Reading;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,11 +32,11 @@ class SessionTest {
     @Test
     void whatIsWrittenIsRead() throws IOException {
         Session session = new Session(List.of(Path.of("/captures/ä b")), 1, Axis.TIME, 1.5, 1e12, OptionalLong.of(55),
-            OptionalLong.empty(), Optional.of("LOST node1:offset=54 lost"),
-            new Layout.Choice(List.of("VOTERS/voters"), List.of("b", "a"), Set.of("RECORDS", "x"),
-            Set.of("LEVELS/kraft.version")),
-            Filter.ALL.with(Kind.NOTE, false).with(kraftaudit.replay.Status.UNPROVEN, false).with(3, false).with(1, false),
-            List.of(new Session.Note(54, "here it was\n\"lost\" ü")));
+            OptionalLong.empty(), Optional.of("LOST node1:offset=54 lost"), new Layout.Choice(List.of("VOTERS/voters"),
+            List.of("b", "a"), Set.of("RECORDS", "x"),
+            Set.of("LEVELS/kraft.version")), Filter.ALL.with(Kind.NOTE, false).with(kraftaudit.replay.Status.UNPROVEN, false)
+            .with(3, false).with(1, false), List.of(new Session.Note(54, "here it was\n\"lost\" ü")), "", Reading.NONE,
+            Question.NONE);
         Path file = folder.resolve("one.json");
         Output.write(file, session.toJson(), List.of());
         assertEquals(session, Session.read(file));

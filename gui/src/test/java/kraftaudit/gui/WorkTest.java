@@ -21,6 +21,7 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.cli.Window;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.timeline.Axis;
@@ -145,12 +146,12 @@ class WorkTest {
     void theCommandLineOpensPathsPlacesAndSessions() throws IOException {
         List<Path> paths = List.of(Samples.folder("lost-voter-change"));
         begin(new Window.Request(paths, Pipe.Settings.defaults(), ArchiveLimits.DEFAULT,
-            Locator.parse("node1:00000000000000000000.log@4651"), Optional.empty()));
+            Locator.parse("node1:00000000000000000000.log@4651"), Optional.empty(), List.of(), ComplianceRequest.DEFAULT));
         opened.until(() -> opened.view().details().title().equals("KRAFT_VOTERS v0"), () -> opened.view().details().title());
         assertEquals(55, opened.model().cursor().get());
         // The NoOpRecord at offset 59, which has no item in the timeline.
         begin(new Window.Request(paths, Pipe.Settings.defaults(), ArchiveLimits.DEFAULT,
-            Locator.parse("node3:00000000000000000000.log@5045"), Optional.empty()));
+            Locator.parse("node3:00000000000000000000.log@5045"), Optional.empty(), List.of(), ComplianceRequest.DEFAULT));
         opened.until(() -> opened.model().cursor().get() == 60 && opened.view().details().title().equals("NO_OP_RECORD v0"),
             () -> opened.view().details().title());
         opened.run(() -> opened.model().go(44));
@@ -158,11 +159,11 @@ class WorkTest {
         opened.run(() -> opened.window().saveSession(session));
         opened.run(() -> opened.window().tabs().getTabs().clear());
         begin(new Window.Request(List.of(), Pipe.Settings.defaults(), ArchiveLimits.DEFAULT, Optional.empty(),
-            Optional.of(session)));
+            Optional.of(session), List.of(), ComplianceRequest.DEFAULT));
         assertEquals(44, opened.model().cursor().get());
         opened.run(() -> opened.window().tabs().getTabs().clear());
         begin(new Window.Request(List.of(session), Pipe.Settings.defaults(), ArchiveLimits.DEFAULT, Optional.empty(),
-            Optional.empty()));
+            Optional.empty(), List.of(), ComplianceRequest.DEFAULT));
         assertEquals(44, opened.model().cursor().get());
     }
 

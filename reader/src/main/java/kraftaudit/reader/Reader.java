@@ -43,16 +43,6 @@ public final class Reader {
     }
 
     /**
-     * Reads all directories of a capture.
-     *
-     * @param threads at least 1
-     * @return one for each directory, in the order of the capture
-     */
-    public static List<DirectoryScan> read(Capture capture, Schemas schemas, Profile profile, int threads) {
-        return read(capture, schemas, profile, threads, Optional.empty(), Optional.empty());
-    }
-
-    /**
      * Like {@link #read(Capture, Schemas, Profile, int)}, and reports progress.
      *
      * @param progress called with the number of bytes just read, from several threads; the sum is the length of all files

@@ -59,7 +59,7 @@ class HashesTest {
         Capture capture = written();
         List<CapturedFile> files = files(capture);
         assertTrue(files.stream().map(CapturedFile::name).toList().containsAll(List.of(LONG, SHORT, INDEX)), files::toString);
-        List<DirectoryScan> without = Reader.read(capture, Scans.SCHEMAS, Scans.PROFILE, 1);
+        List<DirectoryScan> without = Reader.read(capture, Scans.SCHEMAS, Scans.PROFILE, 1, Optional.empty(), Optional.empty());
         for (int threads : new int[] {1, 2, 5}) {
             AtomicLong hashed = new AtomicLong();
             AtomicLong scanned = new AtomicLong();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ReaderTest {
     private static List<DirectoryScan> read(Capture capture, int threads) {
-        return Reader.read(capture, Scans.SCHEMAS, Scans.PROFILE, threads);
+        return Reader.read(capture, Scans.SCHEMAS, Scans.PROFILE, threads, Optional.empty(), Optional.empty());
     }
 
     @Slow

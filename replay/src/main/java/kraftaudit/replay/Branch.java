@@ -244,18 +244,6 @@ public final class Branch {
         return index.covering(offset, held.epochAt(offset).isPresent());
     }
 
-    /** @deprecated use {@link #copies()} */
-    @Deprecated
-    public List<String> replicas() {
-        return copies();
-    }
-
-    /** @deprecated use {@link #held()} */
-    @Deprecated
-    public HeldOffsets line() {
-        return held();
-    }
-
     /** Exclusive end of what is known of it: of its log, or of a checkpoint beyond that. */
     public long knownEnd() {
         return spans().isEmpty() ? held().endOffset() : spans().get(spans().size() - 1).to();

@@ -53,12 +53,6 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
         public List<CheckpointFacts> bootstraps() {
             return Checkpoints.bootstraps(id.name(), scan);
         }
-
-        /** @deprecated use {@link #id()} */
-        @Deprecated
-        public CopyId replica() {
-            return id();
-        }
     }
 
     /** The copy with a name, or with the long form {@code node1@LABEL}. */
@@ -194,17 +188,5 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     public Status statusOfAll(long from, long to, int epoch) {
         Status first = status(from, epoch);
         return first == Status.PROVEN ? status(to - 1, epoch) == Status.PROVEN ? first : Status.UNPROVEN : first;
-    }
-
-    /** @deprecated use {@link #copies()} */
-    @Deprecated
-    public List<CopyHistory> replicas() {
-        return copies();
-    }
-
-    /** @deprecated use {@link #copy(String)} */
-    @Deprecated
-    public Optional<CopyHistory> replica(String name) {
-        return copy(name);
     }
 }

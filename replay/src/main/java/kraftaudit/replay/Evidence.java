@@ -21,10 +21,4 @@ public record Evidence(String copy, Place place, OptionalLong offset) {
     public int hashCode() {
         return 31 * copy.hashCode() + place.hashCode();
     }
-
-    /** @deprecated use {@link #copy()} */
-    @Deprecated
-    public String replica() {
-        return copy();
-    }
 }

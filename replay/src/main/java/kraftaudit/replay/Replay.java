@@ -112,11 +112,6 @@ public final class Replay {
             : BranchBuilder.withLogged(history, new LoggedByLeaders(logged, known.resignations(), known.progress()));
     }
 
-    /** The same history with what its leaders wrote to their text logs when they stopped leading. */
-    public static CaptureHistory withResignations(CaptureHistory history, List<Resignation> logged) {
-        return withLoggedProgress(history, LoggedByLeaders.in(history).progress(), logged);
-    }
-
     /** The same, and with what the nodes logged about each voters record. */
     @SuppressWarnings("exports")
     public static CaptureHistory withLoggedProgress(CaptureHistory history, Map<Cause, LoggedProgress> progress,
@@ -154,11 +149,5 @@ public final class Replay {
         }
         return new CopyHistory(name, scan, held, LogReading.epochs(scan.segments(), events, checkpoints),
             StateBuilder.build(held, new LogEvents(sourced), checkpoints, bootstrap, clusterIdKey), checkpoints, bootstraps);
-    }
-
-    /** @deprecated use {@link #again(CaptureHistory, ReplayOptions)} */
-    @Deprecated
-    public static CaptureHistory again(CaptureHistory history, Profile profile, ReplayOptions options) {
-        return again(history, options);
     }
 }

@@ -25,15 +25,9 @@ public record ReplayOptions(boolean stopped, Optional<OperatorWatermark> highWat
         runningNodes = List.copyOf(runningNodes);
     }
 
-    /** Options that call nothing running. */
-    public ReplayOptions(boolean stopped, Optional<OperatorWatermark> highWatermark, List<Integer> staticVoters,
-                         List<Integer> stoppedNodes) {
-        this(stopped, highWatermark, staticVoters, stoppedNodes, false, List.of());
-    }
-
     /** Options that name no single node as stopped. */
     public ReplayOptions(boolean stopped, Optional<OperatorWatermark> highWatermark, List<Integer> staticVoters) {
-        this(stopped, highWatermark, staticVoters, List.of());
+        this(stopped, highWatermark, staticVoters, List.of(), false, List.of());
     }
 
     /** Whether the user said that this node was stopped when it was copied. */

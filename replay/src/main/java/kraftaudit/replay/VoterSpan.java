@@ -41,10 +41,4 @@ public record VoterSpan(long from, long to, VoterSource source, Optional<Status>
     public boolean isAsFormatted() {
         return record.filter(cause -> cause.kind() == Cause.Kind.ZERO_CHECKPOINT).isPresent();
     }
-
-    /** @deprecated use {@link #copies()} */
-    @Deprecated
-    public List<String> replicas() {
-        return copies();
-    }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.oracle.KafkaReplay;
@@ -119,7 +120,8 @@ class ReplayOracleTest {
         Profile profile = new Profile("kip-1262", 30, new ObjectMapper().readTree("""
                 {"apiKey": 30, "type": "metadata", "name": "ClusterIdRecord", "validVersions": "0", "flexibleVersions": "0+",
                  "fields": [{"name": "ClusterId", "type": "string", "versions": "0+"}]}"""), 34, true);
-        List<DirectoryScan> scans = Reader.read(CaptureFinder.find(directories), Schemas.builtIn(), profile, 1);
+        List<DirectoryScan> scans = Reader.read(CaptureFinder.find(directories), Schemas.builtIn(), profile, 1, Optional.empty(),
+            Optional.empty());
         return Replay.replay(scans, profile, ReplayOptions.NONE);
     }
 }

@@ -40,7 +40,8 @@ public final class Replayed {
     static List<CaptureHistory> folders(ReplayOptions options, Path... paths) {
         try {
             Capture capture = CaptureFinder.find(List.of(paths));
-            return Replay.replay(Reader.read(capture, Schemas.builtIn(), profile(), 2), profile(), options);
+            return Replay.replay(Reader.read(capture, Schemas.builtIn(), profile(), 2, Optional.empty(), Optional.empty()),
+                profile(), options);
         } catch (NothingFound nothing) {
             throw new AssertionError(nothing);
         }

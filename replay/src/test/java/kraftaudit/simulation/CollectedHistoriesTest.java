@@ -70,7 +70,8 @@ class CollectedHistoriesTest {
             Path data = folder.resolve("live/node" + node.id);
             seen.nodes.add(write(node, cluster.step, data));
             if (!collectors.containsKey(node.id)) {
-                collectors.put(node.id, new Collector(folder.resolve("collected/" + node.id), List.of(data), Optional.empty()));
+                collectors.put(node.id, new Collector(folder.resolve("collected/" + node.id), List.of(data), Optional.empty(),
+                    Optional.empty()));
             }
             collectors.get(node.id).collect(Instant.ofEpochMilli(Cluster.START).plus(STEP.multipliedBy(cluster.step)));
             if (random.nextInt(4) == 0) {

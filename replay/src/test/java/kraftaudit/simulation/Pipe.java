@@ -71,7 +71,7 @@ final class Pipe implements AutoCloseable {
 
     List<DirectoryScan> read(Path copies) {
         try {
-            return Reader.read(CaptureFinder.find(List.of(copies)), schemas, profile, 1);
+            return Reader.read(CaptureFinder.find(List.of(copies)), schemas, profile, 1, Optional.empty(), Optional.empty());
         } catch (NothingFound nothing) {
             throw new IllegalStateException(nothing);
         }

@@ -109,14 +109,7 @@ public final class Analysis {
     /** Like {@link #of}, with a profile for each cluster. */
     public static List<Analysis> ofEach(List<CaptureHistory> clusters, List<CapturedFile> others, Schemas schemas,
         Function<CaptureHistory, Profile> profiles, IntConsumer progress) {
-        return ofEach(clusters, others, schemas, profiles, cluster -> Map.of(), progress);
-    }
-
-    /** @param logged for each cluster, the settings that its brokers printed into their text logs */
-    public static List<Analysis> ofEach(List<CaptureHistory> clusters, List<CapturedFile> others, Schemas schemas,
-        Function<CaptureHistory, Profile> profiles, Function<CaptureHistory, Map<Integer, ServerSettings>> logged,
-        IntConsumer progress) {
-        return ofEach(clusters, others, schemas, profiles, logged, cluster -> TextLogs.NONE, progress);
+        return ofEach(clusters, others, schemas, profiles, cluster -> Map.of(), cluster -> TextLogs.NONE, progress);
     }
 
     /** @param textLogs for each cluster, those of its nodes */
@@ -305,7 +298,8 @@ public final class Analysis {
 
     /** The partition folders, held against the state at the end. */
     public Replicas replicas() {
-        return derived(Replicas.class, self -> new Replicas(cluster, nodes, topics(), self.journal().changes(), elections));
+        return derived(Replicas.class, self -> new Replicas(cluster, nodes, topics(), self.journal().changes(), elections,
+            false));
     }
 
     /** The state at the end, if it has the cluster's topics. */
@@ -353,13 +347,6 @@ public final class Analysis {
         return Stream.concat(nodes.loose().stream().flatMap(file -> file.value().stream()),
             (newest ? nodes() : nodes.all(cluster)).stream().flatMap(node -> node.settingsFile().stream())
                 .flatMap(file -> file.value().stream())).toList();
-    }
-
-    /** The same history with only the coverage, the changes and the incidents of a period. */
-    public Analysis narrowed(Coverage coverage, Journal journal, List<Incident> incidents) {
-        Interval covered = coverage.from()
-            .map(first -> new Interval(first.timestamp(), coverage.until().orElse(last()).timestamp())).orElse(Interval.ALWAYS);
-        return narrowed(coverage, journal, incidents, covered);
     }
 
     /** @param during the times of the period, which select the faults that are in no incident */

@@ -9,6 +9,7 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
 import kraftaudit.audit.diagnosis.Triage;
+import kraftaudit.audit.history.ChangeSummary;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quorum.rows.CheckedLog;
@@ -53,8 +54,8 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         List<VotersSince> voters, List<FindingLine> findings) {
         this(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, voters, findings,
             new Overview(Coverage.none(Coverage.Reason.NO_LOG), English.count(copies, "copy"), List.of(), Optional.empty(),
-                List.of(committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided), List.of(),
-                    NextStart.NONE, Map.of()));
+            List.of(committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided), List.of(), NextStart.NONE,
+            Map.of(), List.of(), List.of(), ChangeSummary.NONE));
     }
 
     /**

@@ -23,12 +23,6 @@ public record Compliance(String clusterId, String summary, Optional<Instant> fro
         nextSteps = List.copyOf(nextSteps);
     }
 
-    /** Without notes and next steps. */
-    public Compliance(String clusterId, String summary, Optional<Instant> from, Optional<Instant> until,
-        OptionalDouble coveredPercent, List<Control> controls) {
-        this(clusterId, summary, from, until, coveredPercent, controls, List.of(), List.of());
-    }
-
     /** The result of a control. A verdict is never {@link #NOT_APPLICABLE}. */
     public enum Result {
         PASS, FAIL, INCOMPLETE, NOT_APPLICABLE;

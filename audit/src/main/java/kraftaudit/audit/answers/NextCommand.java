@@ -22,9 +22,6 @@ public record NextCommand(String name, String operand) {
     /** Stands for the PATHs in a report that is read elsewhere. */
     public static final String COPIES = Action.COPIES;
 
-    /** Shows partitions that had no leader. */
-    public static final NextCommand OUTAGES = new NextCommand("changes", "--outages");
-
     private static final Pattern ON_COPIES = Pattern.compile("^" + Action.PROGRAM + "( [a-z]+ )" + COPIES);
 
     /** The command that shows the place of a finding, or else explains its rule. */

@@ -45,25 +45,6 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
         facts = List.copyOf(facts);
     }
 
-    /** Without changes. */
-    public Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine, List<Answer> brief,
-        List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses, List<Answer> facts,
-        List<NodeTable.NodeAtEnd> nodeStates) {
-        this(coverage, examined, incidents, routine, brief, nodes, start, losses, facts, nodeStates, ChangeSummary.NONE);
-    }
-
-    /** Without the states of the nodes. */
-    public Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine, List<Answer> brief,
-                    List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses, List<Answer> facts) {
-        this(coverage, examined, incidents, routine, brief, nodes, start, losses, facts, List.of());
-    }
-
-    /** Without facts about the cluster. */
-    public Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine, List<Answer> brief,
-                    List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses) {
-        this(coverage, examined, incidents, routine, brief, nodes, start, losses, List.of());
-    }
-
     /** The {@link #changes} in words; empty if there are none. */
     public Optional<Answer> changesRow() {
         return ChangesAnswer.of(changes);

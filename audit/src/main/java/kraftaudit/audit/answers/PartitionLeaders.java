@@ -42,10 +42,6 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
         }
     }
 
-    /** Nothing is known about partitions. */
-    public static final PartitionLeaders UNKNOWN =
-        new PartitionLeaders(State.UNKNOWN, "these copies hold no record of a partition");
-
     /** The answer for a cluster. An orderly shutdown of all brokers at the end of the log does not count. */
     public static PartitionLeaders of(Analysis analysis) {
         List<Episode> ended = new ArrayList<>();

@@ -102,11 +102,6 @@ public record Period(long from, long to, OptionalLong timeFrom, OptionalLong tim
         return from >= to;
     }
 
-    /** Whether it ends before it begins. */
-    public boolean isReversed() {
-        return timeFrom.orElse(0) >= timeTo.orElse(1) || from > to;
-    }
-
     /** The last offset; {@link Long#MAX_VALUE} if there is no end. */
     public long last() {
         return to == Long.MAX_VALUE ? to : to - 1;

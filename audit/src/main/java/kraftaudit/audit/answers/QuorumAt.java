@@ -34,13 +34,4 @@ public record QuorumAt(boolean main, List<String> copies, String certainty, Opti
         copies = List.copyOf(copies);
         candidates = List.copyOf(candidates);
     }
-
-    /** An answer that does not say what its range rests on. */
-    public QuorumAt(boolean main, List<String> copies, String certainty, Optional<List<Integer>> committedIds,
-        List<List<Integer>> candidates, Optional<String> timeBasis, Optional<List<Integer>> currentIds, Optional<String> change,
-        OptionalInt leaderId, OptionalInt leaderEpoch, OptionalLong highWatermarkAtLeast, OptionalLong highWatermarkAtMost,
-        ClusterIdSpan.Result clusterIdCheck, String summary) {
-        this(main, copies, certainty, committedIds, candidates, timeBasis, currentIds, change, leaderId, leaderEpoch,
-            highWatermarkAtLeast, highWatermarkAtMost, clusterIdCheck, summary, Optional.empty(), Optional.empty());
-    }
 }

@@ -103,7 +103,7 @@ public final class Recovering {
     private static Recovery recovery(CaptureHistory history, Set<String> wrong, List<Recovery.Undone> undone) {
         return history.main().map(main -> new Recovering(history, main).ranking(wrong, undone))
             .orElse(new Recovery(List.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of(), 0,
-            Optional.empty(), true, List.of()));
+            Optional.empty(), true, List.of(), List.of()));
     }
 
     private Recovery ranking(Set<String> wrong, List<Recovery.Undone> undone) {

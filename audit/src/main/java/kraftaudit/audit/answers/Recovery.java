@@ -35,13 +35,6 @@ public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<
         undone = List.copyOf(undone);
     }
 
-    /** For a log that no restore has taken back. */
-    public Recovery(List<Ranked> ranking, Optional<String> recommended, List<String> equals, Optional<VoterSpan> lastProven,
-                    List<Voter> present, List<Voter> missing, long provenEnd, Optional<Rest> rest, boolean voterless,
-                    List<String> badCheckpoints) {
-        this(ranking, recommended, equals, lastProven, present, missing, provenEnd, rest, voterless, badCheckpoints, List.of());
-    }
-
     /**
      * Records that had been committed before a restore. The main branch has other records at their offsets.
      *

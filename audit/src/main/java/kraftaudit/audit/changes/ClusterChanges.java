@@ -31,14 +31,6 @@ public final class ClusterChanges {
     /** Changes of brokers' settings that a wanted topic inherits, by offset. */
     private final Set<Long> inherited = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param from first offset
-     * @param to   exclusive
-     */
-    public ClusterChanges(CaptureInput whole, CaptureHistory cluster, Wanted wanted, long from, long to) {
-        this(whole, cluster, wanted, Period.ofOffsets(from, to));
-    }
-
     /** For a period that may have been given as times, which other branches reach at other offsets. */
     public ClusterChanges(CaptureInput whole, CaptureHistory cluster, Wanted wanted, Period period) {
         this.wanted = wanted;
@@ -51,7 +43,7 @@ public final class ClusterChanges {
 
     /** As {@link #ClusterChanges(CaptureInput, CaptureHistory, Wanted, long, long)}, with nothing left out. */
     public ClusterChanges(CaptureInput whole, CaptureHistory cluster, long from, long to) {
-        this(whole, cluster, Wanted.ALL, from, to);
+        this(whole, cluster, Wanted.ALL, Period.ofOffsets(from, to));
     }
 
     /**

@@ -27,19 +27,9 @@ public final class Rows {
         this.csv = csv;
     }
 
-    /** @param raw whether text stays as it is, see {@link Cells} */
-    public static Rows csv(Consumer<String> out, boolean raw, List<String> header) {
-        return csv(out, new CsvForm(raw, false), header);
-    }
-
     @SuppressWarnings("exports")
     public static Rows csv(Consumer<String> out, CsvForm form, List<String> header) {
         return new Rows(out, new Cells(form, header), form.isOfRedactedCopy());
-    }
-
-    /** One JSON object on each line. */
-    public static Rows json(Consumer<String> out) {
-        return json(out, false);
     }
 
     /** @param isOfRedactedCopy whether each object gets a field that says so */

@@ -38,17 +38,5 @@ public interface Window {
             paths = List.copyOf(paths);
             options = List.copyOf(options);
         }
-
-        /** With the verdict that {@code check} gives without options. */
-        public Request(List<Path> paths, Pipe.Settings settings, ArchiveLimits limits, Optional<Locator> at,
-            Optional<Path> session, List<String> options) {
-            this(paths, settings, limits, at, session, options, ComplianceRequest.DEFAULT);
-        }
-
-        /** Without options. */
-        public Request(List<Path> paths, Pipe.Settings settings, ArchiveLimits limits, Optional<Locator> at,
-                       Optional<Path> session) {
-            this(paths, settings, limits, at, session, List.of());
-        }
     }
 }

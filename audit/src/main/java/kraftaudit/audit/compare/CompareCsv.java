@@ -29,11 +29,6 @@ public final class CompareCsv {
         this.cells = new Cells(form, HEADER);
     }
 
-    /** The table. */
-    public static String render(List<Comparison> clusters, List<Comparison.Unrelated> unrelated, boolean raw) {
-        return render(clusters, unrelated, new CsvForm(raw, false));
-    }
-
     @SuppressWarnings("exports")
     public static String render(List<Comparison> clusters, List<Comparison.Unrelated> unrelated, CsvForm form) {
         CompareCsv csv = new CompareCsv(form);

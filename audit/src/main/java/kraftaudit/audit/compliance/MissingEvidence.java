@@ -23,7 +23,6 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 
@@ -146,10 +145,6 @@ final class MissingEvidence {
         }
         return NextStep.of("Copy all controllers again while the quorum has a leader, with their server.log or at least a minute "
             + "after the last voter change.");
-    }
-
-    static NextStep proof(Analysis analysis, long offset, int epoch) {
-        return proof(analysis, stopped -> stopped.status(offset, epoch) != Status.UNPROVEN);
     }
 
     static NextStep addClusterId(String copies) {

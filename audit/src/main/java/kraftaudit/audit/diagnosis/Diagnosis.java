@@ -6,7 +6,6 @@ import java.util.OptionalLong;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.CauseKind;
 
 /**
  * The findings that share a root cause: what is wrong, how urgent it is, why, and how we know.
@@ -41,27 +40,12 @@ public record Diagnosis(Urgency urgency, String clusterId, String summary, List<
         causeNodes = List.copyOf(causeNodes);
     }
 
-    /** A diagnosis that is more than worth a look. */
-    public Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time, List<Integer> nodes,
-        List<String> partitions, List<String> evidence, List<Finding> findings, Optional<Incident> incident,
-        String causeKind, List<Integer> causeNodes, List<String> shortWhy, List<String> related) {
-        this(urgency, clusterId, summary, why, time, nodes, partitions, evidence, findings, incident, causeKind, causeNodes,
-            shortWhy, related, false);
-    }
-
     /** A diagnosis whose explanation has no shorter form. */
     public Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time, List<Integer> nodes,
                      List<String> partitions, List<String> evidence, List<Finding> findings, Optional<Incident> incident,
                      String causeKind, List<Integer> causeNodes) {
         this(urgency, clusterId, summary, why, time, nodes, partitions, evidence, findings, incident, causeKind, causeNodes, why,
-            List.of());
-    }
-
-    /** A diagnosis whose cause is not shown. */
-    public Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time, List<Integer> nodes,
-                     List<String> partitions, List<String> evidence, List<Finding> findings, Optional<Incident> incident) {
-        this(urgency, clusterId, summary, why, time, nodes, partitions, evidence, findings, incident, CauseKind.NOT_SHOWN.name(),
-            List.of());
+            List.of(), false);
     }
 
     /** All of {@link #why} as one text. */

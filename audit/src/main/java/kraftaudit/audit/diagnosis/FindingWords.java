@@ -1,5 +1,6 @@
 package kraftaudit.audit.diagnosis;
 
+import java.util.List;
 import java.util.regex.Pattern;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;
@@ -21,7 +22,8 @@ public final class FindingWords {
         // What was expected is needed where only a value was found.
         boolean onlyValue = VALUE.matcher(found).matches() || found.length() + finding.subject().length() <= ENOUGH;
         String expected = onlyValue ? clause(finding.expected()) : "";
-        return new Finding(finding.rule(), finding.severity(), finding.where(), finding.subject(), expected, found).message();
+        return new Finding(finding.rule(), finding.severity(), finding.where(), finding.subject(), expected, found, 1, List.of(),
+            List.of()).message();
     }
 
     /** Up to the first semicolon and without the fields of a record: the rest adds detail. */

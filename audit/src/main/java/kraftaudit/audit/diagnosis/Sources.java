@@ -264,11 +264,6 @@ public final class Sources {
         return analysis.replicas().node(broker).filter(BrokerCopy::blank).isPresent() || EndState.hasNoFolders(analysis, broker);
     }
 
-    /** The sentence for a capture without a diagnosis. It names only what was examined in every cluster. */
-    public static String allClear(List<Examined> examined) {
-        return allClear(examined, "");
-    }
-
     /** @param condition stands before the full stop */
     public static String allClear(List<Examined> examined, String condition) {
         List<String> whole = new ArrayList<>();

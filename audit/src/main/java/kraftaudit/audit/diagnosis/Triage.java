@@ -42,22 +42,10 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
         newVoters = Map.copyOf(newVoters);
     }
 
-    /** With a plan that ends in no recovery, and without a question. */
-    public Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
-        Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects) {
-        this(diagnoses, plan, examined, notes, script, files, effects, Map.of(), Optional.empty());
-    }
-
-    /** Without the effects of the plan. */
-    public Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
-        Optional<String> script, List<Attachment> files) {
-        this(diagnoses, plan, examined, notes, script, files, Map.of());
-    }
-
     /** With a script that needs no other file. */
     public Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
         Optional<String> script) {
-        this(diagnoses, plan, examined, notes, script, List.of());
+        this(diagnoses, plan, examined, notes, script, List.of(), Map.of(), Map.of(), Optional.empty());
     }
 
     /** The diagnoses that hold whether the cluster is running or has crashed. */

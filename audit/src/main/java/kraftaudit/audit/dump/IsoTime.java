@@ -9,9 +9,6 @@ import kraftaudit.audit.words.Zone;
 
 /** Formats times like {@link Times#iso} but creates no object for each: neighbouring batches are mostly from the same day. */
 final class IsoTime {
-    /** Length of the text in bytes. */
-    static final int LENGTH = 24;
-
     private static final byte[] NONE = new byte[0];
     private static final byte[] NO_TIME = "no time".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] OUT_OF_RANGE = "out of range".getBytes(StandardCharsets.US_ASCII);

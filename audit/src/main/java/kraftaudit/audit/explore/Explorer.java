@@ -83,10 +83,6 @@ public final class Explorer {
     private final PeriodVerdict verdict;
     private final List<Emergencies.Mark> emergencies;
 
-    public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage) {
-        this(capture, whole, report, triage, ComplianceRequest.DEFAULT);
-    }
-
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage, ComplianceRequest request) {
         this.capture = capture;
         this.whole = whole;

@@ -1,8 +1,6 @@
 package kraftaudit.audit.files;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,14 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.access.AccessChangesCsv;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.NextCommand;
-import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.casefile.WithNotice;
@@ -32,13 +27,13 @@ import kraftaudit.audit.check.CheckDocument;
 import kraftaudit.audit.check.Checked;
 import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.audit.diagnosis.Triage;
 import kraftaudit.audit.evidence.Evidence;
 import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.audit.incidents.IncidentsCsv;
 import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.quorum.AskedFor;
-import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.repair.FixProgram;
 import kraftaudit.audit.report.AuditCsv;
 import kraftaudit.audit.report.AuditHtml;
@@ -67,46 +62,6 @@ public final class CompliancePackage {
     private static final double TIMELINE_WIDTH = 1400;
 
     private CompliancePackage() {
-    }
-
-    /**
-     * Writes the package.
-     *
-     * @param capture read with hashes
-     * @param prefix  what the names in the folder begin with; empty or ending in {@code /}
-     * @param csvRaw  whether CSV text that a spreadsheet would take for a formula is left as it is
-     * @param more    tables to add to those of every package
-     * @return the SHA-256 of the manifest
-     */
-    public static String write(OutputFolder folder, String prefix, CaptureInput capture, AuditReport report, boolean csvRaw,
-        Set<Table> more, int exitCode, RunFacts facts) throws OutputRefused {
-        PeriodTables whole;
-        try {
-            whole = PeriodTables.of(capture, List.of(), Authorizer.UNKNOWN, csvRaw);
-        } catch (IOException failed) {
-            throw OutputRefused.system(folder.unfinished(), failed);
-        }
-        return write(folder, prefix, whole, report, more, exitCode, facts);
-    }
-
-    /**
-     * Writes the package of a period.
-     *
-     * @param report of {@link PeriodTables#narrowed}
-     */
-    public static String write(OutputFolder folder, String prefix, PeriodTables period, AuditReport report, Set<Table> more,
-        int exitCode, RunFacts facts) throws OutputRefused {
-        AuditReport whole = ComplianceCheck.applyRules(period.capture());
-        List<ClusterVerdict> verdicts = new ArrayList<>();
-        try {
-            for (PeriodAccount account : period.accounts()) {
-                QuorumTable history = QuorumTable.of(whole.clusters().get(verdicts.size()));
-                verdicts.add(ComplianceCheck.of(whole, history, request(account.period())));
-            }
-        } catch (IOException failed) {
-            throw OutputRefused.system(folder.unfinished(), failed);
-        }
-        return writeWith(verdicts, folder, prefix, period, report, more, exitCode, facts);
     }
 
     /** Writes the package of the whole log, with a verdict that has options. */
@@ -170,18 +125,6 @@ public final class CompliancePackage {
     private static List<ClusterCase> clusters(PeriodTables period, AuditReport report, List<ClusterVerdict> verdicts) {
         return IntStream.range(0, verdicts.size()).mapToObj(i -> ClusterCase.of(report.clusters().get(i), verdicts.get(i),
             Optional.of(period.accounts().get(i)).filter(account -> !account.isWhole()).map(PeriodAccount::offsets))).toList();
-    }
-
-    /** The question that a program asks by giving a part of the log. */
-    private static ComplianceRequest request(Period period) {
-        Duration exact = Duration.ofMillis(1);
-        boolean byTime = period.timeFrom().isPresent();
-        long from = period.timeFrom().orElse(period.from());
-        long to = byTime ? period.timeTo().orElse(Long.MAX_VALUE) : period.to();
-        Moment since = byTime ? new Moment.Time(Instant.ofEpochMilli(from), exact) : new Moment.Offset(from);
-        Moment until = byTime ? new Moment.Time(Instant.ofEpochMilli(to - 1), exact) : new Moment.Offset(to);
-        return new ComplianceRequest(Optional.of(since).filter(given -> from > 0),
-            Optional.of(until).filter(given -> to < Long.MAX_VALUE), List.of(), Optional.empty());
     }
 
     /** Tables that can be long and are written only if asked for. */

@@ -33,18 +33,6 @@ public record RunFacts(List<String> commandLine, Instant started, List<Path> inp
         options = List.copyOf(options);
     }
 
-    /** Without options. */
-    public RunFacts(List<String> commandLine, Instant started, List<Path> inputs, Optional<String> caseName,
-        Optional<String> examiner, Map<Path, FileState> archives, Optional<LocalDate> date) {
-        this(commandLine, started, inputs, caseName, examiner, archives, date, List.of());
-    }
-
-    /** Without a date for the report. */
-    public RunFacts(List<String> commandLine, Instant started, List<Path> inputs, Optional<String> caseName,
-        Optional<String> examiner, Map<Path, FileState> archives) {
-        this(commandLine, started, inputs, caseName, examiner, archives, Optional.empty());
-    }
-
     /** The same facts with a date for the report, or without one. */
     public RunFacts dated(Optional<LocalDate> given) {
         return new RunFacts(commandLine, started, inputs, caseName, examiner, archives, given, options);
@@ -65,7 +53,7 @@ public record RunFacts(List<String> commandLine, Instant started, List<Path> inp
     /** The facts of a run that reads these PATHs. Call this before the archives are unpacked. */
     public static RunFacts begin(List<String> commandLine, Instant started, List<Path> inputs, Optional<String> caseName,
         Optional<String> examiner, Set<Path> archives) {
-        return new RunFacts(commandLine, started, inputs, caseName, examiner,
-            archives.stream().collect(Collectors.toMap(path -> path, path -> FileState.hashed(path))));
+        return new RunFacts(commandLine, started, inputs, caseName, examiner, archives.stream()
+            .collect(Collectors.toMap(path -> path, path -> FileState.hashed(path))), Optional.empty(), List.of());
     }
 }

@@ -40,26 +40,4 @@ public record Loss(boolean none, boolean conflict, long proven, long beyond, lon
         stale = List.copyOf(stale);
         unread = List.copyOf(unread);
     }
-
-    /** A loss in a capture whose text logs were all read, and in which no record waits behind a voter change. */
-    public Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
-        List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
-        long isrs, List<Integer> stale) {
-        this(none, conflict, proven, beyond, unproven, unseen, changes, more, replicas, minority, topics, leaders, isrs, stale,
-            List.of(), OptionalLong.empty());
-    }
-
-    /** A loss in a cluster that was not restored or wiped. */
-    public Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
-        List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
-        long isrs) {
-        this(none, conflict, proven, beyond, unproven, unseen, changes, more, replicas, minority, topics, leaders, isrs,
-            List.of());
-    }
-
-    /** A loss without counts of partitions. */
-    public Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
-        List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics) {
-        this(none, conflict, proven, beyond, unproven, unseen, changes, more, replicas, minority, topics, 0, 0);
-    }
 }

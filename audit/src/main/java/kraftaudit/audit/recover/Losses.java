@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.BeyondCopies;
@@ -87,7 +88,8 @@ final class Losses {
             && cut == 0 && !abandons && stale.isEmpty() && unread.isEmpty()
             && recovery.ranking().stream().noneMatch(other -> other.role() != Recovery.Role.OBSERVER && isAhead(other));
         if (complete) {
-            return new Loss(true, false, 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), List.of());
+            return new Loss(true, false, 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), List.of(), 0, 0, List.of(),
+                List.of(), OptionalLong.empty());
         }
         LostChanges lost = LostChanges.read(whole.analysis(cluster), recovery.undone(), source, kept.endOffset(), state.state());
         return new Loss(false, conflict, ranked.lacksProven() + provenCut, beyond,

@@ -29,16 +29,8 @@ import kraftaudit.replay.Status;
 public record PlanDocument(int schemaVersion, Product tool, String clusterId, String summary, boolean dynamic,
                            OptionalInt metadataVersion, Source source, Optional<Added> added, List<NewVoter> voters, Lost loss,
                            Guide guide, List<DiagnosisEntry> diagnoses, List<PlanStep> plan, String script) {
-
     /** Version of this document. */
     public static final int SCHEMA_VERSION = 1;
-
-    /** A document with only the guide. */
-    public PlanDocument(int schemaVersion, Product tool, String clusterId, String summary, boolean dynamic,
-        OptionalInt metadataVersion, Source source, Optional<Added> added, List<NewVoter> voters, Lost loss, Guide guide) {
-        this(schemaVersion, tool, clusterId, summary, dynamic, metadataVersion, source, added, voters, loss, guide, List.of(),
-            List.of(), "");
-    }
 
     /**
      * The copy that the new log begins with.

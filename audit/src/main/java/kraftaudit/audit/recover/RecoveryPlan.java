@@ -27,27 +27,11 @@ import kraftaudit.reader.event.Voter;
 public record RecoveryPlan(String clusterId, boolean dynamic, Source source, Addition addition, List<Integer> former,
                            List<Integer> sure, List<NewVoter> voters, List<Node> nodes, OptionalInt metadataVersion, Loss loss,
                            Circumstances circumstances, Preparation preparation) {
-
     public RecoveryPlan {
         former = List.copyOf(former);
         sure = List.copyOf(sure);
         voters = List.copyOf(voters);
         nodes = List.copyOf(nodes);
-    }
-
-    /** A plan that knows nothing of the partition folders. */
-    public RecoveryPlan(String clusterId, boolean dynamic, Source source, Addition addition, List<Integer> former,
-        List<Integer> sure, List<NewVoter> voters, List<Node> nodes, OptionalInt metadataVersion, Loss loss,
-        Circumstances circumstances) {
-        this(clusterId, dynamic, source, addition, former, sure, voters, nodes, metadataVersion, loss, circumstances,
-            Preparation.NONE);
-    }
-
-    /** A plan without special circumstances. */
-    public RecoveryPlan(String clusterId, boolean dynamic, Source source, Addition addition, List<Integer> former,
-        List<Integer> sure, List<NewVoter> voters, List<Node> nodes, OptionalInt metadataVersion, Loss loss) {
-        this(clusterId, dynamic, source, addition, former, sure, voters, nodes, metadataVersion, loss,
-            new Circumstances(false, List.of(), false, List.of(), OptionalLong.empty()));
     }
 
     /**
@@ -110,10 +94,6 @@ public record RecoveryPlan(String clusterId, boolean dynamic, Source source, Add
      */
     public record Addition(int epoch, int seenEpoch, long seenEnd, long from, long votersOffset, boolean withVersion,
                            long timestamp) {
-        /** Number of NoOp records. */
-        public long noOps() {
-            return votersOffset - from;
-        }
     }
 
     /**

@@ -21,9 +21,6 @@ import kraftaudit.replay.crash.RepairBatch;
 
 /** What earlier repairs have left in the copies of a cluster. */
 public final class Traces {
-    /** The root cause of all that an unfinished recovery explains. */
-    public static final Object RECOVERY = Traces.class;
-
     private Traces() {
     }
 

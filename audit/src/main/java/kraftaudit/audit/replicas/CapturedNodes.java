@@ -73,7 +73,7 @@ public final class CapturedNodes {
     /** Nodes of which there is nothing but their settings. */
     public static CapturedNodes ofSettings(CaptureHistory empty, List<FileReading<ServerSettings>> settings) {
         CapturedNodes nodes = new CapturedNodes(List.of(empty), List.of());
-        nodes.found = new NodeCopies(List.of(), settings);
+        nodes.found = new NodeCopies(List.of(), settings, List.of());
         return nodes;
     }
 

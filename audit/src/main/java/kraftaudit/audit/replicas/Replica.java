@@ -2,7 +2,6 @@ package kraftaudit.audit.replicas;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.FolderName;
@@ -17,7 +16,6 @@ import kraftaudit.reader.node.PartitionFolder;
  */
 public record Replica(String partition, int broker, Optional<Disk> disk, Optional<PartitionFolder> folder, Why why,
     Optional<Discard> discard) {
-
     /** The offsets from a fork to the end of a folder. */
     public record Discard(long from, long end, long highWatermark, MessageCount messages) {
         /** Whether something committed is among them. Without batch headers, committed offsets have to do. */
@@ -96,11 +94,6 @@ public record Replica(String partition, int broker, Optional<Disk> disk, Optiona
             return isComparableTo(other) && tailLength() > other.tailLength();
         }
         return reachedEpoch() != other.reachedEpoch() ? reachedEpoch() > other.reachedEpoch() : reach() > other.reach();
-    }
-
-    /** Where it would truncate if another replica led; empty if it would keep everything. */
-    public OptionalLong forkFrom(Replica leader) {
-        return Fork.of(epochs(), log().end(), leader.epochs()).stream().filter(fork -> fork < log().end()).findFirst();
     }
 
     /** Whether the broker takes this folder for the partition, once it starts. */

@@ -75,12 +75,6 @@ public final class Replicas {
     private NodeStates states;
     private ElectionForecast forecast;
 
-    /** @param state empty if the cluster's topics are unknown */
-    public Replicas(CaptureHistory cluster, CapturedNodes captured, Optional<ClusterState> state, List<Change> changes,
-        Elections elections) {
-        this(cluster, captured, state, changes, elections, false);
-    }
-
     /** @param outdated whether a recovery goes back to this state. It restarts the brokers, and any replica can be behind */
     public Replicas(CaptureHistory history, CapturedNodes captured, Optional<ClusterState> state, List<Change> changes,
         Elections elections, boolean outdated) {

@@ -18,11 +18,6 @@ import kraftaudit.replay.cluster.Coverage;
 /** The answers in JSON, short enough for people to read the output of {@code jq '.answers'}. */
 @SuppressWarnings("exports")
 public record AnswersDocument(String headline, List<ClusterAnswer> clusters, List<NodeFact> nodeFacts) {
-
-    /** Without facts about nodes. */
-    public AnswersDocument(String headline, List<ClusterAnswer> clusters) {
-        this(headline, clusters, List.of());
-    }
     /** One cluster; every {@code reason} is the text beside the answer on the first screen. */
     @SuppressWarnings("exports")
     public record ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
@@ -30,28 +25,6 @@ public record AnswersDocument(String headline, List<ClusterAnswer> clusters, Lis
                                   CoverageAnswer coverage,
         List<String> incidents, Optional<String> routine, List<NodeAnswer> nodes, List<NodeTable.NodeAtEnd> nodeStates,
         ChangeSummary changes) {
-        /** Without changes. */
-        public ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
-            LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided, CoverageAnswer coverage,
-            List<String> incidents, Optional<String> routine, List<NodeAnswer> nodes, List<NodeTable.NodeAtEnd> nodeStates) {
-            this(clusterId, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, coverage, incidents,
-                routine, nodes, nodeStates, ChangeSummary.NONE);
-        }
-
-        /** Without the states of the nodes. */
-        public ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
-            LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided, CoverageAnswer coverage,
-            List<String> incidents, Optional<String> routine, List<NodeAnswer> nodes) {
-            this(clusterId, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, coverage, incidents,
-                routine, nodes, List.of());
-        }
-
-        /** For a cluster whose history was not examined. */
-        public ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
-            LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided) {
-            this(clusterId, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided,
-                CoverageAnswer.of(Coverage.none(Coverage.Reason.NO_LOG)), List.of(), Optional.empty(), List.of());
-        }
     }
 
     /**

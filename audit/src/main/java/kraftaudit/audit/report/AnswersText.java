@@ -16,11 +16,9 @@ import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.FindingLine;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.answers.Overview;
-import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.diagnosis.Sources;
 import kraftaudit.audit.meaning.RuleId;
-import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -83,18 +81,6 @@ public final class AnswersText {
         return own.isEmpty() ? List.of() : Sources.rows(own);
     }
 
-    /** The answers, then what happened in the chosen part of the log. */
-    public static String render(Answers answers, List<Timeline> timelines, List<Period> parts, Style style) {
-        Page page = new Page(style);
-        TriageText.lead(page, answers);
-        for (int i = 0; i < parts.size(); i++) {
-            page.heading(heading(answers.clusters(), i));
-            answers(page, answers.clusters().get(i));
-            TimelineText.events(page, timelines.get(i), Optional.of(parts.get(i)));
-        }
-        return page.toString();
-    }
-
     static boolean hadIncident(Answers answers) {
         return answers.clusters().stream().anyMatch(cluster -> !cluster.overview().incidents().isEmpty())
             || answers.triage().diagnoses().stream().anyMatch(diagnosis -> diagnosis.rules().contains(RuleId.R01.name()));
@@ -123,11 +109,6 @@ public final class AnswersText {
     private static String heading(List<ClusterAnswers> clusters, int index) {
         return "Cluster " + (clusters.size() > 1 ? (index + 1) + " of " + clusters.size() + ": " : "")
             + Names.clusterId(clusters.get(index).clusterId());
-    }
-
-    /** A row for each question. */
-    static void answers(Page page, ClusterAnswers cluster) {
-        page.table(2, rows(cluster.all()));
     }
 
     static List<List<String>> rows(List<Answer> answers) {

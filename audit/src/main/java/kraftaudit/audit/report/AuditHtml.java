@@ -49,11 +49,6 @@ public final class AuditHtml {
         this.clusters = clusters;
     }
 
-    /** @param timelines one for each cluster */
-    public static String render(AuditReport report, List<Timeline> timelines, CaseFile caseFile) {
-        return render(report, timelines, caseFile, List.of());
-    }
-
     /**
      * With the account of a period.
      *
@@ -69,17 +64,6 @@ public final class AuditHtml {
             throw new UncheckedIOException(unreadable);
         }
         return new AuditHtml(report, clusters, caseFile).document(timelines, caseFile, periods, Set.of(), Optional.empty());
-    }
-
-    /**
-     * The report.html of a case folder.
-     *
-     * @param files the names of the folder's other files
-     */
-    @SuppressWarnings("exports")
-    public static String ofCaseFolder(AuditReport report, List<Timeline> timelines, CaseFile caseFile,
-        List<PeriodSection> periods, List<ClusterCase> clusters, Set<String> files) {
-        return ofCaseFolder(report, timelines, caseFile, periods, clusters, files, Optional.empty());
     }
 
     /** @param evidence the SHA-256 of the folder's list of evidence */
@@ -180,11 +164,5 @@ public final class AuditHtml {
             + "Add `--manifest-sha256` with the hash that the examiner noted, to rule out that all of it "
             + "was rewritten. Without that program, run `sha256sum -c manifest.sha256` in this folder, and "
             + "`sha256sum -c FOLDER/evidence.sha256` in the folder of the copies.").close("section");
-    }
-
-    /** @deprecated use {@link #render(AuditReport, List, CaseFile)} */
-    @Deprecated
-    public static String render(AuditReport report) {
-        return render(report, report.clusters().stream().map(Timeline::of).toList(), CaseFile.NONE);
     }
 }

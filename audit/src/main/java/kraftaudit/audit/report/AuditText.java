@@ -217,10 +217,4 @@ public final class AuditText {
             page.line(6, 6, names.stream().collect(Collectors.joining(" ")));
         });
     }
-
-    /** @deprecated use {@link #render(AuditReport, String, Style)} */
-    @Deprecated
-    public static String render(AuditReport report, Style style) {
-        return render(report, NextCommand.COPIES, style);
-    }
 }

@@ -51,14 +51,6 @@ public record CaptureSummary(String capture, String problem, int exitCode, List<
     public record Cluster(String clusterId, String verdict, long violations, long irregular, long notes, long undecided,
         int copies, long endOffset, long provenEnd, String lastVoters, String committedVoters, String recoverFrom, String folders,
         String headline, List<DiagnosisEntry> diagnoses, List<PlanStep> plan) {
-        /** Without diagnoses or a plan. */
-        public Cluster(String clusterId, String verdict, long violations, long irregular, long notes, long undecided, int copies,
-            long endOffset, long provenEnd, String lastVoters, String committedVoters, String recoverFrom, String folders,
-            String headline) {
-            this(clusterId, verdict, violations, irregular, notes, undecided, copies, endOffset, provenEnd, lastVoters,
-                committedVoters, recoverFrom, folders, headline, List.of(), List.of());
-        }
-
         /** That of its first diagnosis. */
         Optional<Urgency> urgency() {
             return diagnoses.stream().findFirst().map(DiagnosisEntry::urgency);

@@ -16,20 +16,10 @@ import java.util.Optional;
 public record CaseFile(Optional<String> name, Optional<String> examiner, List<String> captures, Optional<LocalDate> date,
     List<String> options) {
     /** Nothing is known. */
-    public static final CaseFile NONE = new CaseFile(Optional.empty(), Optional.empty(), List.of());
+    public static final CaseFile NONE = new CaseFile(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of());
 
     public CaseFile {
         captures = List.copyOf(captures);
         options = List.copyOf(options);
-    }
-
-    /** Without options. */
-    public CaseFile(Optional<String> name, Optional<String> examiner, List<String> captures, Optional<LocalDate> date) {
-        this(name, examiner, captures, date, List.of());
-    }
-
-    /** Without a date. */
-    public CaseFile(Optional<String> name, Optional<String> examiner, List<String> captures) {
-        this(name, examiner, captures, Optional.empty());
     }
 }

@@ -76,11 +76,6 @@ public final class ChangeDocuments {
 
     /** An assumption that this capture weakens. @param copy null if the capture as a whole does */
     public record StrainDocument(String assumption, Optional<String> copy, String why) {
-        /** @deprecated use {@link #copy()} */
-        @Deprecated
-        public Optional<String> replica() {
-            return copy;
-        }
     }
 
     static ChangeDocument change(Transition change) {

@@ -24,11 +24,6 @@ public final class DescribeCsv {
     private DescribeCsv() {
     }
 
-    /** The table. */
-    public static String render(List<Described> clusters, boolean raw) {
-        return render(clusters, new CsvForm(raw, false));
-    }
-
     @SuppressWarnings("exports")
     public static String render(List<Described> clusters, CsvForm form) {
         Cells cells = new Cells(form, HEADER);

@@ -62,26 +62,6 @@ public final class DescribeDocuments {
         Optional<Documents.SpanDocument> exposedVoters, Optional<Documents.SpanDocument> durableVoters, List<NodeDocument> nodes,
         List<Documents.ProofDocument> proofs, List<ChangeDocuments.ChangeDocument> pending,
         Optional<StallDocument> stalledChange, Optional<QuorumAt> quorum) {
-        /** An answer without the last two fields. */
-        public AnswerDocument(boolean main, OptionalLong forkOffset, List<String> copies, OptionalInt leaderId,
-            OptionalInt leaderEpoch, OptionalLong highWatermark, Optional<String> highWatermarkStatus, boolean exposed,
-            long exposedEnd, long durableEnd, OptionalLong logEndOffset, OptionalLong maxFollowerLag,
-            Optional<List<Documents.VoterDocument>> currentVoters, String currentVotersSource,
-            Optional<ChangeDocuments.DifferenceDocument> pendingDifference, List<Documents.VoterDocument> committedVoters,
-            String committedSource, List<Integer> staticVoters, Optional<String> whyEmpty,
-            Optional<Documents.SpanDocument> exposedVoters, Optional<Documents.SpanDocument> durableVoters,
-            List<NodeDocument> nodes, List<Documents.ProofDocument> proofs, List<ChangeDocuments.ChangeDocument> pending) {
-            this(main, forkOffset, copies, leaderId, leaderEpoch, highWatermark, highWatermarkStatus, exposed, exposedEnd,
-                durableEnd, logEndOffset, maxFollowerLag, currentVoters, currentVotersSource, pendingDifference, committedVoters,
-                committedSource, staticVoters, whyEmpty, exposedVoters, durableVoters, nodes, proofs, pending, Optional.empty(),
-                Optional.empty());
-        }
-
-        /** @deprecated use {@link #nodes()} */
-        @Deprecated
-        public List<NodeDocument> replicas() {
-            return nodes;
-        }
     }
 
     /**

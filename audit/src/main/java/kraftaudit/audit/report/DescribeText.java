@@ -36,15 +36,6 @@ public final class DescribeText {
     /** Which parts to print. Each alone has all of Kafka's layout; together they leave out what repeats or is never known. */
     public enum Part { BOTH, STATUS, REPLICATION }
 
-    /**
-     * The answers of one cluster.
-     *
-     * @param several whether several clusters are described, so that each answer has to name its cluster
-     */
-    public static void render(Page page, Described described, Part part, boolean several) {
-        render(page, described, part, several, Split.all(described.cluster()).stream().map(Split::sentence).toList());
-    }
-
     /** @param conflicts the sentences that say why the copies have committed different records */
     public static void render(Page page, Described described, Part part, boolean several, List<String> conflicts) {
         CaptureHistory cluster = described.cluster();

@@ -65,13 +65,6 @@ public final class Documents {
                                 Optional<Severity> worst, Counts counts, List<ClusterDocument> clusters,
                                 List<OutcomeDocument> captureOutcomes, List<FindingDocument> findings,
                                 List<FileDocument> filesNotUsed) {
-        /** Without diagnoses or a plan. */
-        public AuditDocument(int schemaVersion, Product tool, AnswersDocument answers, ProfileDocument profile, String verdict,
-            Optional<Severity> worst, Counts counts, List<ClusterDocument> clusters, List<OutcomeDocument> captureOutcomes,
-            List<FindingDocument> findings, List<FileDocument> filesNotUsed) {
-            this(schemaVersion, tool, List.of(), List.of(), List.of(), answers, profile, verdict, worst, counts, clusters,
-                captureOutcomes, findings, filesNotUsed);
-        }
     }
 
     /**
@@ -85,11 +78,6 @@ public final class Documents {
         public VotersDocument(int schemaVersion, Product tool, OptionalLong at, List<ClusterVoters> clusters,
             Optional<String> outcome) {
             this(schemaVersion, tool, at, clusters, outcome, List.of());
-        }
-
-        /** Without the word for the voters at one moment. */
-        public VotersDocument(int schemaVersion, Product tool, OptionalLong at, List<ClusterVoters> clusters) {
-            this(schemaVersion, tool, at, clusters, Optional.empty());
         }
     }
 
@@ -147,11 +135,6 @@ public final class Documents {
      */
     public record BranchDocument(boolean main, OptionalLong forkOffset, long startOffset, long endOffset, long provenEnd,
         long exposedEnd, List<String> copies, List<ProofDocument> proofs, List<SpanDocument> committedVoters) {
-        /** @deprecated use {@link #copies()} */
-        @Deprecated
-        public List<String> replicas() {
-            return copies;
-        }
     }
 
     /** A proof for every offset below {@code endOffset}. */
@@ -161,11 +144,6 @@ public final class Documents {
 
     /** A place that a proof rests on. */
     public record EvidenceDocument(String copy, String file, long position, long length, OptionalLong offset) {
-        /** @deprecated use {@link #copy()} */
-        @Deprecated
-        public String replica() {
-            return copy;
-        }
     }
 
     /**
@@ -195,11 +173,6 @@ public final class Documents {
     /** A ClusterIdRecord that takes effect. */
     public record ClusterIdDocument(String clusterId, long offset, int epoch, Optional<String> timestamp, OptionalInt writer,
         String copy, PlaceDocument place) {
-        /** @deprecated use {@link #copy()} */
-        @Deprecated
-        public String replica() {
-            return copy;
-        }
     }
 
     /** @param why reason for "not applicable" and "undecided"; for "broken", what else is undecided */
@@ -215,20 +188,10 @@ public final class Documents {
                                   Optional<String> timestamp, Optional<PlaceDocument> place, String subject, String expected,
                                   String found,
                                   String message, Optional<String> locator) {
-        /** @deprecated use {@link #copy()} */
-        @Deprecated
-        public Optional<String> replica() {
-            return copy;
-        }
     }
 
     /** A file that was seen and not used, and why. */
     public record FileDocument(String name, String kind, long length, String why) {
-    }
-
-    /** The document of {@code audit}. */
-    public static AuditDocument audit(AuditReport report) {
-        return audit(report, List.of());
     }
 
     /** @param options with which the capture was read, for the commands of the plan */
@@ -255,7 +218,7 @@ public final class Documents {
     /** The same, with a high watermark for each branch. */
     public static VotersDocument voters(CaptureInput input, OptionalLong at, Function<Branch, OptionalLong> onBranch) {
         return new VotersDocument(Product.SCHEMA_VERSION, Product.THIS, at, Rules.checkStrains(input).stream().map(report ->
-            voters(report, at, onBranch)).toList());
+            voters(report, at, onBranch)).toList(), Optional.empty());
     }
 
     /** The same for what {@code --at} selects. */

@@ -46,11 +46,6 @@ public final class Sarif {
         this.report = report;
     }
 
-    /** The document. It has the hashes that the files had before they were read. */
-    public static String render(AuditReport report) {
-        return render(report, List.of());
-    }
-
     /** @param options with which the capture was read, for the commands of the plan */
     public static String render(AuditReport report, List<String> options) {
         return Json.write(new Sarif(report).log(options));

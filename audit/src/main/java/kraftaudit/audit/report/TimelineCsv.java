@@ -17,11 +17,6 @@ public final class TimelineCsv {
     private TimelineCsv() {
     }
 
-    /** The table of several clusters. */
-    public static String render(List<Timeline> timelines, boolean raw) {
-        return render(timelines, new CsvForm(raw, false));
-    }
-
     @SuppressWarnings("exports")
     public static String render(List<Timeline> timelines, CsvForm form) {
         Cells cells = new Cells(form, HEADER);
@@ -31,11 +26,6 @@ public final class TimelineCsv {
             }
         }
         return cells.toString();
-    }
-
-    /** The table of chosen items of one cluster, each with its lane. */
-    public static String render(Timeline timeline, List<Chosen> chosen, boolean raw) {
-        return render(timeline, chosen, new CsvForm(raw, false));
     }
 
     /** The same in a given form. */

@@ -38,11 +38,6 @@ public final class TimelineDocuments {
 
     /** @param copy empty for a lane about the cluster */
     public record LaneDocument(Group group, String row, String lane, String copy, List<ItemDocument> items) {
-        /** @deprecated use {@link #copy()} */
-        @Deprecated
-        public String replica() {
-            return copy;
-        }
     }
 
     /**
@@ -57,19 +52,6 @@ public final class TimelineDocuments {
                                OptionalLong offsetTo, Optional<String> timestampFrom, Optional<String> timestampTo,
                                Optional<Status> status, String label, Optional<String> locator, String copy,
                                Optional<String> file, OptionalLong position) {
-        /** An item that is printed with the name of its kind. */
-        public ItemDocument(Kind kind, OptionalLong offsetFrom, OptionalLong offsetTo, Optional<String> timestampFrom,
-            Optional<String> timestampTo, Optional<Status> status, String label, Optional<String> locator, String copy,
-            Optional<String> file, OptionalLong position) {
-            this(kind, kind.name(), offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, copy, file,
-                position);
-        }
-
-        /** @deprecated use {@link #copy()} */
-        @Deprecated
-        public String replica() {
-            return copy;
-        }
     }
 
     /** The document of several clusters. */

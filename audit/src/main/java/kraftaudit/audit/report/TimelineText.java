@@ -220,10 +220,4 @@ public final class TimelineText {
         return List.of(hasOffset ? Long.toString(item.offsetFrom()) : "", Times.local(item.timestampFrom()).orElse(""),
             ItemWords.sentence(happening.lane(), item));
     }
-
-    /** @deprecated use {@link #render(List, List, Axis, Style)} */
-    @Deprecated
-    public static String render(List<Timeline> timelines, Axis axis, Style style) {
-        return render(timelines, List.of(), axis, style);
-    }
 }

@@ -52,11 +52,6 @@ public final class TriageTables {
         return cells.toString();
     }
 
-    /** @param raw whether text that looks like a formula stays as it is */
-    public static String planCsv(Triage triage, boolean raw) {
-        return planCsv(triage, new CsvForm(raw, false));
-    }
-
     @SuppressWarnings("exports")
     public static String planCsv(Triage triage, CsvForm form) {
         Cells cells = new Cells(form, PLAN_COLUMNS);

@@ -159,11 +159,6 @@ public final class TriageText {
         }
     }
 
-    /** The diagnoses that ask for action and the plan, as Markdown that also reads well as plain text. */
-    public static String markdown(Answers answers) {
-        return markdown(answers, NextCommand.COPIES);
-    }
-
     /** @param paths {@link NextCommand#COPIES} and the options with which they were read, quoted for a shell */
     public static String markdown(Answers answers, String paths) {
         StringBuilder text = new StringBuilder("# What to do\n\n");

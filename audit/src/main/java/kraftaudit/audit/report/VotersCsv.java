@@ -32,11 +32,6 @@ public final class VotersCsv {
     private VotersCsv() {
     }
 
-    /** The table, for all high watermarks or for one. */
-    public static String render(CaptureInput input, OptionalLong at, boolean raw) {
-        return render(input, branch -> at, raw);
-    }
-
     /** The same, with a high watermark for each branch. */
     public static String render(CaptureInput input, Function<Branch, OptionalLong> at, boolean raw) {
         Cells cells = new Cells(CsvForm.of(raw, input.capture()), HEADER);
@@ -56,11 +51,6 @@ public final class VotersCsv {
             rows(cells, report, asked::on, span -> true, asked);
         }
         return cells.toString();
-    }
-
-    /** The same for histories that were loaded with their generations, and checked. */
-    public static String during(List<ClusterReport> clusters, List<Period> periods, boolean raw) {
-        return during(clusters, periods, new CsvForm(raw, false));
     }
 
     @SuppressWarnings("exports")

@@ -28,11 +28,6 @@ public final class VotersText {
     private VotersText() {
     }
 
-    /** The whole answer of {@code voters}, for all high watermarks or for one. */
-    public static String render(CaptureInput input, OptionalLong at, Style style) {
-        return render(input, branch -> at, style);
-    }
-
     /** The same, with a high watermark for each branch. */
     public static String render(CaptureInput input, Function<Branch, OptionalLong> at, Style style) {
         Page page = new Page(style);

@@ -23,13 +23,6 @@ public final class CheckpointWords {
     private CheckpointWords() {
     }
 
-    /** @deprecated use {@link #ofNewestResult} */
-    @Deprecated
-    public static Optional<String> ofNewest(List<CheckpointComparison> comparisons, String copy) {
-        return comparisons.stream().filter(one -> one.checkpoint().copy().equals(copy)).reduce((first, last) -> last)
-            .filter(CheckpointWords::isWrong).map(newest -> against("the log", "has lost ", newest));
-    }
-
     /**
      * What is wrong with the newest checkpoint of a copy, or else how it differs from another copy where no record shows which
      * is right. Settings that only another release knows do not count.

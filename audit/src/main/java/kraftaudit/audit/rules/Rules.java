@@ -101,11 +101,6 @@ public final class Rules {
         return Optional.ofNullable(PLACES.get(id.toUpperCase(Locale.ROOT))).map(ALL::get);
     }
 
-    /** The index of a rule in {@link #ALL}. */
-    public static int place(Rule rule) {
-        return PLACES.get(rule.id());
-    }
-
     private static Map<String, Integer> places() {
         Map<String, Integer> places = new HashMap<>();
         for (int i = 0; i < ALL.size(); i++) {

@@ -5,7 +5,6 @@ import java.util.List;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.SecondLogs;
-import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
@@ -22,7 +21,6 @@ import kraftaudit.replay.state.Kind;
  * @param topics those that only the first history has
  */
 public record Joint(CopyHistory copy, long offset, CaptureHistory first, CaptureHistory second, List<String> topics) {
-
     /** The copies of a cluster that went on with the history of another in the capture. */
     public static List<Joint> of(Analysis old) {
         List<Joint> joints = new ArrayList<>();
@@ -51,11 +49,6 @@ public record Joint(CopyHistory copy, long offset, CaptureHistory first, Capture
     public boolean hasOldMetadata() {
         return first.copies().size() > 1 || copy.held().startOffset() > 0
             || copy.epochs().stream().anyMatch(epoch -> epoch.firstData().filter(at -> at.offset() < offset).isPresent());
-    }
-
-    /** What happened and what to do at once, as sentences. */
-    public String advice() {
-        return IncidentWords.sentence(words()) + " Stop the new controllers, and keep that copy.";
     }
 
     /** A clause. */

@@ -254,11 +254,6 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             : problem.clause().naming(node);
     }
 
-    /** Whether there are neither partition folders nor anything else to tell. */
-    public boolean isBare() {
-        return nodes.stream().allMatch(node -> node.fates().isEmpty() && node.result().compareTo(Result.UNKNOWN) >= 0);
-    }
-
     /** The problems that one rule reports. */
     public List<Problem> of(String rule) {
         return problems.stream().filter(problem -> problem.rule().equals(rule)).toList();

@@ -41,11 +41,6 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
         this(rule, effect, node, where, what, fix, assessment, Clause.onNode(what));
     }
 
-    /** A problem that adds nothing to the plan. */
-    public Problem(String rule, Effect effect, int node, Where where, String what, List<Step> fix) {
-        this(rule, effect, node, where, what, fix, Optional.empty());
-    }
-
     /** The worst comes first. */
     public enum Effect {
         /** The start takes committed messages from a partition. */

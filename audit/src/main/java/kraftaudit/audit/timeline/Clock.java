@@ -100,12 +100,6 @@ public final class Clock {
             times[count++] = timestamp;
         }
 
-        void add(Clock clock) {
-            for (int i = 0; i < clock.offsets.length; i++) {
-                add(clock.offsets[i], clock.times[i]);
-            }
-        }
-
         Clock build() {
             if (count == 0) {
                 return NONE;

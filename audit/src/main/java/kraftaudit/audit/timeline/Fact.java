@@ -30,11 +30,6 @@ public sealed interface Fact {
         public Voters {
             ids = List.copyOf(ids);
         }
-
-        /** A set without a number. */
-        public Voters(List<Integer> ids, boolean fromZeroCheckpoint) {
-            this(ids, fromZeroCheckpoint, -1);
-        }
     }
 
     /** A node is a member of the voters. */

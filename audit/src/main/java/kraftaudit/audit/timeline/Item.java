@@ -27,22 +27,10 @@ public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom
         }
     }
 
-    /** An item without a fact. */
-    public Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom, long timestampTo, Optional<Status> status,
-        String label, Locator locator, double share, boolean planned) {
-        this(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, share, planned, Fact.NONE);
-    }
-
-    /** An item that is not routine. */
-    public Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom, long timestampTo, Optional<Status> status,
-        String label, Locator locator, double share) {
-        this(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, share, false);
-    }
-
     /** An item that takes the full height of its row. */
     public Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom, long timestampTo, Optional<Status> status,
         String label, Locator locator) {
-        this(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, 1);
+        this(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, 1, false, Fact.NONE);
     }
 
     Item with(Fact other) {

@@ -376,12 +376,6 @@ public final class Lane {
         }
     }
 
-    /** @deprecated use {@link #copy()} */
-    @Deprecated
-    public String replica() {
-        return copy();
-    }
-
     /** One lane for the logs of several copies on one branch. It covers what they cover together. */
     public static Lane together(List<Lane> logs) {
         Lane first = logs.get(0);

@@ -36,11 +36,6 @@ public record Layout(List<Line> lines, double height) {
      */
     public record Line(Group group, Optional<Row> row, double left, double right, double y, double height, boolean folded,
                        boolean pinned) {
-        /** @deprecated use the constructor with all components */
-        @Deprecated
-        public Line(Group group, Optional<Row> row, double y, double height, boolean folded, boolean pinned) {
-            this(group, row, 0, Double.MAX_VALUE, y, height, folded, pinned);
-        }
     }
 
     /**
@@ -134,11 +129,5 @@ public record Layout(List<Line> lines, double height) {
     public Optional<Line> at(double x, double y) {
         return lines.stream().filter(line -> y >= line.y() && y < line.y() + line.height()
             && x >= line.left() && x < line.right()).findFirst();
-    }
-
-    /** @deprecated use {@link #at(double, double)} */
-    @Deprecated
-    public Optional<Line> at(double y) {
-        return at(0, y);
     }
 }

@@ -47,21 +47,6 @@ public enum Palette {
         return detail;
     }
 
-    /** Colour of the log end. */
-    public String faint() {
-        return faint;
-    }
-
-    /** Colour of the lines behind the lanes. */
-    public String grid() {
-        return grid;
-    }
-
-    /** Colour of the ruler. */
-    public String border() {
-        return border;
-    }
-
     /** Colour of the inside of a shape. */
     public String fill(Look look) {
         return this == LIGHT ? look.fill : look.darkFill;

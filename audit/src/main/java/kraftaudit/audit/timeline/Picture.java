@@ -475,10 +475,4 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         }
         return Optional.ofNullable(best).map(item -> new Hit(row, lane, item));
     }
-
-    /** @deprecated use the constructor with all components */
-    @Deprecated
-    public Picture(Timeline timeline, Layout layout, Viewport viewport, double gutter) {
-        this(timeline, layout, viewport, gutter, Ending.NONE, Planned.of(timeline, timeline.offsetTo()));
-    }
 }

@@ -48,12 +48,6 @@ public record ProvenCurve(List<Point> points) {
         return Math.max(shown, proof.endOffset());
     }
 
-    /** The point in force at a log end; empty before the first one. */
-    public Optional<Point> at(long logEnd) {
-        int after = Sorted.first(points.size(), i -> points.get(i).logEnd() > logEnd);
-        return after == 0 ? Optional.empty() : Optional.of(points.get(after - 1));
-    }
-
     /** The first point that covers a record, and so the first place where it is known to be committed. */
     public Optional<Point> covering(long offset) {
         int first = Sorted.first(points.size(), i -> points.get(i).highWatermark() > offset);

@@ -27,11 +27,6 @@ public final class TimelineSvg {
     private TimelineSvg() {
     }
 
-    /** A whole timeline over an axis, in the width asked for but at least 400 pixels. */
-    public static String svg(Timeline timeline, Axis axis, double width, Palette palette) {
-        return svg(List.of(timeline), axis, width, palette);
-    }
-
     /** Several whole timelines, one below the other, each with its own axis. */
     public static String svg(List<Timeline> timelines, Axis axis, double width, Palette palette) {
         return svg(timelines, axis, width, palette, false);
@@ -80,11 +75,6 @@ public final class TimelineSvg {
         long to = top.stream().flatMap(lane -> lane.items().stream()).mapToLong(Item::timestampTo).filter(Clock::isUsable)
             .reduce(all.timeTo(), Math::max);
         return new Timeline(all.clusterId(), lanes, all.offsetFrom(), all.offsetTo(), from, to, all.clock(), all.curve());
-    }
-
-    /** A picture with its own layout and viewport. */
-    public static String svg(Picture picture, Palette palette) {
-        return svg(picture, palette, false);
     }
 
     /** The same, with the notice of a redacted copy if it is of one. */

@@ -1,9 +1,6 @@
 package kraftaudit.audit.timing;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.CommitSign;
 import kraftaudit.replay.Proof;
@@ -27,11 +24,6 @@ public sealed interface Commit extends Bounds.AtLeast {
             case ACKNOWLEDGEMENTS -> Bounds.Basis.ACKNOWLEDGEMENTS;
             case FETCH_TIMEOUT -> Bounds.Basis.FETCH_TIMEOUT;
         };
-    }
-
-    /** At the same time, the stronger evidence wins. */
-    static Optional<Commit> earliest(Stream<Commit> commits) {
-        return commits.min(Comparator.comparingLong(Commit::time).thenComparing(Commit::basis));
     }
 
     /** A later record proves it. */

@@ -60,9 +60,4 @@ public record ChangeVerdict(State state, boolean isFinal, Optional<CommitSign> s
     public boolean isCommitted() {
         return state == State.COMMITTED;
     }
-
-    /** The stall, if it has not ended. */
-    public Optional<Stall> ongoingStall() {
-        return stall.filter(Stall::isOngoing);
-    }
 }

@@ -130,11 +130,6 @@ public final class AbsenceWords {
             .map(calls -> "connections to it have failed since then (" + calls.line() + ").").orElse("the process is gone.");
     }
 
-    /** A sentence on what happened to the disk of a node, if its files are not those that it left. */
-    public static Optional<String> disk(NodeHistory node) {
-        return disk(node, ids -> Names.nodes("node", ids));
-    }
-
     /** @param names says what to call some nodes */
     public static Optional<String> disk(NodeHistory node, Function<List<Integer>, String> names) {
         String name = names.apply(List.of(node.id()));

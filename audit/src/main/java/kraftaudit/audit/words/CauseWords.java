@@ -18,11 +18,6 @@ public final class CauseWords {
         return of(cause.type(), cause.node() < 0 ? List.of() : List.of(cause.node()), Naming.BY_ROLE);
     }
 
-    /** A clause for each type, in the order in which the types first occur. */
-    public static List<String> of(Stream<Cause> causes) {
-        return of(causes, Naming.BY_ROLE);
-    }
-
     static List<String> of(Stream<Cause> causes, Naming naming) {
         Map<Cause.Type, Set<Integer>> nodes = new LinkedHashMap<>();
         causes.forEach(cause -> nodes.computeIfAbsent(cause.type(), type -> new TreeSet<>()).add(cause.node()));

@@ -191,11 +191,6 @@ public final class IncidentWords {
         return end(incident, Naming.BY_ROLE);
     }
 
-    /** @param names says what to call some nodes */
-    public static String end(Incident incident, Function<List<Integer>, String> names) {
-        return end(incident, Naming.always(names));
-    }
-
     /** When it ended, and how its partitions came back, for an incident that had some offline and is over. */
     public static String backOnline(Incident incident, Function<List<Integer>, String> names) {
         List<Episode> all = incident.of(Episode.Type.OFFLINE);

@@ -189,7 +189,7 @@ public final class BrokenHistory {
             try {
                 if (!collectors.containsKey(node.id)) {
                     collectors.put(node.id, new Collector(folder.resolve("collected/node" + node.id), List.of(node.data()),
-                        Optional.of(node.home.resolve("logs"))));
+                        Optional.of(node.home.resolve("logs")), Optional.empty()));
                 }
                 collectors.get(node.id).collect(Instant.now());
             } catch (IOException | Collector.Refused failed) {

@@ -77,7 +77,7 @@ class GapsTest {
 
     private static StateFold fold(CaptureInput capture, long highWatermark) throws IOException {
         CaptureHistory cluster = capture.clusters().get(0);
-        StateFold fold = new StateFold(cluster, cluster.main().orElseThrow(), capture.schemas(), capture.profile());
+        StateFold fold = new StateFold(cluster, cluster.main().orElseThrow(), capture.schemas(), capture.profile(), true);
         fold.advance(highWatermark, Change.Listener.NONE);
         return fold;
     }

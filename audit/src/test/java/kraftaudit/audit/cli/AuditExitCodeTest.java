@@ -51,7 +51,8 @@ class AuditExitCodeTest {
 
     private static Outcome broken(Severity severity) {
         Rule rule = Rules.find("V05").orElseThrow();
-        return new Outcome.Broken(List.of(new Finding(rule, severity, Where.nowhere(), "subject", "this", "that")), 1, "");
+        return new Outcome.Broken(List.of(new Finding(rule, severity, Where.nowhere(), "subject", "this", "that", 1, List.of(),
+            List.of())), 1, "");
     }
 
     private static int exitCode(AuditReport report, AuditThreshold failOn) {

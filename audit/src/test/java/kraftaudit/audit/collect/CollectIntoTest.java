@@ -78,7 +78,8 @@ class CollectIntoTest {
         // Both write after the later collector has begun.
         for (int machine = 1; machine <= 2; machine++) {
             START.node(CLUSTER, 1, 1).identity(CLUSTER, 1, WrittenVoter.directory(1, machine)).write(data(machine));
-            try (Collector collector = new Collector(Path.of(into(), "" + machine), List.of(data(machine)), Optional.empty())) {
+            try (Collector collector = new Collector(Path.of(into(), "" + machine), List.of(data(machine)), Optional.empty(),
+                Optional.empty())) {
                 collector.collect(Instant.ofEpochMilli(WrittenLog.START).plusSeconds(machine));
             }
         }

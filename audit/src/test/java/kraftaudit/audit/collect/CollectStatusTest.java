@@ -196,7 +196,8 @@ class CollectStatusTest {
     }
 
     private void follow(int node, Instant time) throws Exception {
-        try (Collector collector = new Collector(Path.of(evidence(), "host" + node), List.of(data(node)), Optional.empty())) {
+        try (Collector collector = new Collector(Path.of(evidence(), "host" + node), List.of(data(node)), Optional.empty(),
+            Optional.empty())) {
             collector.follow(time);
         }
     }

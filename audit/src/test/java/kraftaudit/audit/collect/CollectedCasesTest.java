@@ -57,7 +57,8 @@ class CollectedCasesTest {
         Path evidence = folder.resolve("evidence/host1");
         assertSays(1, "last good round 2026-11-01", "collect", "--status", "--max-age", "1m", evidence.toString());
         Ran.run("check", "--output", folder + "/report", evidence + "/2026-10");
-        try (Collector collector = new Collector(evidence, List.of(folder.resolve("own/node1")), Optional.empty())) {
+        try (Collector collector = new Collector(evidence, List.of(folder.resolve("own/node1")), Optional.empty(),
+            Optional.empty())) {
             collector.collect(Instant.parse("2026-11-01T00:05:00Z"));
         }
         assertSays(0, "VERIFIED", "verify", folder + "/report", evidence + "/2026-10");

@@ -23,6 +23,7 @@ import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.compliance.Retimed;
 import kraftaudit.audit.report.TriageTables;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.written.Captures;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
@@ -224,7 +225,8 @@ class MisleadingSignsTest {
     void aListFitsTheCellOfASpreadsheet() throws Exception {
         List<String> partitions = IntStream.range(0, 5_000).mapToObj(i -> "orders-" + i).toList();
         Triage triage = new Triage(List.of(new Diagnosis(Urgency.OVER, "", "", List.of(), OptionalLong.empty(), List.of(),
-            partitions, List.of(), List.of(), Optional.empty())), List.of(), List.of(), List.of(), Optional.empty());
+            partitions, List.of(), List.of(), Optional.empty(), CauseKind.NOT_SHOWN.name(), List.of())), List.of(), List.of(),
+            List.of(), Optional.empty());
         String cell = new Ran(0, TriageTables.diagnosesCsv(triage, false), "").csv().get(0).get("partitions");
 
         assertTrue(cell.length() <= 32_767);

@@ -13,7 +13,9 @@ import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lives.LogScanner;
+import kraftaudit.replay.lives.NodeFolders;
 import kraftaudit.replay.lives.NodeLogs;
+import kraftaudit.replay.lives.RecordedTimes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,7 +27,8 @@ class MostSpecificMessageTest {
 
     private static TextLogs read(String name) throws IOException {
         try (InputStream in = Files.newInputStream(excerpt(name))) {
-            return NodeLogs.of(List.of(LogScanner.scan("server.log", in, 1)), LogZones.NONE);
+            return NodeLogs.of(List.of(LogScanner.scan("server.log", in, 1)), LogZones.NONE, new RecordedTimes(List.of()),
+                NodeFolders.NONE);
         }
     }
 

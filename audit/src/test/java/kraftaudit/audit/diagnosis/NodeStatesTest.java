@@ -26,7 +26,9 @@ import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.lives.LogScanner;
+import kraftaudit.replay.lives.NodeFolders;
 import kraftaudit.replay.lives.NodeLogs;
+import kraftaudit.replay.lives.RecordedTimes;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
@@ -82,7 +84,8 @@ class NodeStatesTest {
 
     private static Startup lastStart(Path log) throws IOException {
         try (InputStream in = Files.newInputStream(log)) {
-            return NodeLogs.of(List.of(LogScanner.scan("server.log", in, 1)), LogZones.NONE).ofNode(1).get(0).current()
+            return NodeLogs.of(List.of(LogScanner.scan("server.log", in, 1)), LogZones.NONE, new RecordedTimes(List.of()),
+                NodeFolders.NONE).ofNode(1).get(0).current()
                 .orElseThrow().startup().orElseThrow();
         }
     }

@@ -140,7 +140,7 @@ class OnePlanTest {
         Simulated.each(Simulated.FIRST_SEED, Math.max(1, Simulated.HISTORIES / 10), (truth, capture) -> {
             AuditReport report = Rules.check(capture);
             Triage triage = Answers.of(report).triage();
-            JsonNode json = assertDoesNotThrow(() -> new ObjectMapper().readTree(Json.write(Documents.audit(report))));
+            JsonNode json = assertDoesNotThrow(() -> new ObjectMapper().readTree(Json.write(Documents.audit(report, List.of()))));
             assertStepsCanBeFollowed(json.path("plan"));
             assertEquals(summaries(triage.diagnoses()), json.path("diagnoses").findValuesAsText("summary"), truth::toString);
             assertInOrder(triage.diagnoses(), report);

@@ -13,6 +13,8 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.ChangeWords;
 import kraftaudit.audit.changes.ClusterChanges;
 import kraftaudit.audit.diagnosis.Triage;
@@ -37,12 +39,13 @@ class ChangeIndexTest {
         assertEquals(single.stream().sorted().toList(), index.of(Scope.ALL).stream().flatMap(entry -> entry.parts().stream())
             .map(part -> part.offset() + " " + part.words()).sorted().toList());
 
-        List<Scope> scopes = new ArrayList<>(new Explorer(capture, report, cluster, Triage.NONE).directory().find(""));
+        List<Scope> scopes = new ArrayList<>(new Explorer(capture, report, cluster, Triage.NONE, ComplianceRequest.DEFAULT)
+            .directory().find(""));
         assertTrue(scopes.size() > 1, scopes.toString());
         scopes.add(Scope.ALL);
         for (Scope scope : scopes) {
             List<String> expected = new ArrayList<>();
-            new ClusterChanges(capture, cluster.cluster(), scope.wanted(), 0, Long.MAX_VALUE)
+            new ClusterChanges(capture, cluster.cluster(), scope.wanted(), Period.ofOffsets(0, Long.MAX_VALUE))
                 .groups(group -> expected.add(group.first().status() + " " + ChangeWords.of(group)));
             assertEquals(expected, index.of(scope).stream().map(entry -> entry.status() + " " + entry.words()).toList(),
                 scope.words());

@@ -8,6 +8,7 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.diagnosis.Triage;
@@ -23,7 +24,7 @@ class LogReferencesTest {
         CaptureInput capture = CaptureLoader.load(List.of(Captures.unpacked(Samples.all().resolve("voter-changes.tar.xz"))),
             Pipe.Settings.defaults());
         AuditReport report = Rules.check(capture);
-        Explorer explorer = new Explorer(capture, report, report.clusters().get(0), Triage.NONE);
+        Explorer explorer = new Explorer(capture, report, report.clusters().get(0), Triage.NONE, ComplianceRequest.DEFAULT);
         Reconfiguration lost = Reconfigurations.of(explorer.analysis()).all().stream()
             .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST).findFirst().orElseThrow();
         Reconfiguration fromCopy = new Reconfiguration(lost.timestamp(), lost.offset(), lost.epoch(), lost.kind(), lost.voterId(),

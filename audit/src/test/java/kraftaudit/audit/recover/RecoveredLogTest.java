@@ -19,6 +19,7 @@ import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.Access;
 import kraftaudit.audit.files.OutputFolder;
+import kraftaudit.audit.recover.RecoveryPlan.Circumstances;
 import kraftaudit.oracle.KafkaReplay;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.event.Voter;
@@ -124,7 +125,8 @@ final class RecoveredLogTest {
         RecoveryPlan.Addition known = new RecoveryPlan.Addition(2, 2, sound.seenEnd(), sound.from(), sound.from(), false,
             sound.timestamp());
         RecoveryPlan wrong = new RecoveryPlan(plan.clusterId(), true, plan.source(), known, plan.former(), plan.sure(),
-            plan.voters(), plan.nodes(), plan.metadataVersion(), plan.loss());
+            plan.voters(), plan.nodes(), plan.metadataVersion(), plan.loss(), new Circumstances(false, List.of(), false,
+            List.of(), OptionalLong.empty()), Preparation.NONE);
         try (KafkaReplay leader = kafka(write(wrong).resolve("node1")); KafkaReplay former =
             kafka(Samples.folder("reconfiguration").resolve("node2"))) {
             former.follow(leader);

@@ -96,13 +96,14 @@ class AuditHtmlTest {
     }
 
     private static String render(AuditReport report, CaseFile caseFile) {
-        return AuditHtml.render(report, report.clusters().stream().map(Timeline::of).toList(), caseFile);
+        return AuditHtml.render(report, report.clusters().stream().map(Timeline::of).toList(), caseFile, List.of());
     }
 
     /** The first page names the case and has the answers; the details follow. */
     @Test
     void theCaseFirstAndTheDetailsLast() throws Exception {
-        CaseFile caseFile = new CaseFile(Optional.of("Case 42 <b>"), Optional.of("A. Turing"), List.of("incident-42.tar.gz"));
+        CaseFile caseFile = new CaseFile(Optional.of("Case 42 <b>"), Optional.of("A. Turing"), List.of("incident-42.tar.gz"),
+            Optional.empty(), List.of());
         String html = render(report(Samples.folder("lost-voter-change")), caseFile);
         List<String> order = List.of("<dt>Period</dt>", "Verdict: ", "was lost", "class=\"controls\"", "<dt>Incidents</dt>",
             "Case 42 &lt;b&gt;</dd>", "A. Turing</dd>", "incident-42.tar.gz</dd>", ">signature</th>", "</table>\n</header>",

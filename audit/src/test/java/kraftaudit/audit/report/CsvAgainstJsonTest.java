@@ -20,6 +20,7 @@ import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Described;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.compare.Compare;
 import kraftaudit.audit.compare.CompareCsv;
 import kraftaudit.audit.compare.CompareDocuments;
@@ -128,7 +129,8 @@ class CsvAgainstJsonTest {
         // JSON has the bound of the proof on the branch, and no deprecated twin of heldBy.
         int columns = VotersCsv.HEADER.indexOf("replicas");
         assertEquals(told.stream().map(row -> row.subList(0, columns)).toList(),
-            parse(VotersCsv.render(capture, OptionalLong.empty(), true)).stream().map(row -> row.subList(0, columns)).toList());
+            parse(VotersCsv.render(capture, branch -> OptionalLong.empty(), true)).stream().map(row -> row.subList(0, columns))
+            .toList());
     }
 
     @Sampled
@@ -136,7 +138,7 @@ class CsvAgainstJsonTest {
     @MethodSource("kraftaudit.written.Samples#share")
     void audit(String sample) throws Exception {
         AuditReport report = Rules.check(CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()));
-        JsonNode document = JSON.readTree(Json.write(Documents.audit(report)));
+        JsonNode document = JSON.readTree(Json.write(Documents.audit(report, List.of())));
         List<List<String>> told = new ArrayList<>(List.of(AuditCsv.HEADER));
         for (JsonNode cluster : document.get("clusters")) {
             cluster.get("outcomes").forEach(outcome -> rows(told, text(cluster.get("clusterId")), outcome));
@@ -154,7 +156,7 @@ class CsvAgainstJsonTest {
         assertEquals(AuditCsv.FINDINGS, rows.get(0));
         List<String> locators = new ArrayList<>();
         List<List<String>> told = new ArrayList<>();
-        JsonNode document = JSON.readTree(Json.write(Documents.audit(report)));
+        JsonNode document = JSON.readTree(Json.write(Documents.audit(report, List.of())));
         for (JsonNode finding : document.get("findings")) {
             told.add(List.of(text(finding.get("ruleId")), text(finding.get("severity")), text(finding.get("message")),
                 text(finding.get("locator"))));
@@ -194,7 +196,7 @@ class CsvAgainstJsonTest {
                 }
             }
         }
-        assertEquals(told, parse(TimelineCsv.render(timelines, true)));
+        assertEquals(told, parse(TimelineCsv.render(timelines, new CsvForm(true, false))));
     }
 
     @Sampled
@@ -203,7 +205,7 @@ class CsvAgainstJsonTest {
     void describe(String sample) throws Exception {
         CaptureInput capture = CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         List<Described> described = Described.of(Rules.checkStrains(capture), OptionalLong.empty());
-        List<List<String>> rows = parse(DescribeCsv.render(described, true));
+        List<List<String>> rows = parse(DescribeCsv.render(described, new CsvForm(true, false)));
         assertEquals(DescribeCsv.HEADER, rows.get(0));
         List<List<String>> told = new ArrayList<>();
         for (JsonNode cluster : JSON.readTree(Json.write(DescribeDocuments.describe(described, OptionalLong.empty())))
@@ -235,7 +237,7 @@ class CsvAgainstJsonTest {
         List<Comparison> comparisons = capture.clusters().stream().map(cluster -> Compare.compare(cluster, schemas, Set.of()))
             .toList();
         List<Comparison.Unrelated> unrelated = Compare.unrelated(capture.clusters());
-        List<List<String>> rows = parse(CompareCsv.render(comparisons, unrelated, true));
+        List<List<String>> rows = parse(CompareCsv.render(comparisons, unrelated, new CsvForm(true, false)));
         assertEquals(CompareCsv.HEADER, rows.get(0));
         List<List<String>> told = new ArrayList<>();
         for (JsonNode cluster : JSON.readTree(Json.write(CompareDocuments.compare(comparisons, unrelated))).get("clusters")) {

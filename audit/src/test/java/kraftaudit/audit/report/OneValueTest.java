@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.explore.Excerpt;
 import kraftaudit.audit.explore.Explorer;
@@ -137,7 +138,8 @@ class OneValueTest {
     /** What the window prints of each cluster. */
     private static List<Excerpt> window(String path) throws Exception {
         return AuditedFixtures.of(Path.of(path)).stream().flatMap(audit -> audit.report().clusters().stream()
-            .map(cluster -> new Explorer(audit.input(), audit.report(), cluster, audit.answers().triage())))
+            .map(cluster -> new Explorer(audit.input(), audit.report(), cluster, audit.answers().triage(),
+            ComplianceRequest.DEFAULT)))
             .map(explorer -> explorer.excerpt(Scope.ALL, Optional.empty())).toList();
     }
 

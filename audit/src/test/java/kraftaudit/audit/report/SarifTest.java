@@ -59,7 +59,7 @@ class SarifTest {
     void samplesFitTheSchemaAndTheReport(String sample) throws Exception {
         Path folder = Samples.all().resolve(sample);
         AuditReport report = report(folder);
-        JsonNode document = JSON.readTree(Sarif.render(report));
+        JsonNode document = JSON.readTree(Sarif.render(report, List.of()));
         assertEquals(Set.of(), faults(document));
         JsonNode run = document.get("runs").get(0);
         for (JsonNode artifact : run.get("artifacts")) {
@@ -101,7 +101,7 @@ class SarifTest {
     /** The schema is really applied: it refuses what it forbids. */
     @Test
     void theSchemaRefuses() throws Exception {
-        String sound = Sarif.render(report(Samples.folder("made/later-batch")));
+        String sound = Sarif.render(report(Samples.folder("made/later-batch")), List.of());
         ObjectNode level = (ObjectNode) JSON.readTree(sound);
         ((ObjectNode) level.get("runs").get(0).get("results").get(0)).put("level", "grave");
         assertFalse(faults(level).isEmpty());

@@ -68,7 +68,8 @@ class RulesAndControlsTest {
             Pipe.Settings.defaults()));
         assertEquals(Compliance.Result.PASS, Checked.verdictOf(checked(healthy)));
         Rule rule = healthy.outcomes().stream().map(RuleOutcome::rule).filter(one -> one.id().equals(id)).findAny().orElseThrow();
-        Finding violation = new Finding(rule, Severity.VIOLATION, Where.nowhere(), "subject", "", "found");
+        Finding violation = new Finding(rule, Severity.VIOLATION, Where.nowhere(), "subject", "", "found", 1, List.of(),
+            List.of());
         List<RuleOutcome> broken = List.of(new RuleOutcome(rule, new Outcome.Broken(List.of(violation), 1, "")));
         assertEquals(List.of(id),
             failingRules(new AuditReport(healthy.capture(), healthy.profile(), healthy.clusters(), broken, healthy.files()), id));

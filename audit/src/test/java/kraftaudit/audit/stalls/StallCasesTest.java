@@ -178,7 +178,8 @@ class StallCasesTest {
             .map(one -> new Episode(one.type(), one.node(), one.partition(), 0, one.trigger(), one.began(), one.ended()))
             .toList();
         assertFalse(StallOutages.fenced(stall, new Incident(fenced.type(), restarts, fenced.until(), fenced.lasts(),
-            fenced.status(), fenced.offline(), fenced.belowMinIsr(), fenced.unclean(), fenced.alreadyDown(), fenced.before())));
+            fenced.status(), fenced.offline(), fenced.belowMinIsr(), fenced.unclean(), fenced.alreadyDown(), fenced.before(),
+            List.of(), List.of())));
     }
 
     @Test

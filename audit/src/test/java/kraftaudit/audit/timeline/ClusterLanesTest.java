@@ -81,17 +81,17 @@ class ClusterLanesTest {
         CaptureInput capture = CaptureLoader.load(List.of(SAMPLE), Pipe.Settings.defaults());
         Timeline timeline = ClusterLanes.of(capture, Rules.check(capture).clusters().get(0));
         int last = count(timeline, Kind.LEADERLESS, timeline.mainEnd() - 1);
-        String svg = TimelineSvg.svg(timeline, Axis.TIME, 1400, Palette.LIGHT);
+        String svg = TimelineSvg.svg(List.of(timeline), Axis.TIME, 1400, Palette.LIGHT);
         assertTrue(svg.contains(">at the end<") && svg.contains(">" + last + " without leader<"), "expected " + last);
         Timeline part = timeline.within(Period.ofOffsets(100, 300));
-        assertFalse(TimelineSvg.svg(part, Axis.TIME, 1400, Palette.LIGHT).contains("at the end"));
+        assertFalse(TimelineSvg.svg(List.of(part), Axis.TIME, 1400, Palette.LIGHT).contains("at the end"));
     }
 
     /** Broker 11 started and was fenced within a minute of a log that covers two weeks. */
     @Test
     void aWideBarHasItsLabelAlthoughAnotherOneBeginsAtTheSamePixel() throws Exception {
         CaptureInput capture = CaptureLoader.load(List.of(Path.of("..", "samples", "recovered")), Pipe.Settings.defaults());
-        String svg = TimelineSvg.svg(ClusterLanes.of(capture, Rules.check(capture).clusters().get(0)), Axis.TIME, 1400,
+        String svg = TimelineSvg.svg(List.of(ClusterLanes.of(capture, Rules.check(capture).clusters().get(0))), Axis.TIME, 1400,
             Palette.LIGHT);
         assertEquals(2, svg.split(">fenced<", -1).length - 1, "on the bar and in the column at the end");
     }
@@ -103,7 +103,7 @@ class ClusterLanesTest {
             Pipe.Settings.defaults());
         ClusterReport report = Rules.check(capture).clusters().get(0);
         Timeline withEpochs = ClusterLanes.with(Timeline.of(report), capture, report.cluster());
-        String svg = TimelineSvg.svg(withEpochs, Axis.TIME, 1400, Palette.LIGHT);
+        String svg = TimelineSvg.svg(List.of(withEpochs), Axis.TIME, 1400, Palette.LIGHT);
         assertTrue(svg.contains(">no records for 23 s<") && svg.contains(">epoch 2 · leader 2<"));
         assertFalse(svg.contains(">epoch 3 · leader 3<"));
     }

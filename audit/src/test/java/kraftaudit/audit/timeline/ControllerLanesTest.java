@@ -121,7 +121,7 @@ class ControllerLanesTest {
     @Test
     void twoPicturesOnOnePageShareNoId() throws Exception {
         Timeline timeline = timeline(Samples.folder("lost-voter-change"));
-        String page = TimelineSvg.inset(timeline, 900) + TimelineSvg.svg(timeline, Axis.TIME, 900, Palette.LIGHT);
+        String page = TimelineSvg.inset(timeline, 900) + TimelineSvg.svg(List.of(timeline), Axis.TIME, 900, Palette.LIGHT);
         List<String> ids = Pattern.compile(" id=\"[^\"]+").matcher(page).results().map(id -> id.group()).toList();
         assertEquals(ids.stream().distinct().toList(), ids);
     }
@@ -143,7 +143,7 @@ class ControllerLanesTest {
             log.write(Batches.data(2L * i + 1, i + 1, time + 9_500, DataValues.noOp()));
         }
         Path segment = Files.write(folder.resolve("00000000000000000000.log"), log.toByteArray());
-        String svg = TimelineSvg.svg(timeline(segment), Axis.TIME, 1280, Palette.LIGHT);
+        String svg = TimelineSvg.svg(List.of(timeline(segment)), Axis.TIME, 1280, Palette.LIGHT);
         assertTrue(svg.contains(">1,000 elections</text>"));
         assertEquals(8, Pattern.compile(">leader 111 times</text>").matcher(svg).results().count());
     }

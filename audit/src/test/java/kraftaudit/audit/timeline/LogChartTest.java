@@ -52,7 +52,8 @@ class LogChartTest {
     }
 
     private static List<String> texts(Timeline timeline) {
-        return Pattern.compile(">([^<]+)</text>").matcher(TimelineSvg.svg(timeline, Axis.TIME, 1000, Palette.LIGHT)).results()
+        return Pattern.compile(">([^<]+)</text>").matcher(TimelineSvg.svg(List.of(timeline), Axis.TIME, 1000, Palette.LIGHT))
+            .results()
             .map(text -> text.group(1)).toList();
     }
 

@@ -11,6 +11,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.written.Captures;
@@ -54,6 +55,6 @@ class NodeLanesTest {
     private static Explorer explorer(Path capture) throws Exception {
         CaptureInput input = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         AuditReport report = Rules.check(input);
-        return new Explorer(input, report, report.clusters().get(0), Answers.of(report).triage());
+        return new Explorer(input, report, report.clusters().get(0), Answers.of(report).triage(), ComplianceRequest.DEFAULT);
     }
 }

@@ -2,10 +2,12 @@ package kraftaudit.audit.timeline;
 
 import java.nio.file.Path;
 import java.util.List;
-import kraftaudit.audit.rules.Rules;
+import java.util.Optional;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Profiles;
+import kraftaudit.audit.Witnessed;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.Reader;
 import kraftaudit.reader.capture.Capture;
@@ -36,9 +38,11 @@ final class SampleTimelines {
         try {
             Profile profile = Profiles.builtIn().get(0);
             Capture capture = CaptureFinder.find(paths);
-            List<CaptureHistory> clusters = Replay.replay(Reader.read(capture, Schemas.builtIn(), profile, 2), profile,
+            List<CaptureHistory> clusters = Replay.replay(Reader.read(capture, Schemas.builtIn(), profile, 2, Optional.empty(),
+                Optional.empty()), profile,
                 ReplayOptions.NONE);
-            return Rules.check(new CaptureInput(capture, clusters, profile));
+            return Rules.check(new CaptureInput(capture, clusters, profile, Schemas.builtIn(), new Witnessed(List.of(), List.of(),
+                List.of())));
         } catch (NothingFound nothing) {
             throw new AssertionError(nothing);
         }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.TimelineCsv;
@@ -53,7 +54,7 @@ class TimelineOutputsTest {
                     text(item, "timestampTo"), text(item, "status"), item.get("label").asText()));
             }
         }
-        List<List<String>> fromCsv = parse(TimelineCsv.render(List.of(timeline), true));
+        List<List<String>> fromCsv = parse(TimelineCsv.render(List.of(timeline), new CsvForm(true, false)));
         assertEquals(List.of("cluster_id", "copy", "lane", "kind", "offset_from", "offset_to", "timestamp_from", "timestamp_to",
             "status", "label", "replica"),
             fromCsv.get(0));
@@ -152,7 +153,7 @@ class TimelineOutputsTest {
     void svgIsWellFormedSelfContainedAndTold(String sample) throws Exception {
         for (Axis axis : Axis.values()) {
             for (Palette palette : Palette.values()) {
-                String svg = TimelineSvg.svg(SampleTimelines.of(sample), axis, 1200, palette);
+                String svg = TimelineSvg.svg(List.of(SampleTimelines.of(sample)), axis, 1200, palette);
                 Document document = xml(svg);
                 assertEquals("svg", document.getDocumentElement().getTagName());
                 assertEquals("title", document.getDocumentElement().getElementsByTagName("*").item(0).getNodeName());
@@ -168,14 +169,15 @@ class TimelineOutputsTest {
                             "a shape without a title");
                     }
                 }
-                assertEquals(svg, TimelineSvg.svg(SampleTimelines.of(sample), axis, 1200, palette), "the same bytes again");
+                assertEquals(svg, TimelineSvg.svg(List.of(SampleTimelines.of(sample)), axis, 1200, palette),
+                    "the same bytes again");
             }
         }
     }
 
     @Test
     void svgSaysTheLostChangeInWords() {
-        String svg = TimelineSvg.svg(SampleTimelines.of("lost-voter-change"), Axis.OFFSET, 1400, Palette.LIGHT);
+        String svg = TimelineSvg.svg(List.of(SampleTimelines.of("lost-voter-change")), Axis.OFFSET, 1400, Palette.LIGHT);
         assertTrue(svg.contains("lost, only on node1 and node4, offsets 54 to 57, LOST"));
         assertTrue(svg.contains(">dead branch from 52<"));
     }
@@ -183,15 +185,15 @@ class TimelineOutputsTest {
     /** The zero checkpoint gives the same level just before, at the same time as the first record. */
     @Test
     void aBarWithoutLengthDoesNotSwallowTheOneThatBeginsWithIt() {
-        assertTrue(TimelineSvg.svg(SampleTimelines.of("reconfiguration"), Axis.TIME, 1400, Palette.LIGHT)
+        assertTrue(TimelineSvg.svg(List.of(SampleTimelines.of("reconfiguration")), Axis.TIME, 1400, Palette.LIGHT)
             .contains(">1, dynamic</text>"));
     }
 
     @Test
     void svgStaysSaneFromThreeToThreeThousandEvents() throws Exception {
-        String few = TimelineSvg.svg(manyEvents(3), Axis.OFFSET, 1200, Palette.LIGHT);
-        String many = TimelineSvg.svg(manyEvents(3000), Axis.OFFSET, 1200, Palette.LIGHT);
-        String huge = TimelineSvg.svg(manyEvents(100_000), Axis.OFFSET, 1200, Palette.LIGHT);
+        String few = TimelineSvg.svg(List.of(manyEvents(3)), Axis.OFFSET, 1200, Palette.LIGHT);
+        String many = TimelineSvg.svg(List.of(manyEvents(3000)), Axis.OFFSET, 1200, Palette.LIGHT);
+        String huge = TimelineSvg.svg(List.of(manyEvents(100_000)), Axis.OFFSET, 1200, Palette.LIGHT);
         xml(few);
         xml(many);
         xml(huge);
@@ -220,7 +222,7 @@ class TimelineOutputsTest {
             List.of(item));
         Lane level = new Lane(Subject.of(Subject.Type.FEATURE), evil, evil, "", "", new Clock.Builder().build(), List.of(bar));
         Timeline timeline = Timeline.of(evil, List.of(lane, level), new Clock.Builder().build(), new ProvenCurve(List.of()));
-        Document document = xml(TimelineSvg.svg(timeline, Axis.TIME, 900, Palette.DARK));
+        Document document = xml(TimelineSvg.svg(List.of(timeline), Axis.TIME, 900, Palette.DARK));
         assertEquals(0, document.getElementsByTagName("script").getLength());
         String text = TimelineText.render(List.of(timeline), List.of(), Axis.OFFSET, Style.PLAIN);
         assertFalse(text.contains("\u001b") || text.contains("\u0000"), text);
@@ -230,8 +232,8 @@ class TimelineOutputsTest {
     void nothingHeldIsAPictureToo() throws Exception {
         Timeline empty = Timeline.of("", List.of(LaneTest.lane(List.of())), new Clock.Builder().build(),
             new ProvenCurve(List.of()));
-        xml(TimelineSvg.svg(empty, Axis.OFFSET, 900, Palette.LIGHT));
-        xml(TimelineSvg.svg(empty, Axis.TIME, 900, Palette.LIGHT));
+        xml(TimelineSvg.svg(List.of(empty), Axis.OFFSET, 900, Palette.LIGHT));
+        xml(TimelineSvg.svg(List.of(empty), Axis.TIME, 900, Palette.LIGHT));
         assertTrue(TimelineText.render(List.of(empty), List.of(), Axis.TIME, Style.PLAIN)
             .contains("No copy holds a record"));
     }

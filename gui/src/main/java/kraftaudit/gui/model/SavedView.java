@@ -7,6 +7,8 @@ import java.util.OptionalLong;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.gui.model.Session.Question;
+import kraftaudit.gui.model.Session.Reading;
 
 /** Turns the view of a cluster into a {@link Session}, and back. The capture may have changed in between. */
 final class SavedView {
@@ -17,7 +19,7 @@ final class SavedView {
         Viewport view = model.viewport().get();
         return new Session(paths, cluster, view.axis(), view.from(), view.to(), optional(model.cursor().get()),
             optional(model.pin().get()), model.selected().get().map(SavedView::key), model.choice().get(), model.filter().get(),
-            model.notes(), Generations.key(model.report().analysis()));
+            model.notes(), Generations.key(model.report().analysis()), Reading.NONE, Question.NONE);
     }
 
     static void restore(Session session, ClusterViewModel model) {

@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Layout;
+import kraftaudit.gui.model.Session.Question;
 import kraftaudit.reader.identity.JsonTree;
 import kraftaudit.replay.Status;
 
@@ -72,18 +73,6 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
         }
     }
 
-    /** A view without a period or expected voters. */
-    public Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
-        Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes, String generation, Reading reading) {
-        this(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, generation, reading, Question.NONE);
-    }
-
-    /** A view with the usual tab. */
-    public Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
-        Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes, String generation) {
-        this(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, generation, Reading.NONE);
-    }
-
     public Session with(Reading other) {
         return new Session(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, generation, other,
             question);
@@ -92,12 +81,6 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
     public Session with(Question other) {
         return new Session(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, generation, reading,
             other);
-    }
-
-    /** A view that names no generation. */
-    public Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
-        Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes) {
-        this(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, "");
     }
 
     /** A note at a high watermark. */

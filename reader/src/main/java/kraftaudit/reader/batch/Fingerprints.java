@@ -60,11 +60,6 @@ public final class Fingerprints {
         }
     }
 
-    /** The fingerprints of an empty log. */
-    public static Fingerprints none() {
-        return new Fingerprints(FIRST_SHIFT, List.of(), List.of(), Marks.NONE);
-    }
-
     Marks marks() {
         return marks;
     }

@@ -24,11 +24,6 @@ public final class LogScan {
     private final Optional<LongConsumer> progress;
     private final Optional<Hashes> hashes;
 
-    /** @throws IllegalArgumentException naming the profile, if its schema is not a message definition */
-    public LogScan(Schemas schemas, Profile profile) {
-        this(schemas, profile, Optional.empty(), Optional.empty());
-    }
-
     /**
      * @param progress called with the number of bytes just scanned
      * @param hashes   computes the hash of every file scanned
@@ -43,7 +38,7 @@ public final class LogScan {
 
     /** Scans one file. */
     public static Scan scan(CapturedFile file, Schemas schemas, Profile profile) throws IOException {
-        return new LogScan(schemas, profile).scan(file);
+        return new LogScan(schemas, profile, Optional.empty(), Optional.empty()).scan(file);
     }
 
     /**

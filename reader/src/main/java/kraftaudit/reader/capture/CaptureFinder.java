@@ -55,14 +55,9 @@ public final class CaptureFinder {
      * @param unpacker opens the archives below the PATH
      */
     public record Given(Path path, Path as, UnaryOperator<String> shown, Unpacker unpacker) {
-        /** A PATH below which no archive is opened. */
-        public Given(Path path, Path as, UnaryOperator<String> shown) {
-            this(path, as, shown, Unpacker.NONE);
-        }
-
         /** A PATH that is read where it is. */
         public static Given inPlace(Path path) {
-            return new Given(path, path, UnaryOperator.identity());
+            return new Given(path, path, UnaryOperator.identity(), Unpacker.NONE);
         }
 
         /** Whether the PATH is an archive, which is read from where it was unpacked. */

@@ -59,11 +59,6 @@ public final class Collector implements AutoCloseable {
         }
     }
 
-    /** @param logs the folder with Kafka's text logs, if all of their lines are wanted */
-    public Collector(Path into, List<Path> paths, Optional<Path> logs) throws IOException, Refused {
-        this(into, paths, logs, Optional.empty());
-    }
-
     /** @param keepFree the bytes to leave free on the file system of the evidence; empty for the default */
     public Collector(Path into, List<Path> paths, Optional<Path> logs, Optional<Long> keepFree) throws IOException, Refused {
         this(into, paths, logs, new Space(resolved(into), keepFree));

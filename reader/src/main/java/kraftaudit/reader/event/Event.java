@@ -78,12 +78,6 @@ public sealed interface Event {
             features = Map.copyOf(features);
             directories = List.copyOf(directories);
         }
-
-        /** Without log directories. */
-        public RegisterBroker(RecordAt at, int version, int brokerId, long brokerEpoch, DirectoryId incarnationId,
-            List<Endpoint> endpoints, Map<String, VersionRange> features, boolean fenced, boolean migratingZkBroker) {
-            this(at, version, brokerId, brokerEpoch, incarnationId, endpoints, features, fenced, migratingZkBroker, List.of());
-        }
     }
 
     record UnregisterBroker(RecordAt at, int brokerId, long brokerEpoch) implements Event {

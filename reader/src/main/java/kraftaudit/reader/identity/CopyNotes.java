@@ -36,12 +36,6 @@ public record CopyNotes(String host, String folder, Instant from, Instant to, Ka
         failed = List.copyOf(failed);
     }
 
-    /** Notes that list no single file as copied or failed. */
-    public CopyNotes(String host, String folder, Instant from, Instant to, Kafka kafka, boolean logBeforeQuorumState,
-        SortedMap<String, Long> before, SortedMap<String, Long> after) {
-        this(host, folder, from, to, kafka, logBeforeQuorumState, before, after, List.of(), List.of());
-    }
-
     /** Own names of the files and folders that the node had, and that a copy lacks in whole or in part; sorted. */
     public List<String> lacking(LogDirectory copy) {
         Map<String, Long> here = new HashMap<>();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.identity.ServerSettings.Form;
 
 /**
  * Reads the small text files of a log directory. Each reader accepts and refuses exactly what Kafka 4.4 does, and returns the
@@ -72,7 +73,8 @@ public final class IdentityFiles {
     public static FileReading<ServerSettings> settings(CapturedFile file) {
         List<FileReading<ServerSettings>> nodes = settingsOfNodes(List.of(file));
         if (nodes.isEmpty()) {
-            return SmallFile.read(file, new byte[0], nothing -> new ServerSettings(Collections.emptySortedMap()));
+            return SmallFile.read(file, new byte[0], nothing -> new ServerSettings(Collections.emptySortedMap(), Form.FILE,
+                Collections.emptySortedMap(), Optional.empty()));
         }
         return nodes.size() == 1 ? nodes.get(0) : SettingsReadings.refused(file, "the settings of several nodes");
     }

@@ -45,21 +45,6 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
         this(values, form, overriddenIn, launch, ComparableSettings.NONE);
     }
 
-    /** Settings that belong to no container. */
-    public ServerSettings(SortedMap<String, String> values, Form form, SortedMap<String, String> overriddenIn) {
-        this(values, form, overriddenIn, Optional.empty());
-    }
-
-    /** The settings of a single source. */
-    public ServerSettings(SortedMap<String, String> values, Form form) {
-        this(values, form, Collections.emptySortedMap());
-    }
-
-    /** The settings of a whole file. */
-    public ServerSettings(SortedMap<String, String> values) {
-        this(values, Form.FILE);
-    }
-
     /** Where the settings come from, which decides what a missing key means. */
     public enum Form {
         /** A whole properties file. */

@@ -53,11 +53,6 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
             Optional.empty());
     }
 
-    /** The folders as a start after a power loss leaves them: one with a hole ends there. */
-    public List<PartitionFolder> foldersAfterCrash() {
-        return CrashedFolders.of(this, Map.of()).folders();
-    }
-
     /** Lists the directory again, since a folder with a metadata log in it counts as a copy of its own. */
     private static List<String> misnamed(Disk disk, List<PartitionFolder> wellNamed) {
         Map<Path, CapturedFile> seen = new HashMap<>();

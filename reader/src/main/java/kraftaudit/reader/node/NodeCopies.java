@@ -27,10 +27,6 @@ import kraftaudit.reader.settings.Site;
  * @param notOwn the names of files that are probably not what a node runs with, such as Kafka's example
  */
 public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>> loose, List<String> notOwn) {
-    public NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>> loose) {
-        this(nodes, loose, List.of());
-    }
-
     /** @param others the files outside the scanned directories */
     public static NodeCopies of(List<DirectoryScan> scans, List<CapturedFile> others) {
         List<Disk> disks = new ArrayList<>();

@@ -40,11 +40,6 @@ public record OffsetCheckpoints(SortedMap<String, FileReading<Map<String, Long>>
         return offset(OF_CLEANER, partition).orElse(0);
     }
 
-    /** Whether the cleaner's file was copied and can be read. */
-    public boolean showsCleaning() {
-        return files.containsKey(OF_CLEANER) && files.get(OF_CLEANER).value().isPresent();
-    }
-
     private OptionalLong offset(String file, String partition) {
         Long offset = files.containsKey(file) ? files.get(file).value().orElse(Map.of()).get(partition) : null;
         return offset == null || offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);

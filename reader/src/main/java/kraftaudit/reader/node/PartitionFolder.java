@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.reader.capture.CapturedFile;
-import kraftaudit.reader.capture.FileKind;
-import kraftaudit.reader.folder.SegmentHeaders;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.LeaderEpochs;
 
@@ -21,33 +19,14 @@ import kraftaudit.reader.identity.LeaderEpochs;
 public record PartitionFolder(CapturedFile file, FolderName name, Optional<DirectoryId> topicId,
     List<LeaderEpochs.Start> epochs, List<Long> segments, Extent log, OptionalLong highWatermark, List<Flaw> flaws,
     Optional<Tail> tail) {
-
     public PartitionFolder {
         epochs = List.copyOf(epochs);
         segments = List.copyOf(segments);
         flaws = List.copyOf(flaws);
     }
 
-    /** A folder whose last segment is not known. */
-    public PartitionFolder(CapturedFile file, FolderName name, Optional<DirectoryId> topicId, List<LeaderEpochs.Start> epochs,
-        List<Long> segments, Extent log, OptionalLong highWatermark, List<Flaw> flaws) {
-        this(file, name, topicId, epochs, segments, log, highWatermark, flaws, Optional.empty());
-    }
-
     /** A segment by its base offset, and its length in bytes. */
     public record Tail(long base, long length) {
-        public String name() {
-            return SegmentHeaders.name(base, ".log");
-        }
-    }
-
-    /** The length of all segments; empty if only the listing of {@code collect} is here and there are several. */
-    public OptionalLong bytes() {
-        if (file.kind() == FileKind.PARTITION_LISTING) {
-            return segments.size() > 1 ? OptionalLong.empty() : OptionalLong.of(tail.map(Tail::length).orElse(0L));
-        }
-        return OptionalLong.of(segments.stream()
-            .mapToLong(base -> SegmentHeaders.file(file.path(), base).toFile().length()).sum());
     }
 
     /**

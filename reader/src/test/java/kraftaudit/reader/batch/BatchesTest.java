@@ -118,7 +118,8 @@ class BatchesTest {
 
     private Scan scan(byte[] segment) throws Exception {
         Path node = LOG.node("id", 1, 1).segment(0, segment).write(folder.resolve("node1"));
-        return Reader.read(CaptureFinder.find(List.of(node)), Scans.SCHEMAS, Scans.PROFILE, 1).get(0).segments().get(0);
+        return Reader.read(CaptureFinder.find(List.of(node)), Scans.SCHEMAS, Scans.PROFILE, 1, Optional.empty(), Optional.empty())
+            .get(0).segments().get(0);
     }
 
     private static List<Batch> batches(Scan scan, long from, long to) throws IOException {

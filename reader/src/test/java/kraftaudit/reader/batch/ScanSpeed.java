@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import kraftaudit.reader.capture.CapturedFile;
@@ -43,7 +44,7 @@ public final class ScanSpeed {
             mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
         }
         CapturedFile captured = new CapturedFile(file, "log", FileKind.SEGMENT, mapped.limit(), "");
-        LogScan scanner = new LogScan(Scans.SCHEMAS, Scans.PROFILE);
+        LogScan scanner = new LogScan(Scans.SCHEMAS, Scans.PROFILE, Optional.empty(), Optional.empty());
         double[] bare = new double[ROUNDS];
         double[] scan = new double[ROUNDS];
         for (int i = 0; i < ROUNDS; i++) {

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -26,8 +27,8 @@ public final class Scans {
     static final Profile DRAFT = profile("kip-1262-draft", 29, 33);
     public static final Schemas SCHEMAS = Schemas.builtIn();
 
-    private static final LogScan SCANNER = new LogScan(SCHEMAS, PROFILE);
-    private static final LogScan DRAFT_SCANNER = new LogScan(SCHEMAS, DRAFT);
+    private static final LogScan SCANNER = new LogScan(SCHEMAS, PROFILE, Optional.empty(), Optional.empty());
+    private static final LogScan DRAFT_SCANNER = new LogScan(SCHEMAS, DRAFT, Optional.empty(), Optional.empty());
 
     private Scans() {
     }

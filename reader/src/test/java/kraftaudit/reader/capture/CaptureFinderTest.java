@@ -341,7 +341,7 @@ class CaptureFinderTest {
     void namesOnDiskMayBeShownOtherwise() throws Exception {
         make("unpacked/n%2541/" + LOG + SEGMENT);
         CaptureFinder.Given archive = new CaptureFinder.Given(root.resolve("unpacked"), Path.of("x/copies.zip"),
-            name -> name.replace("%25", "%"));
+            name -> name.replace("%25", "%"), Unpacker.NONE);
         Capture capture = CaptureFinder.findGiven(List.of(archive));
         assertEquals(List.of("n%41"), labels(capture));
         make("node1/" + LOG + SEGMENT);

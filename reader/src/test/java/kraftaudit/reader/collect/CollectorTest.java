@@ -201,7 +201,8 @@ class CollectorTest {
     void refusesASecondWriterAndAFolderInsideALogDirectory() throws Exception {
         Path data = node(LOG).write(folder.resolve("data"));
         Path link = Files.createSymbolicLink(folder.resolve("link"), data);
-        assertThrows(Collector.Refused.class, () -> new Collector(link.resolve("a/b"), List.of(data), Optional.empty()));
+        assertThrows(Collector.Refused.class, () -> new Collector(link.resolve("a/b"), List.of(data), Optional.empty(),
+            Optional.empty()));
         assertFalse(Files.exists(data.resolve("a")));
         try (Collector first = open(Optional.empty())) {
             assertThrows(Collector.Refused.class, () -> open(Optional.empty()));
@@ -216,7 +217,7 @@ class CollectorTest {
     }
 
     private Collector open(Optional<Path> logs) throws Exception {
-        return new Collector(folder.resolve("into"), List.of(folder.resolve("data")), logs);
+        return new Collector(folder.resolve("into"), List.of(folder.resolve("data")), logs, Optional.empty());
     }
 
     private List<Kind> collect(NodeDirectory node) throws Exception {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.replay.Branch;
@@ -81,19 +80,6 @@ public final class ClusterWalk {
         fold.advance(Long.MAX_VALUE, listener);
         listener.decided();
         return new Result(fold.state(), fold.last(), walk.coverage(LogPieces.of(history, branch)), results, fold.unreplayable());
-    }
-
-    /**
-     * @param progress gets about the offset that was reached, now and then
-     * @deprecated use {@link StateFold#reportTo}
-     */
-    @Deprecated
-    public static Result along(CaptureHistory history, Branch branch, StateFold fold, List<Observer> observers,
-        Predicate<CheckpointFacts> compared, LongConsumer progress) throws IOException {
-        long start = branch.held().startOffset();
-        fold.reportTo(percent -> progress.accept(start + (long) ((branch.held().endOffset() - start) / 100.0 * percent)),
-            Long.MAX_VALUE);
-        return along(history, branch, fold, observers, compared);
     }
 
     private Coverage coverage(List<LogPieces.Piece> log) {

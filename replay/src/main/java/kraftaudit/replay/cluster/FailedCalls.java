@@ -9,11 +9,6 @@ package kraftaudit.replay.cluster;
  * @param answers  how many of the timeouts came soon after the peer had answered a request for its vote
  */
 public record FailedCalls(int peer, Purpose purpose, boolean timedOut, LogTime first, LogTime last, LogLine line, int answers) {
-    /** Calls between which the peer is not known to have answered. */
-    public FailedCalls(int peer, Purpose purpose, boolean timedOut, LogTime first, LogTime last, LogLine line) {
-        this(peer, purpose, timedOut, first, last, line, 0);
-    }
-
     /** What a node calls another one for. */
     public enum Purpose {
         /** Votes, and fetches of the metadata log. */

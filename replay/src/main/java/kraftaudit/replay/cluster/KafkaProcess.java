@@ -26,17 +26,4 @@ public record KafkaProcess(boolean startSeen, LogTime first, LogLine line, LogTi
         incarnations = List.copyOf(incarnations);
         reported = List.copyOf(reported);
     }
-
-    /** A process without its events. */
-    public KafkaProcess(boolean startSeen, LogTime first, LogLine line, LogTime last, Optional<LogTime> ready,
-            Optional<String> release, List<String> incarnations, Optional<ServerSettings> settings, Optional<Ending> ending,
-            Optional<Startup> startup) {
-        this(startSeen, first, line, last, ready, release, incarnations, settings, ending, startup, List.of());
-    }
-
-    /** A process that does not say how far its start got. */
-    public KafkaProcess(boolean startSeen, LogTime first, LogLine line, LogTime last, Optional<LogTime> ready,
-        Optional<String> release, List<String> incarnations, Optional<ServerSettings> settings, Optional<Ending> ending) {
-        this(startSeen, first, line, last, ready, release, incarnations, settings, ending, Optional.empty());
-    }
 }

@@ -40,18 +40,6 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
         this(nodeId, clusterId, files, zoneSource, offsets, processes, events, failedCalls, raftLines, Optional.empty());
     }
 
-    /** A log without lines of the Raft client. */
-    public NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
-        List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls) {
-        this(nodeId, clusterId, files, zoneSource, offsets, processes, events, failedCalls, List.of());
-    }
-
-    /** A log without failed calls. */
-    public NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
-        List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events) {
-        this(nodeId, clusterId, files, zoneSource, offsets, processes, events, List.of());
-    }
-
     /** What shows the time zone of a node's lines. */
     public enum ZoneSource {
         /** The lines, or their wrappers, name it. */
@@ -112,11 +100,6 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
     /** The settings of the last process that printed them. */
     public Optional<ServerSettings> settings() {
         return processes.stream().flatMap(process -> process.settings().stream()).reduce((earlier, later) -> later);
-    }
-
-    /** The process that registered under an incarnation id. */
-    public Optional<KafkaProcess> process(String incarnation) {
-        return processes.stream().filter(process -> process.incarnations().contains(incarnation)).findFirst();
     }
 
     /** The time of its last line. */

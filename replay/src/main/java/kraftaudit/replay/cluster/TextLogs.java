@@ -6,7 +6,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
-import kraftaudit.replay.CaptureHistory;
 
 /**
  * What all text logs of a capture say.
@@ -67,18 +66,8 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
             : new TextLogs(nodes.stream().filter(node -> node.files().stream().noneMatch(shortened::contains)).toList(), files);
     }
 
-    /** The logs that name the id of a cluster. */
-    public List<NodeLog> of(CaptureHistory cluster) {
-        return nodes.stream().filter(node -> node.clusterId().filter(cluster.clusterIds()::contains).isPresent()).toList();
-    }
-
     /** The logs that name a node id, of whichever cluster. */
     public List<NodeLog> ofNode(int nodeId) {
         return nodes.stream().filter(node -> node.nodeId().equals(OptionalInt.of(nodeId))).toList();
-    }
-
-    /** The log of one node, if it names the id of the cluster. */
-    public Optional<NodeLog> of(CaptureHistory cluster, int nodeId) {
-        return of(cluster).stream().filter(node -> node.nodeId().equals(OptionalInt.of(nodeId))).findFirst();
     }
 }

@@ -55,16 +55,4 @@ public record CopyHistory(CopyId id, DirectoryScan scan, HeldOffsets held, List<
     public int hashCode() {
         return id.hashCode();
     }
-
-    /** @deprecated use {@link #held()} */
-    @Deprecated
-    public HeldOffsets line() {
-        return held();
-    }
-
-    /** @deprecated use {@link #id()} */
-    @Deprecated
-    public CopyId replica() {
-        return id();
-    }
 }

@@ -36,11 +36,6 @@ public record Health(List<Episode> episodes, List<BrokerPhase> brokers, List<Cou
         public BrokerPhase {
             directories = List.copyOf(directories);
         }
-
-        /** A phase with unknown log directories. */
-        public BrokerPhase(int broker, Broker.Phase phase, Origin from) {
-            this(broker, phase, from, List.of());
-        }
     }
 
     /** The partitions in trouble from a record on. One without a leader is not also below min ISR. */

@@ -29,11 +29,6 @@ public final class HealthObserver implements Observer {
     private final PartitionHealth partitions;
     private boolean hasPartitions;
 
-    /** @param minIsrOfFile {@code min.insync.replicas} in the server.properties of a broker, where the capture has it */
-    public HealthObserver(IntFunction<OptionalInt> minIsrOfFile) {
-        this(minIsrOfFile, Map.of());
-    }
-
     /** @param uncappedUntil for each broker that ran a release before 3.7, the offset up to which it did */
     public HealthObserver(IntFunction<OptionalInt> minIsrOfFile, Map<Integer, Long> uncappedUntil) {
         minIsr = new MinIsr(minIsrOfFile, uncappedUntil);

@@ -37,18 +37,6 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
         absences = List.copyOf(absences);
     }
 
-    /** An incident that does not say why its nodes were away. */
-    public Incident(Type type, List<Episode> episodes, Origin until, boolean lasts, Status status, Reach offline,
-                    Reach belowMinIsr, Reach unclean, List<Integer> alreadyDown, List<Change> before, List<Change> lost) {
-        this(type, episodes, until, lasts, status, offline, belowMinIsr, unclean, alreadyDown, before, lost, List.of());
-    }
-
-    /** An incident that names no lost change. */
-    public Incident(Type type, List<Episode> episodes, Origin until, boolean lasts, Status status, Reach offline,
-        Reach belowMinIsr, Reach unclean, List<Integer> alreadyDown, List<Change> before) {
-        this(type, episodes, until, lasts, status, offline, belowMinIsr, unclean, alreadyDown, before, List.of());
-    }
-
     /** The worst or most telling thing about it. */
     public enum Type {
         SPLIT, UNCLEAN_ELECTION, LOG_DIRECTORY_FAILED, BROKER_FLAPPING, PARTITIONS_OFFLINE, BELOW_MIN_ISR, LOST_CHANGES,

@@ -15,11 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.Journal;
-import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
@@ -67,25 +64,6 @@ public final class Incidents {
         this.intent = intent;
         this.end = end;
         this.facts = facts;
-    }
-
-    /**
-     * The incidents, worst first, and then the routine in the order of the log.
-     *
-     * @param quorum  see {@link QuorumHealth}
-     * @param changes see {@link Journal#changes}
-     * @param end     the end of the log
-     */
-    public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes,
-        Origin end) {
-        return of(history, health, quorum, changes, end, TextLogs.NONE);
-    }
-
-    /** The same, with what the text logs of the cluster's nodes say about them. */
-    public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
-                                    TextLogs logs) {
-        return of(history, health, quorum, changes, end, Absences.of(history, logs, Standings.retirements(history, logs),
-            Standings.renewals(history, logs)));
     }
 
     /** The same, for a caller that has already examined the text logs. */

@@ -63,14 +63,6 @@ public final class QuorumHealth {
         this.leaders = main.state().events().only(Event.LeaderChange.class).toList();
     }
 
-    /**
-     * @param changes  of the main branch, see {@link Journal#changes}
-     * @param branches what each other branch changed after its fork
-     */
-    public static List<Episode> of(CaptureHistory history, Health health, List<Change> changes, Map<Branch, Journal> branches) {
-        return of(history, health, changes, branches, TextLogs.NONE);
-    }
-
     /** The same, with what the text logs of the cluster's nodes say about the stops of leaders. */
     public static List<Episode> of(CaptureHistory history, Health health, List<Change> changes, Map<Branch, Journal> branches,
                                    TextLogs logs) {
@@ -81,15 +73,6 @@ public final class QuorumHealth {
             changes.forEach(quorum::change);
             quorum.storms(logs);
             quorum.voters(health);
-        }
-        return quorum.episodes;
-    }
-
-    /** Only the episodes in which the quorum had no leader. These need no walk over the log. */
-    public static List<Episode> withoutLeader(CaptureHistory history) {
-        QuorumHealth quorum = new QuorumHealth(history);
-        if (!quorum.log.isEmpty()) {
-            quorum.silences();
         }
         return quorum.episodes;
     }

@@ -49,11 +49,6 @@ public final class NodeLogs {
         }
     }
 
-    /** Joins files that came without log directories. */
-    public static TextLogs of(List<ScannedFile> files, LogZones zones) {
-        return of(files, zones, new RecordedTimes(List.of()), NodeFolders.NONE);
-    }
-
     /** Joins the files. */
     public static TextLogs of(List<ScannedFile> scanned, LogZones zones, RecordedTimes records, NodeFolders folders) {
         List<ScannedFile> files = Quotations.setAside(scanned, folders);

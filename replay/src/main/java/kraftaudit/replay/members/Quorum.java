@@ -129,11 +129,6 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
             || voter.has(Trait.NO_ROLE);
     }
 
-    /** How many more voters are shown to be dispensable. Negative if no majority is shown to work. */
-    public int tolerated() {
-        return working().size() - majorityOf(voters);
-    }
-
     /** The same if every voter works of which the files show nothing. */
     public int toleratedAtBest() {
         return voters.size() - missing().size() - majorityOf(voters);

@@ -68,10 +68,6 @@ public final class Absences {
         wrongAddresses = List.copyOf(WrongAddress.of(logs, contacts));
     }
 
-    public static Absences of(CaptureHistory history, TextLogs logs, Map<Integer, Long> retired, Map<Integer, Long> renewed) {
-        return of(history, logs, retired, renewed, List.of());
-    }
-
     /** @param undone the times whose records a restore has taken back */
     public static Absences of(CaptureHistory history, TextLogs logs, Map<Integer, Long> retired, Map<Integer, Long> renewed,
         List<Interval> undone) {

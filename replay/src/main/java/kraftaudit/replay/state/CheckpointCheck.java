@@ -51,10 +51,6 @@ public final class CheckpointCheck implements Change.Listener {
      */
     public record Result(CheckpointComparison withLog, CheckpointComparison withBase, Optional<CheckpointFacts> base,
         Optional<CheckpointFacts> earlier) {
-        /** For differences that the log decides. */
-        public Result(CheckpointComparison withLog, CheckpointComparison withBase, Optional<CheckpointFacts> base) {
-            this(withLog, withBase, base, Optional.empty());
-        }
     }
 
     public CheckpointCheck(StateFold fold) {

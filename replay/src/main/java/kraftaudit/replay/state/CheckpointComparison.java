@@ -36,7 +36,7 @@ public record CheckpointComparison(CheckpointFacts checkpoint, boolean partition
     public static List<CheckpointComparison> of(CaptureHistory history, Schemas schemas, Profile profile) throws IOException {
         List<CheckpointComparison> found = new ArrayList<>();
         for (Branch main : history.main().stream().toList()) {
-            try (StateFold fold = new StateFold(history, main, schemas, profile)) {
+            try (StateFold fold = new StateFold(history, main, schemas, profile, true)) {
                 CheckpointCheck check = new CheckpointCheck(fold);
                 for (CheckpointFacts checkpoint : fold.checkpoints()) {
                     fold.advance(checkpoint.id().endOffset(), check);

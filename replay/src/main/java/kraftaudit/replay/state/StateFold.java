@@ -57,11 +57,6 @@ public final class StateFold implements AutoCloseable {
     private Batches open;
     private LogPieces.Piece openFor;
 
-    /** Starts at the beginning of the branch, with no record applied. */
-    public StateFold(CaptureHistory history, Branch branch, Schemas schemas, Profile profile) {
-        this(history, branch, schemas, profile, true);
-    }
-
     /** @param partitions whether the state has partitions, which take most of the time to read */
     public StateFold(CaptureHistory history, Branch branch, Schemas schemas, Profile profile, boolean partitions) {
         this.held = branch.held();

@@ -37,7 +37,6 @@ import kraftaudit.written.WrittenLog;
  * quorum of 1, 2 and 3 and S a static one, both with offsets 0 to 9 in epoch 1.
  */
 final class WrittenLineage {
-
     private WrittenLineage() {
     }
 
@@ -74,7 +73,8 @@ final class WrittenLineage {
     }
 
     private static List<DirectoryScan> read(Path folder) throws NothingFound {
-        return Reader.read(CaptureFinder.find(List.of(folder)), Schemas.builtIn(), Replayed.profile(), 1);
+        return Reader.read(CaptureFinder.find(List.of(folder)), Schemas.builtIn(), Replayed.profile(), 1, Optional.empty(),
+            Optional.empty());
     }
 
     static TextLogs textLogs(String lines) {
@@ -94,9 +94,9 @@ final class WrittenLineage {
             boolean starts = words[1].endsWith("start");
             Optional<KafkaProcess> running = starts || processes.isEmpty() ? Optional.empty()
                 : Optional.of(processes.remove(processes.size() - 1));
-            processes.add(new KafkaProcess(running.map(KafkaProcess::startSeen).orElse(starts),
-                running.map(KafkaProcess::first).orElse(time), place, time, Optional.empty(), Optional.empty(), List.of(),
-                Optional.empty(), Optional.empty()));
+            processes.add(new KafkaProcess(running.map(KafkaProcess::startSeen).orElse(starts), running.map(KafkaProcess::first)
+                .orElse(time), place, time, Optional.empty(), Optional.empty(), List.of(), Optional.empty(), Optional.empty(),
+                Optional.empty(), List.of()));
         }
         return new NodeLog(OptionalInt.of(Integer.parseInt(node.split(":")[0].strip())), Optional.of(WrittenCopies.CLUSTER),
             List.of("server.log"), NodeLog.ZoneSource.LINES, List.of(ZoneOffset.UTC), processes, List.of(), List.of(), lines);

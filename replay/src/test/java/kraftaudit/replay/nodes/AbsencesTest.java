@@ -19,7 +19,9 @@ import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lives.LogScanner;
+import kraftaudit.replay.lives.NodeFolders;
 import kraftaudit.replay.lives.NodeLogs;
+import kraftaudit.replay.lives.RecordedTimes;
 import kraftaudit.replay.state.Origin;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,7 +108,8 @@ class AbsencesTest {
                 + LINES.get(words[2]).replace("#", words[0]) + " (a.B)\n", String::concat);
         }
         return NodeLogs.of(texts.entrySet().stream().map(text -> LogScanner.scan(text.getKey() + "/server.log",
-            new ByteArrayInputStream(text.getValue().getBytes(StandardCharsets.UTF_8)), 1)).toList(), LogZones.NONE);
+            new ByteArrayInputStream(text.getValue().getBytes(StandardCharsets.UTF_8)), 1)).toList(), LogZones.NONE,
+            new RecordedTimes(List.of()), NodeFolders.NONE);
     }
 
     private static CauseKind cause(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {

@@ -67,7 +67,7 @@ class StateOracleTest {
         int compared = 0;
         int changed = 0;
         KafkaImage kafka = new KafkaImage();
-        try (StateFold fold = new StateFold(history, history.main().orElseThrow(), Schemas.builtIn(), Replayed.profile())) {
+        try (StateFold fold = new StateFold(history, history.main().orElseThrow(), Schemas.builtIn(), Replayed.profile(), true)) {
             for (Path segment : segments) {
                 try (FileRecords records = FileRecords.open(segment.toFile(), false)) {
                     for (RecordBatch batch : records.batches()) {
