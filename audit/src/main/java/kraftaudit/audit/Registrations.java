@@ -16,9 +16,9 @@ import kraftaudit.replay.quorum.evidence.QuorumEvidence;
  *
  * @param all     in the order of their records, including those that were replaced or removed
  * @param current those in force at the end of the log
- * @param whyNot  why the state is not known up to the end of the log; empty if it is
+ * @param isComplete whether the state is known up to the end of the log
  */
-public record Registrations(List<Registration> all, List<Registration> current, String whyNot) {
+public record Registrations(List<Registration> all, List<Registration> current, boolean isComplete) {
     /** Until the end of the log. */
     static final long OPEN = Long.MAX_VALUE;
 
@@ -40,19 +40,9 @@ public record Registrations(List<Registration> all, List<Registration> current, 
      */
     public record Registration(boolean controller, int node, String copy, RecordAt at, boolean logged, long from, long to,
         List<Endpoint> endpoints, Map<String, VersionRange> features) {
-        /** Its record, such as {@code at offset 31}. */
-        public String source() {
-            return logged ? "at offset " + from : "in the checkpoint that ends at " + (from + 1);
-        }
-
         /** Whether it is in force at the end of the log. */
         public boolean current() {
             return to == OPEN;
-        }
-
-        /** Such as {@code controller 9}. */
-        public String subject() {
-            return (controller ? "controller " : "broker ") + node;
         }
 
         Registration until(long offset) {
@@ -69,10 +59,10 @@ public record Registrations(List<Registration> all, List<Registration> current, 
     public static Registrations of(CaptureHistory cluster, Branch branch) {
         Registry registry = Registry.of(cluster, branch).advance(Long.MAX_VALUE);
         if (!registry.isComplete()) {
-            return new Registrations(List.of(), List.of(), "part of the log is missing");
+            return new Registrations(List.of(), List.of(), false);
         }
         List<Registration> all = registry.registrations();
-        return new Registrations(all, all.stream().filter(Registration::current).toList(), "");
+        return new Registrations(all, all.stream().filter(Registration::current).toList(), true);
     }
 
     /** The registrations on the main branch, which the cluster must have. They are found once. */

@@ -18,6 +18,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.answers.DifferenceWords;
 import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
@@ -177,7 +178,7 @@ final class MomentPane extends VBox {
     /** Empty if the sets are equal, or one is unknown. */
     private static String difference(Optional<VoterSet> from, Optional<VoterSet> to) {
         return from.flatMap(before -> to.map(after -> VoterDifference.between(before, after)))
-            .filter(change -> !change.isEmpty()).map(VoterDifference::text).orElse("");
+            .filter(change -> !change.isEmpty()).map(DifferenceWords::text).orElse("");
     }
 
     private Node proofs(QuorumMoment.OnBranch on, long h) {

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.ProvisoWords;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.watermarks.Leader;
@@ -92,7 +93,7 @@ public final class Describe {
             if (then.outside().isEmpty()) {
                 answers.add(describe.byThen(describe.atTime(time, then), time, then.highWatermark().proven()));
             } else if (all.size() == 1) {
-                answers.add(describe.unknown(Standing.NOT_EXAMINED.word() + ": " + then.outside().get().why()));
+                answers.add(describe.unknown(Standing.NOT_EXAMINED.word() + ": " + ProvisoWords.why(then.outside().get())));
             }
         }
         return answers;

@@ -1,12 +1,10 @@
 package kraftaudit.audit.answers;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.lineage.Break;
@@ -35,7 +33,7 @@ public record LastChange(String answer, Optional<Transition> change, String reas
             return new LastChange(logged.map(VoterChangeWords::what).orElse("none"), Optional.empty(),
                 outcome.map(words -> words + "; only the text logs show it").orElse("these copies show no voter change"));
         }
-        String answer = record.map(LastChange::what).filter(words -> !words.isEmpty())
+        String answer = record.map(VoterChangeWords::what).filter(words -> !words.isEmpty())
             .orElseGet(() -> VoterChangeWords.what(copied.get()));
         String reason = record.map(last -> reason(last, copied.get()))
             .orElse("controller.quorum.voters was changed before offset " + copied.get().offset().orElseThrow());
@@ -53,44 +51,6 @@ public record LastChange(String answer, Optional<Transition> change, String reas
             case UNDECIDED, ABORTED -> listed.reason().isEmpty() ? "UNPROVEN " + at + "; nothing here shows that it was committed"
                 : listed.reason() + "; written " + at;
         };
-    }
-
-    /** What a change of the voters does, in a few words; empty for a record that changes nothing, and for kraft.version. */
-    static String what(Transition transition) {
-        return what(transition, "updates ", English::and);
-    }
-
-    /**
-     * @param updates the words before the voters that stay but change
-     * @param names   says what to call some voters
-     */
-    static String what(Transition transition, String updates, Function<List<Integer>, String> names) {
-        if (!(transition.change() instanceof Transition.Voters voters)) {
-            return "";
-        }
-        if (!voters.fixed().isEmpty()) {
-            return "static to dynamic";
-        }
-        return voters.difference().filter(difference -> !voters.formatted() || !difference.isEmpty())
-            .map(difference -> what(difference, updates, names)).orElse("");
-    }
-
-    private static String what(VoterDifference difference, String updates, Function<List<Integer>, String> names) {
-        List<String> parts = new ArrayList<>();
-        part(parts, names, "adds ", difference.added());
-        part(parts, names, "removes ", difference.removed());
-        part(parts, names, "replaces the disk of ", difference.replaced().stream().map(VoterDifference.Change::after).toList());
-        List<Voter> updated = new ArrayList<>(difference.endpoints().stream().map(VoterDifference.Change::after).toList());
-        difference.ranges().stream().map(VoterDifference.Change::after).filter(voter -> !updated.contains(voter))
-            .forEach(updated::add);
-        part(parts, names, updates, updated);
-        return String.join(", ", parts);
-    }
-
-    private static void part(List<String> parts, Function<List<Integer>, String> names, String what, List<Voter> voters) {
-        if (!voters.isEmpty()) {
-            parts.add(what + names.apply(voters.stream().map(Voter::id).toList()));
-        }
     }
 
     /** Whether it is known that the change was committed or lost. */

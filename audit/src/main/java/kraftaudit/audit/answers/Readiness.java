@@ -8,10 +8,11 @@ import kraftaudit.audit.Lookalikes;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.quorum.rows.CheckedLog;
 import kraftaudit.audit.quorum.rows.ClusterIdNow;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
-import kraftaudit.audit.quorum.rows.CheckedLog;
 import kraftaudit.audit.start.UpgradeChecks;
+import kraftaudit.audit.words.RegistrationWords;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.replay.copy.LogState;
 
@@ -108,7 +109,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
         }).toList();
         if (!behind.isEmpty()) {
             obstacles.add(behind.size() == nodes.size() ? "no node supports " + first
-                : English.and(behind.stream().map(Registrations.Registration::subject).toList())
+                : English.and(behind.stream().map(RegistrationWords::subject).toList())
                     + (behind.size() == 1 ? " does" : " do") + " not support " + first);
         }
         obstacles.addAll(UpgradeChecks.ofClusterId(analysis.cluster()));

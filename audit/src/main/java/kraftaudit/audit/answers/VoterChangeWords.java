@@ -1,13 +1,16 @@
 package kraftaudit.audit.answers;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import kraftaudit.audit.English;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.watermarks.Leader;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.members.Ids;
@@ -28,7 +31,7 @@ public final class VoterChangeWords {
         if (change.kind() == Reconfiguration.Kind.TO_DYNAMIC) {
             return "turns the static quorum into a dynamic one";
         }
-        String recorded = LastChange.what(record, "updates the details (address or kraft.version range) of ",
+        String recorded = what(record, "updates the details (address or kraft.version range) of ",
             ids -> Names.nodes("controller", ids));
         return recorded.isEmpty() ? what(change) : recorded;
     }
@@ -74,5 +77,43 @@ public final class VoterChangeWords {
     /** A whole sentence about a lost change. The reason is a clause. */
     public static String lostBecause(Transition change, String reason) {
         return subject(change) + " was lost: " + reason + ".";
+    }
+
+    /** What a change of the voters does, in a few words; empty for a record that changes nothing, and for kraft.version. */
+    static String what(Transition transition) {
+        return what(transition, "updates ", English::and);
+    }
+
+    /**
+     * @param updates the words before the voters that stay but change
+     * @param names   says what to call some voters
+     */
+    static String what(Transition transition, String updates, Function<List<Integer>, String> names) {
+        if (!(transition.change() instanceof Transition.Voters voters)) {
+            return "";
+        }
+        if (!voters.fixed().isEmpty()) {
+            return "static to dynamic";
+        }
+        return voters.difference().filter(difference -> !voters.formatted() || !difference.isEmpty())
+            .map(difference -> what(difference, updates, names)).orElse("");
+    }
+
+    private static String what(VoterDifference difference, String updates, Function<List<Integer>, String> names) {
+        List<String> parts = new ArrayList<>();
+        part(parts, names, "adds ", difference.added());
+        part(parts, names, "removes ", difference.removed());
+        part(parts, names, "replaces the disk of ", difference.replaced().stream().map(VoterDifference.Change::after).toList());
+        List<Voter> updated = new ArrayList<>(difference.endpoints().stream().map(VoterDifference.Change::after).toList());
+        difference.ranges().stream().map(VoterDifference.Change::after).filter(voter -> !updated.contains(voter))
+            .forEach(updated::add);
+        part(parts, names, updates, updated);
+        return String.join(", ", parts);
+    }
+
+    private static void part(List<String> parts, Function<List<Integer>, String> names, String what, List<Voter> voters) {
+        if (!voters.isEmpty()) {
+            parts.add(what + names.apply(voters.stream().map(Voter::id).toList()));
+        }
     }
 }

@@ -4,10 +4,11 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.stalls.SignWords;
+import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.audit.words.TimeWords;
 
 /** A clause for each {@link Proviso}. */
-final class ProvisoWords {
+public final class ProvisoWords {
     private ProvisoWords() {
     }
 
@@ -17,7 +18,7 @@ final class ProvisoWords {
         } else if (proviso instanceof Proviso.AsOf last) {
             return "as of " + TimeWords.second(last.time()) + ", because no majority of the voters has a current copy";
         } else if (proviso instanceof Proviso.NoRecords none) {
-            return none.where().why();
+            return why(none.where());
         } else if (proviso instanceof Proviso.NotNamed unnamed) {
             return unnamed.span().why().isEmpty() ? "these files do not name them" : unnamed.span().why();
         } else if (proviso instanceof Proviso.LastWritten last) {
@@ -62,5 +63,15 @@ final class ProvisoWords {
         }
         return "undecided because of " + event + "; the copies have "
             + either.voters().stream().map(English::list).collect(Collectors.joining(" or "));
+    }
+
+    /** A clause. */
+    public static String why(Outside where) {
+        return "that time is " + switch (where) {
+            case BEFORE -> "before the oldest copied record";
+            case GAP -> "in a part of the log that no copy holds";
+            case UNDONE -> "in a part of the log that a restore undid, and that no copy holds";
+            case AFTER -> "after the newest copied record";
+        };
     }
 }

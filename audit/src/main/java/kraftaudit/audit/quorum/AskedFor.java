@@ -102,6 +102,6 @@ public record AskedFor(OptionalLong highWatermark, List<QuorumAnswer> then) {
             return Standing.NOT_EXAMINED;
         }
         boolean isChanging = thenOn(answer.branch()).filter(own -> own.certainty() == Certainty.CHANGING).isPresent();
-        return isChanging ? Standing.CHANGING : answer.standing();
+        return isChanging ? Standing.CHANGING : Standing.of(answer);
     }
 }

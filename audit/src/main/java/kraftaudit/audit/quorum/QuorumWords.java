@@ -117,7 +117,7 @@ public final class QuorumWords {
 
     /** Whether the voters can no longer be lost, although no file shows that the high watermark got this far. */
     public static boolean isFinalButNotReached(VoterAnswer answer) {
-        return answer.isOnlyDurable() && answer.standing() == Standing.COMMITTED;
+        return answer.isOnlyDurable() && Standing.of(answer) == Standing.COMMITTED;
     }
 
     /** The record or file that names the voters of an answer, and the kind of its proof. */

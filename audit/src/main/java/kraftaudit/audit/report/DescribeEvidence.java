@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.answers.Description;
+import kraftaudit.audit.answers.DifferenceWords;
 import kraftaudit.audit.answers.NodeState;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.moment.AnswerWords;
@@ -60,7 +61,8 @@ final class DescribeEvidence {
     }
 
     private static String inProgress(Description answer) {
-        return answer.pendingDifference().filter(d -> !d.isEmpty()).map(d -> " A change was in progress: " + d.text() + ".")
+        return answer.pendingDifference().filter(d -> !d.isEmpty()).map(d -> " A change was in progress: "
+            + DifferenceWords.text(d) + ".")
             .orElse("");
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.BranchName;
+import kraftaudit.audit.answers.DifferenceWords;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.StoppedAnswer;
@@ -145,7 +146,7 @@ public final class VoterChangesText {
         Transition.Voters voters = (Transition.Voters) change;
         String set = "voters " + Words.ids(voters.after());
         if (voters.difference().isPresent()) {
-            String difference = voters.difference().get().text();
+            String difference = DifferenceWords.text(voters.difference().get());
             return set + ": " + (!voters.formatted() ? difference : voters.difference().get().isEmpty()
                 ? "the first recorded set, as formatted"
                 : "the first recorded set, compared with the formatted one: " + difference);

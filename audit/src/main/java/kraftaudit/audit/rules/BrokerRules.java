@@ -15,6 +15,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.words.RegistrationWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.copy.LogState;
 
@@ -76,7 +77,7 @@ final class BrokerRules {
         if ((now.isEmpty() || now.get().epoch() != said.epoch())
             && reported.add(new Wrong(said.broker(), said.epoch(), now.map(one -> one.registration().from()).orElse(-1L)))) {
             verdict.brokenBy(List.of(said.broker()), Where.event(sourced), "broker " + said.broker(),
-                now.map(one -> "broker epoch " + one.epoch() + ", registered " + one.registration().source())
+                now.map(one -> "broker epoch " + one.epoch() + ", registered " + RegistrationWords.source(one.registration()))
                     .orElse("a registration of the broker"),
                 said.record() + " with broker epoch " + said.epoch() + (now.isEmpty() ? ", but the broker is not registered" : "")
                 + "; its checksum is correct, so it was written like this and is not damaged");

@@ -52,7 +52,7 @@ final class FailedRegistrations {
 
     private static boolean isUnregisteredVoter(int id, ClusterInput input) {
         return Nodes.of(input.analysis()).quorum().voters().contains(id)
-            && input.registrations().filter(known -> known.whyNot().isEmpty()
+            && input.registrations().filter(known -> known.isComplete()
                 && known.all().stream().noneMatch(one -> one.controller() && one.node() == id)).isPresent();
     }
 

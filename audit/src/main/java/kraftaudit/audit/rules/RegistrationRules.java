@@ -27,6 +27,7 @@ import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.RegistrationWords;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.event.Voter;
@@ -62,11 +63,11 @@ final class RegistrationRules {
     private static void atEnd(ClusterInput input, Verdict verdict, String unknown, Consumer<AtEnd> check) {
         input.cluster().main().ifPresent(branch -> {
             Registrations registrations = input.registrations().orElseThrow();
-            if (registrations.whyNot().isEmpty()) {
+            if (registrations.isComplete()) {
                 check.accept(new AtEnd(branch, registrations,
                     branch.state().voters().at(Math.max(branch.held().endOffset(), branch.knownEnd()))));
             } else {
-                verdict.undecided(unknown + ", as " + registrations.whyNot());
+                verdict.undecided(unknown + ", as part of the log is missing");
             }
         });
     }
@@ -102,8 +103,8 @@ final class RegistrationRules {
             VersionRange range = controller.features().get(LogState.METADATA_VERSION);
             String holds = range == null ? "" : "; it supports metadata.version up to " + range.max()
                 + ", so an upgrade beyond that has to wait for it";
-            verdict.broken(Where.of(controller), controller.subject(), "",
-                "is registered " + controller.source() + " but is not a voter" + holds);
+            verdict.broken(Where.of(controller), RegistrationWords.subject(controller), "",
+                "is registered " + RegistrationWords.source(controller) + " but is not a voter" + holds);
         }
     }
 
@@ -129,7 +130,8 @@ final class RegistrationRules {
                         verdict.broken(NOTE, Where.of(registered), "voter " + voter.id(),
                             voter.endpoints().stream().map(Endpoint::toString)
                             .collect(Collectors.joining(", ")) + ", as in the voters of offset " + end.voters().record().offset(),
-                            "registered " + registered.source() + " with " + String.join(", ", differences), looks);
+                            "registered " + RegistrationWords.source(registered) + " with " + String.join(", ", differences),
+                            looks);
                     }
                 });
             }
@@ -175,9 +177,10 @@ final class RegistrationRules {
                 }
                 levels.forEach((feature, inForce) -> Optional.ofNullable(node.features().get(feature))
                     .flatMap(range -> inForce.unsupported(node, range))
-                    .ifPresent(level -> verdict.brokenBy(List.of(node.node()), Where.of(node), node.subject(),
+                    .ifPresent(level -> verdict.brokenBy(List.of(node.node()), Where.of(node), RegistrationWords.subject(node),
                     "support of " + feature + " " + level.value().orElseThrow()
-                        + ", in force from offset " + level.offset() + " on", "registered " + node.source() + " with support of "
+                        + ", in force from offset " + level.offset() + " on", "registered " + RegistrationWords.source(node)
+                        + " with support of "
                         + node.features().get(feature).min() + " to " + node.features().get(feature).max())));
             }
             blockers(verdict, end);
@@ -227,10 +230,11 @@ final class RegistrationRules {
             int max = node.features().get(LogState.METADATA_VERSION).max();
             boolean below = end.level().filter(level -> level > max).isPresent();
             if (max < highest && !below) {
-                verdict.broken(NOTE, Where.of(node), node.subject(), "",
-                    "registered " + node.source() + ", it supports metadata.version " + max
+                verdict.broken(NOTE, Where.of(node), RegistrationWords.subject(node), "",
+                    "registered " + RegistrationWords.source(node) + ", it supports metadata.version " + max
                     + " at most, others up to " + highest + ": it prevents an upgrade",
-                    List.of(Assessment.worthALook(VersionRange.class, max, node.node(), IncidentWords.sentence(node.subject()
+                    List.of(Assessment.worthALook(VersionRange.class, max, node.node(),
+                    IncidentWords.sentence(RegistrationWords.subject(node)
                         + " last registered with an older Kafka release than other nodes"))
                         .because("That is normal during a rolling upgrade. Until it ends, metadata.version cannot be raised "
                             + "to the new release.")));

@@ -22,6 +22,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.DifferenceWords;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
@@ -103,7 +104,7 @@ final class VoterChangeRules {
             VoterChange what = change.from().changeTo(change.to());
             if (what.steps() > 1) {
                 verdict.broken(change.where(), change.subject(), "one voter at a time",
-                    what.steps() + " at once: " + VoterDifference.between(change.from(), change.to()).text());
+                    what.steps() + " at once: " + DifferenceWords.text(VoterDifference.between(change.from(), change.to())));
             }
         }
     }
@@ -160,7 +161,7 @@ final class VoterChangeRules {
     }
 
     private static String lost(Transition.Voters voters, Transition transition) {
-        String what = voters.difference().map(VoterDifference::text).orElse("voters " + VoterSets.ids(voters.after()));
+        String what = voters.difference().map(DifferenceWords::text).orElse("voters " + VoterSets.ids(voters.after()));
         Optional<Proof> proof = transition.proofs().stream().findFirst();
         String to = proof.map(p -> "; lost to " + (p.epoch().isPresent() ? "epoch " + p.epoch().getAsInt() : "another branch")
             + ", as shown by " + ProofNames.of(p.kind()) + shownAt(p)).orElse("");
@@ -279,7 +280,7 @@ final class VoterChangeRules {
                     if (!change.keepsMembers() || others) {
                         verdict.broken(change.keepsMembers() ? IRREGULAR : VIOLATION, Where.event(batch.first()),
                             "epoch " + batch.leaderChange().get().at().epoch(), "a change of only the entry of leader " + leader,
-                            VoterDifference.between(before.value().get(), after).text());
+                            DifferenceWords.text(VoterDifference.between(before.value().get(), after)));
                     }
                 }
             }

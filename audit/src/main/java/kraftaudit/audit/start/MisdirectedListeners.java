@@ -19,6 +19,7 @@ import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.RegistrationWords;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
@@ -119,7 +120,8 @@ final class MisdirectedListeners {
     private static Optional<Problem> shared(Registrations.Registration broker, Endpoint address, Map<String, Integer> others) {
         return Optional.ofNullable(others.get(KafkaTools.hostAndPort(address)))
             .filter(any -> !ContainerNode.isLoopback(address.host()))
-            .map(controller -> look(broker.node(), broker.subject() + " registered " + address + ", which is also the address "
+            .map(controller -> look(broker.node(), RegistrationWords.subject(broker) + " registered " + address
+            + ", which is also the address "
                 + "of controller " + controller, "Only one listener can answer there, so check advertised.listeners.")
                 .at(Where.of(broker)));
     }

@@ -29,6 +29,7 @@ import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.MigrationWords;
+import kraftaudit.audit.words.RegistrationWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.identity.ServerSettings;
@@ -333,7 +334,7 @@ public final class UpgradeChecks {
             .mapToInt(UpgradeChecks::supported).min().orElse(0);
         for (Registrations.Registration node : controllers) {
             if (!voters.isEmpty() && !voters.contains(node.node()) && supported(node) < level) {
-                blocks(node.subject() + " is not a voter, and its registration allows no metadata.version above "
+                blocks(RegistrationWords.subject(node) + " is not a voter, and its registration allows no metadata.version above "
                     + MetadataVersions.shown(supported(node)), registerAgain(node.node()));
             }
         }

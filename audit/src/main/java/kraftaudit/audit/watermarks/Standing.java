@@ -1,5 +1,7 @@
 package kraftaudit.audit.watermarks;
 
+import kraftaudit.replay.Status;
+
 /** The one word that people see for a row of voters or for a change of them. The glossary explains each. */
 public enum Standing {
     COMMITTED("committed"),
@@ -34,6 +36,15 @@ public enum Standing {
             case AS_STATED -> AS_STATED;
             case NOT_EXAMINED -> NOT_EXAMINED;
         };
+    }
+
+    /** The word in a table, which also has rows for records that were lost or undone. */
+    public static Standing of(VoterAnswer answer) {
+        if (answer.rivalry() == Rivalry.EARLIER_LOG) {
+            return UNDONE;
+        }
+        boolean isLost = answer.below() == Status.LOST || answer.verdict().state() == ChangeVerdict.State.LOST;
+        return isLost && answer.rivalry() != Rivalry.SPLIT ? LOST : of(answer.certainty());
     }
 
     public static Standing of(ChangeVerdict verdict) {

@@ -134,15 +134,6 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
         return isPassed && below == Status.UNPROVEN ? Certainty.COMMITTED : Certainty.UNDECIDED;
     }
 
-    /** The word for it in a table, which also has rows for records that were lost or undone. */
-    public Standing standing() {
-        if (rivalry == Rivalry.EARLIER_LOG) {
-            return Standing.UNDONE;
-        }
-        boolean isLost = below == Status.LOST || verdict.state() == ChangeVerdict.State.LOST;
-        return isLost && rivalry != Rivalry.SPLIT ? Standing.LOST : Standing.of(certainty());
-    }
-
     /** Whether these are static voters, and their election or their leader shows them. */
     public boolean isElected() {
         return span.source() == VoterSource.STATIC && span.voters().isPresent() && !assumed();

@@ -21,16 +21,17 @@ import kraftaudit.audit.Auditing;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.WrittenCapture;
+import kraftaudit.audit.answers.DifferenceWords;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.Control;
@@ -156,7 +157,7 @@ class VoterCasesTest {
         Transition change = Transitions.of(report.clusters().get(0).cluster()).stream().filter(t -> t.offset() == 10).findFirst()
             .orElseThrow();
         assertEquals("endpoint change of voter 2 from CONTROLLER://c2.example:9093 to CONTROLLER://moved.example:9094",
-            ((Transition.Voters) change.change()).difference().orElseThrow().text());
+            DifferenceWords.text(((Transition.Voters) change.change()).difference().orElseThrow()));
         assertTrue(kraftaudit.audit.report.AuditText.render(report, "COPIES", kraftaudit.audit.report.Style.PLAIN)
             .contains("endpoint change"));
     }

@@ -96,14 +96,16 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
 
     /** The word for its voters. */
     public Standing standing() {
-        Standing ofVoters = facts.map(known -> known.voters().standing()).orElse(Standing.NOT_EXAMINED);
+        Standing ofVoters = facts.map(known -> Standing.of(known.voters())).orElse(Standing.NOT_EXAMINED);
         boolean broken = !brokenRules(Family.E).isEmpty() || !brokenRules(Family.V).isEmpty();
         return broken && facts.filter(known -> known.voters().disputed()).isEmpty() ? Standing.FAILS : ofVoters;
     }
 
     /** The result of the cluster id check alone. */
     public ClusterIdCheck.Result clusterIdResult() {
-        ClusterIdCheck.Result was = !brokenRules(Family.M).isEmpty() ? ClusterIdCheck.Result.FAIL : facts.map(Facts::check).orElse(ClusterIdCheck.UNKNOWN).result(); if (was != facts.map(Facts::result).orElse(ClusterIdCheck.Result.UNDECIDED)) { System.err.println("MISMATCH " + was + first + brokenRules); } //TMP
+        ClusterIdCheck.Result was = !brokenRules(Family.M).isEmpty() ? ClusterIdCheck.Result.FAIL : facts.map(Facts::check)
+            .orElse(ClusterIdCheck.UNKNOWN).result(); if (was != facts.map(Facts::result)
+            .orElse(ClusterIdCheck.Result.UNDECIDED)) { System.err.println("MISMATCH " + was + first + brokenRules); } //TMP
         return facts.map(Facts::result).orElse(ClusterIdCheck.Result.UNDECIDED);
     }
 
