@@ -35,16 +35,6 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.tukaani</groupId>
-      <artifactId>xz</artifactId>
-      <version>${xz.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
-      <version>${zstd.version}</version>
-    </dependency>
   </dependencies>
 
   <build>
@@ -91,7 +81,7 @@
             </goals>
             <configuration>
               <includes>
-                <include>kraftaudit/audit/raft/**</include>
+                <include>kraftaudit/**</include>
                 <include>org/apache/kafka/raft/**</include>
               </includes>
             </configuration>
@@ -161,12 +151,6 @@
           <groupId>kraftaudit</groupId>
           <artifactId>replay</artifactId>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit</artifactId>
-          <version>1.5.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>

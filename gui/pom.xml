@@ -42,6 +42,18 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <!-- The tests use the helpers of the tests of audit, which are in no module. -->
+              <useModulePath>false</useModulePath>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The tests need no display: JavaFX draws in memory. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -61,23 +73,6 @@
             <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>
-      </plugin>
-      <!-- Only the benchmark needs this module, to measure the processor time of threads. -->
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>--add-modules</arg>
-                <arg>java.management</arg>
-                <arg>--add-reads</arg>
-                <arg>kraftaudit.gui=java.management</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <!-- The launcher runs the window from here. -->
       <plugin>
@@ -119,6 +114,12 @@
           <groupId>kraftaudit</groupId>
           <artifactId>audit</artifactId>
           <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit</artifactId>
+          <version>1.5.1</version>
           <scope>test</scope>
         </dependency>
         <!-- The benchmark writes its capture with Kafka's own classes. -->

@@ -10,8 +10,6 @@ module kraftaudit.gui {
     requires org.commonmark.ext.gfm.tables;
     requires java.desktop;
 
-    exports kraftaudit.gui;
-    exports kraftaudit.gui.model;
     exports kraftaudit.gui.launch to javafx.graphics;
 
     provides kraftaudit.audit.cli.Window with kraftaudit.gui.TimelineWindow;

@@ -3,21 +3,28 @@
 module kraftaudit.reader {
     requires transitive com.fasterxml.jackson.databind;
     requires org.apache.commons.csv;
+    requires org.apache.commons.compress;
     requires org.yaml.snakeyaml;
+    // Codecs that commons-compress uses only if they are there.
+    requires org.tukaani.xz;
+    requires com.github.luben.zstd_jni;
 
     exports kraftaudit.reader;
     exports kraftaudit.reader.batch;
     exports kraftaudit.reader.capture;
+    exports kraftaudit.reader.directory;
     exports kraftaudit.reader.event;
     exports kraftaudit.reader.identity;
     exports kraftaudit.reader.node;
     exports kraftaudit.reader.record;
-    exports kraftaudit.reader.collect to kraftaudit.replay, kraftaudit.audit;
-    exports kraftaudit.reader.deployment to kraftaudit.audit;
-    exports kraftaudit.reader.folder to kraftaudit.audit;
-    exports kraftaudit.reader.settings to kraftaudit.replay, kraftaudit.audit;
-    exports kraftaudit.reader.space to kraftaudit.audit;
-    exports kraftaudit.reader.stored to kraftaudit.audit;
-    exports kraftaudit.reader.text to kraftaudit.replay, kraftaudit.audit;
-    exports kraftaudit.reader.threads to kraftaudit.replay, kraftaudit.audit;
+
+    exports kraftaudit.reader.archive to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.reader.collect to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.reader.deployment to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.reader.folder to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.reader.settings to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.reader.space to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.reader.stored to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.reader.text to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.reader.threads to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
 }

@@ -7,45 +7,42 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.CaptureLoader;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.DiskUsage;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.access.ClusterAccess;
-import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.Triage;
+import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.QuorumAt;
 import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.answers.Reconfigurations;
-import kraftaudit.audit.answers.Answers;
-import kraftaudit.audit.changes.ClusterChanges;
-import kraftaudit.audit.changes.KnownMoment;
-import kraftaudit.audit.changes.LoggedChange;
-import kraftaudit.audit.check.Checked;
-import kraftaudit.audit.compliance.ComplianceCheck;
-import kraftaudit.audit.diagnosis.Triage;
-import kraftaudit.audit.disk.Usage;
-import kraftaudit.audit.files.ArchiveLimits;
-import kraftaudit.audit.files.ArchiveRefused;
-import kraftaudit.audit.files.Archives;
-import kraftaudit.audit.lineage.Generations;
-import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.audit.quorum.AskedPeriod;
-import kraftaudit.audit.quorum.QuorumAnswers;
-import kraftaudit.audit.quorum.QuorumTable;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.disk.Usage;
+import kraftaudit.audit.facts.lineage.Generations;
+import kraftaudit.audit.facts.period.Period;
+import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.verdict.compliance.ComplianceCheck;
+import kraftaudit.audit.verdict.table.AskedPeriod;
+import kraftaudit.audit.verdict.table.QuorumAnswers;
+import kraftaudit.audit.verdict.table.QuorumTable;
+import kraftaudit.audit.views.access.ClusterAccess;
+import kraftaudit.audit.views.changes.ClusterChanges;
+import kraftaudit.audit.views.changes.KnownMoment;
+import kraftaudit.audit.views.check.Checked;
+import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.archive.ArchiveLimits;
+import kraftaudit.reader.archive.Archives;
 import kraftaudit.reader.capture.CaptureFinder;
-import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.access.AccessQuery;
@@ -53,8 +50,8 @@ import kraftaudit.replay.access.AccessSpan;
 import kraftaudit.replay.access.Authorizer;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.QuorumHistory;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.StateFold;
@@ -190,8 +187,7 @@ public final class KraftAudit implements AutoCloseable {
     public List<QuorumAt> quorumAt(CaptureHistory cluster, Instant time) throws IOException {
         Analysis present = capture.analysis(cluster);
         Analysis then = Generations.analysisOf(present.lineage().inUseAt(time.toEpochMilli()), present);
-        ClusterReport report = report(then == present ? capture : Generations.only(capture, List.of(then)), then.cluster());
-        return QuorumHistory.of(report.analysis().quorum()).atTime(time.toEpochMilli()).stream().map(QuorumAnswers::released)
+        return QuorumHistory.of(then.quorum()).atTime(time.toEpochMilli()).stream().map(QuorumAnswers::released)
             .toList();
     }
 
@@ -239,23 +235,18 @@ public final class KraftAudit implements AutoCloseable {
     }
 
     /** Applies every rule. Each call does all the work again, so keep the result. */
-    public AuditReport audit() {
+    AuditReport audit() {
         return Rules.check(capture);
     }
 
     /** What people want to know first, as the command line prints it. */
     public Answers answers() {
-        return Answers.of(audit());
+        return KeptValues.answers(audit());
     }
 
     /** What is wrong, the most urgent first; the one plan for it; and what was examined. */
     public Triage triage() {
         return answers().triage();
-    }
-
-    /** Elections, voters, levels and registrations of one copy, in the order of its log. */
-    public Stream<Event> events(CopyHistory copy) {
-        return copy.scan().segments().stream().flatMap(segment -> segment.events().stream());
     }
 
     /**

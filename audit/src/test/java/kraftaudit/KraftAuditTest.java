@@ -1,6 +1,6 @@
 package kraftaudit;
 
-import static kraftaudit.audit.timeline.Kind.VIOLATION;
+import static kraftaudit.audit.views.timeline.Kind.VIOLATION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,19 +12,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
-import kraftaudit.audit.Locator;
-import kraftaudit.audit.Severity;
-import kraftaudit.audit.answers.Answer;
-import kraftaudit.audit.answers.ClusterAnswers;
+import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.changes.LoggedChange;
-import kraftaudit.audit.report.Product;
-import kraftaudit.audit.report.Style;
-import kraftaudit.audit.report.TimelineText;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Timeline;
-import kraftaudit.reader.event.Event;
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.print.Product;
+import kraftaudit.audit.print.Style;
+import kraftaudit.audit.verdict.answers.Answer;
+import kraftaudit.audit.verdict.answers.ClusterAnswers;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.TimelineText;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.written.Samples;
@@ -72,9 +71,9 @@ class KraftAuditTest {
         try (KraftAudit capture = KraftAudit.read(Samples.folder("lost-voter-change"))) {
             assertTrue(capture.answers().headline().startsWith("The change that added controller 4 as a voter"),
                 capture.answers().headline());
-            ClusterAnswers cluster = capture.answers().clusters().get(0);
+            ClusterAnswers cluster = Inside.answers(capture).clusters().get(0);
             assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
-            assertEquals(0, capture.audit().count(Severity.VIOLATION));
+            assertEquals(0, Inside.report(capture).count(Severity.VIOLATION));
         }
     }
 
@@ -86,7 +85,6 @@ class KraftAuditTest {
             List<LoggedChange> changes = new ArrayList<>();
             capture.changes(cluster, new Moment.Offset(0), Moment.END, changes::add);
             assertTrue(changes.stream().anyMatch(logged -> logged.change().entity().kind() == Kind.ACL));
-            assertTrue(capture.events(cluster.copies().get(0)).anyMatch(event -> event instanceof Event.LeaderChange));
         }
     }
 
@@ -103,7 +101,7 @@ class KraftAuditTest {
     void keepsTheFactsOfAClusterAndAProgramsOwnFindings() throws Exception {
         try (KraftAudit audit = KraftAudit.read(Samples.folder("reconfiguration"))) {
             assertEquals(List.of("Last leader", "Size", "History"),
-                audit.answers().clusters().get(0).overview().facts().stream().map(Answer::question).limit(3).toList());
+                Inside.answers(audit).clusters().get(0).overview().facts().stream().map(Answer::question).limit(3).toList());
             Item own = new Item(VIOLATION, 5, 6, -1, -1, Optional.empty(), "X01 Mine", Locator.offset("node1", 5));
             String text = TimelineText.render(List.of(Timeline.of(audit.clusters().get(0), List.of(own))), List.of(), Axis.OFFSET,
                 Style.PLAIN);

@@ -19,8 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.identity.JsonTree;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.clusterid.ClusterIdRequirement;
+import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
 
 /** Profiles of KIP-1262: the built-in ones, and those in the user's files. */
 public final class Profiles {
@@ -110,12 +111,12 @@ public final class Profiles {
             + MetadataVersions.shown(level) + " requires one; to require it, add --profile " + profile.name();
     }
 
-    static Profile asFound(Profile assumed, int apiKey, int firstLevel) {
+    public static Profile asFound(Profile assumed, int apiKey, int firstLevel) {
         return new Profile(assumed.name() + AS_FOUND, apiKey, withKey(assumed, apiKey).schema(), firstLevel, true, false,
             Optional.of(assumed));
     }
 
-    static Profile withKey(Profile assumed, int apiKey) {
+    public static Profile withKey(Profile assumed, int apiKey) {
         ObjectNode schema = assumed.schema().deepCopy();
         return apiKey == assumed.apiKey() ? assumed
             : new Profile(assumed.name(), apiKey, schema.put("apiKey", apiKey), assumed.firstLevel(), true);

@@ -1,6 +1,6 @@
 package kraftaudit.audit;
 
-import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 

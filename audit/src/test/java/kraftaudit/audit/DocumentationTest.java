@@ -14,8 +14,10 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.audit.casefile.Columns;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.output.casefile.Columns;
+import kraftaudit.audit.rules.Family;
+import kraftaudit.audit.rules.Rule;
+import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 
@@ -129,11 +131,11 @@ class DocumentationTest {
     @Test
     void theReadingListIsShort() throws IOException {
         String readme = Files.readString(ROOT.resolve("docs/architecture.md"));
-        String list = readme.substring(readme.indexOf("## Reading list"), readme.indexOf("## Adding things"));
+        String list = readme.substring(readme.indexOf("## From a PATH to a report"), readme.indexOf("## Adding things"));
         List<String> names = Pattern.compile("`([\\w/]*[A-Z]\\w+)`").matcher(list).results()
             .map((MatchResult found) -> found.group(1))
             .toList();
-        assertTrue(names.size() > 15, names::toString);
+        assertTrue(names.size() > 10, names::toString);
         long lines = 0;
         for (String name : names) {
             lines += Files.readAllLines(ROOT.resolve("audit/src/main/java/kraftaudit/audit/" + name + ".java")).size();

@@ -15,6 +15,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.rules.Outcome;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;

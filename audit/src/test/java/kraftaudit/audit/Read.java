@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ReplayOptions;

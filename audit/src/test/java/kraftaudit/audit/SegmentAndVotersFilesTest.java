@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.rules.Finding;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package kraftaudit.audit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.ReplayOptions;
@@ -21,7 +23,6 @@ public final class Simulated {
     }
 
     /** Hands over what really happened, and what the product read. */
-    @SuppressWarnings("exports")
     public static void each(long firstSeed, long histories, BiConsumer<SimulatedCapture, CaptureInput> test) {
         SimulatedCapture.each(firstSeed, histories, capture -> {
             try {

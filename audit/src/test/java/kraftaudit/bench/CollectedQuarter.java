@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import kraftaudit.audit.files.TemporaryFolder;
 import kraftaudit.production.Production;
 import kraftaudit.production.Quarter;
+import kraftaudit.reader.archive.TemporaryFolder;
 
 /**
  * Lets the collector follow three generated controllers for a quarter, under Kafka's default retention. As in the README, each

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import kraftaudit.audit.files.TemporaryFolder;
+import kraftaudit.reader.archive.TemporaryFolder;
 
 /**
  * Times {@code check} on a quarter of daily archives beside {@code gzip -dc}, and measures its temporary space with {@code du}.

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.audit.compression.Decompressed;
 import kraftaudit.production.Agenda;
+import kraftaudit.reader.archive.Decompressed;
 
 /**
  * 1 GiB of text logs for the nodes of a generated week, in a file for each day. Each node starts as a real one did, and then

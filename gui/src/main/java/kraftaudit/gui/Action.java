@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import kraftaudit.audit.explore.Scope;
-import kraftaudit.audit.timeline.Palette;
+import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.gui.explore.Scope;
 import kraftaudit.gui.model.ClusterViewModel;
 
 /** The actions that have a key. The keyboard, the tool bar, the menus and the help sheet all read this table. */

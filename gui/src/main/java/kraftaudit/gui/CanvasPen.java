@@ -18,13 +18,13 @@ import javafx.scene.text.Font;
 import javafx.scene.text.FontWeight;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextAlignment;
-import kraftaudit.audit.Rule;
-import kraftaudit.audit.figures.Ink;
-import kraftaudit.audit.figures.Symbol;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Look;
-import kraftaudit.audit.timeline.Palette;
-import kraftaudit.audit.timeline.Pen;
+import kraftaudit.audit.rules.Rule;
+import kraftaudit.audit.views.timeline.Ink;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Look;
+import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.audit.views.timeline.Pen;
+import kraftaudit.audit.views.timeline.Symbol;
 
 /** Draws on a canvas. Colours, patterns and fonts are created once. */
 final class CanvasPen implements Pen, Ink {

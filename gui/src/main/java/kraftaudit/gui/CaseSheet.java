@@ -14,7 +14,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.DirectoryChooser;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.print.Zone;
 
 /** Asks for the name and the place of a case folder, shows the progress of writing it, and then what was written. */
 final class CaseSheet {

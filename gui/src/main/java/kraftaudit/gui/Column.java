@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import kraftaudit.audit.report.Cells;
-import kraftaudit.audit.words.Names;
-import kraftaudit.audit.words.TimeWords;
+import kraftaudit.audit.print.Cells;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.TimeWords;
 
 /**
  * A column of a {@link RowTable}.

@@ -12,9 +12,9 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.compliance.ComplianceWords;
-import kraftaudit.audit.compliance.Decision;
-import kraftaudit.audit.explore.PeriodVerdict;
+import kraftaudit.audit.verdict.compliance.ComplianceWords;
+import kraftaudit.audit.verdict.compliance.Decision;
+import kraftaudit.gui.explore.PeriodVerdict;
 
 /** The verdict of {@code check} with its controls, and the ways to change the question and to export the answer. */
 final class ComplianceSheet {

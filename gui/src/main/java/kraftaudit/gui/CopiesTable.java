@@ -9,18 +9,18 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.application.Platform;
 import javafx.scene.control.Hyperlink;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.answers.RecoverFrom;
-import kraftaudit.audit.answers.Recovery;
-import kraftaudit.audit.compare.BranchContent;
-import kraftaudit.audit.compare.Compare;
-import kraftaudit.audit.compare.CompareText;
-import kraftaudit.audit.compare.Comparison;
-import kraftaudit.audit.explore.Explorer;
-import kraftaudit.audit.report.Page;
-import kraftaudit.audit.report.Style;
-import kraftaudit.audit.report.VoterChangesText;
-import kraftaudit.audit.words.Names;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.copies.Recovery;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Page;
+import kraftaudit.audit.print.Style;
+import kraftaudit.audit.verdict.answers.RecoverFrom;
+import kraftaudit.audit.views.audit.VoterChangesText;
+import kraftaudit.audit.views.compare.BranchContent;
+import kraftaudit.audit.views.compare.Compare;
+import kraftaudit.audit.views.compare.CompareText;
+import kraftaudit.audit.views.compare.Comparison;
+import kraftaudit.gui.explore.Explorer;
 
 /** The page that shows the ranking of {@code compare}, with what the branch of each copy holds after the fork. */
 final class CopiesTable {

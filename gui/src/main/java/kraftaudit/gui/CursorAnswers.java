@@ -3,16 +3,16 @@ package kraftaudit.gui;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.lineage.Generations;
-import kraftaudit.audit.moment.QuorumAnswer;
-import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.audit.stalls.Stalls;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.facts.lineage.Generations;
+import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.timing.Stalls;
+import kraftaudit.replay.quorum.watermark.Stall;
 
 /** What {@code voters --at} answers for the places of the cursor. Every pane takes the committed voters from here. */
 final class CursorAnswers {

@@ -11,14 +11,14 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.moment.AnswerWords;
-import kraftaudit.audit.watermarks.Certainty;
-import kraftaudit.audit.moment.QuorumAnswer;
-import kraftaudit.audit.quorum.QuorumWords;
-import kraftaudit.audit.words.Names;
+import kraftaudit.audit.facts.voters.AnswerWords;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
+import kraftaudit.replay.quorum.watermark.Certainty;
 
 /** The answer for the cursor, below the timeline: a sentence on the committed voters, and a line with the rest. */
 final class CursorStrip extends GridPane {

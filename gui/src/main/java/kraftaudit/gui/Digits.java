@@ -2,9 +2,9 @@ package kraftaudit.gui;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import kraftaudit.audit.report.Times;
-import kraftaudit.audit.words.TimeWords;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
+import kraftaudit.audit.print.Zone;
 import kraftaudit.gui.model.ClusterViewModel;
 
 /** Formats times. */

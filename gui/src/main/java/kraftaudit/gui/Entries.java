@@ -8,24 +8,24 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.diagnosis.Diagnosis;
-import kraftaudit.audit.English;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.Answers;
-import kraftaudit.audit.answers.Reconfigurations;
-import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.answers.VoterDifference;
-import kraftaudit.audit.timeline.Kind;
-import kraftaudit.audit.timeline.Takeover;
-import kraftaudit.audit.timeline.Timeline;
-import kraftaudit.audit.words.RoutineWords;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.words.RoutineWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.verdict.answers.Answers;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.audit.views.timeline.Takeover;
+import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.changes.Transition;
+import kraftaudit.replay.quorum.changes.VoterDifference;
 
 /** Fills the list on the left. The diagnoses come as the audit ranks them, and what one of them tells is not listed again. */
 record Entries(AuditReport report, Answers answers, Exploration exploration) {

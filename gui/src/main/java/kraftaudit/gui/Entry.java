@@ -1,12 +1,12 @@
 package kraftaudit.gui;
 
-import kraftaudit.audit.diagnosis.Diagnosis;
-import kraftaudit.audit.Finding;
-import kraftaudit.audit.RuleOutcome;
-import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.timeline.Takeover;
+import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.rules.RuleOutcome;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.views.timeline.Takeover;
 import kraftaudit.gui.model.Session;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.changes.Transition;
 
 /** An entry of the list on the left. */
 sealed interface Entry {

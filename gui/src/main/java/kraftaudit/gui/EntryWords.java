@@ -3,22 +3,22 @@ package kraftaudit.gui;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import kraftaudit.audit.diagnosis.Diagnosis;
-import kraftaudit.audit.English;
-import kraftaudit.audit.Finding;
-import kraftaudit.audit.Locator;
-import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.answers.VoterDifference;
-import kraftaudit.audit.report.VoterChangesText;
-import kraftaudit.audit.timeline.ClusterLanes;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Takeover;
-import kraftaudit.audit.words.IncidentWords;
-import kraftaudit.audit.words.Names;
-import kraftaudit.audit.words.TimeWords;
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.views.audit.VoterChangesText;
+import kraftaudit.audit.views.timeline.ClusterLanes;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Takeover;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.changes.Transition;
+import kraftaudit.replay.quorum.changes.VoterDifference;
 
 /**
  * The two lines of an entry in the list.

@@ -22,16 +22,16 @@ import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 import javafx.scene.transform.Transform;
 import javax.imageio.ImageIO;
-import kraftaudit.audit.casefile.WithNotice;
-import kraftaudit.audit.report.Json;
-import kraftaudit.audit.report.TimelineCsv;
-import kraftaudit.audit.report.TimelineDocuments;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Lane;
-import kraftaudit.audit.timeline.Layout;
-import kraftaudit.audit.timeline.Palette;
-import kraftaudit.audit.timeline.TimelineSvg;
-import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.audit.print.Json;
+import kraftaudit.audit.print.WithNotice;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.Layout;
+import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.audit.views.timeline.TimelineCsv;
+import kraftaudit.audit.views.timeline.TimelineDocuments;
+import kraftaudit.audit.views.timeline.TimelineSvg;
+import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 
 /** The formats that the window exports. */

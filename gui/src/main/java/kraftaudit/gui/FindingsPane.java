@@ -16,8 +16,8 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.explore.Scope;
-import kraftaudit.audit.explore.Story;
+import kraftaudit.gui.explore.Scope;
+import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.model.Session;
 import kraftaudit.replay.health.Incident;
 

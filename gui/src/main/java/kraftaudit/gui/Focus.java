@@ -1,13 +1,13 @@
 package kraftaudit.gui;
 
 import java.util.List;
-import kraftaudit.audit.Finding;
-import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.explore.ChangeEntry;
-import kraftaudit.audit.explore.LogEntry;
-import kraftaudit.audit.explore.PartitionEntry;
-import kraftaudit.audit.loglines.MaskedLine;
-import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.views.loglines.MaskedLine;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.gui.explore.ChangeEntry;
+import kraftaudit.gui.explore.LogEntry;
+import kraftaudit.gui.explore.PartitionEntry;
+import kraftaudit.replay.quorum.changes.Transition;
 
 /** What the details pane describes. */
 sealed interface Focus {

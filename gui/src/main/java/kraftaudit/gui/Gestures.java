@@ -11,12 +11,12 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.input.ZoomEvent;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Layout;
-import kraftaudit.audit.timeline.Picture;
-import kraftaudit.audit.timeline.Row;
-import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Layout;
+import kraftaudit.audit.views.timeline.Picture;
+import kraftaudit.audit.views.timeline.Row;
+import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.LaneOrder;
 

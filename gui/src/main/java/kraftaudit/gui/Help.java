@@ -11,10 +11,10 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.figures.Symbol;
-import kraftaudit.audit.timeline.Look;
-import kraftaudit.audit.timeline.Palette;
-import kraftaudit.audit.timeline.TimelineSvg;
+import kraftaudit.audit.views.timeline.Look;
+import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.audit.views.timeline.Symbol;
+import kraftaudit.audit.views.timeline.TimelineSvg;
 
 /** The sheet of keys and signs. */
 final class Help {

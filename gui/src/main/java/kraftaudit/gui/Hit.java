@@ -11,12 +11,12 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.explore.Explorer;
-import kraftaudit.audit.report.Times;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Timeline;
-import kraftaudit.audit.timeline.Viewport;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.print.Times;
+import kraftaudit.audit.print.Zone;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.model.Search;
 import kraftaudit.replay.cluster.LogLine;
 

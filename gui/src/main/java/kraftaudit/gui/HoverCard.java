@@ -6,10 +6,10 @@ import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.figures.Figure;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Kind;
-import kraftaudit.audit.timeline.Picture;
+import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.audit.views.timeline.Picture;
 
 /** The card at the pointer that describes the item under it. */
 final class HoverCard extends VBox {

@@ -5,10 +5,10 @@ import javafx.scene.Node;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Tooltip;
-import kraftaudit.audit.figures.Symbol;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Look;
-import kraftaudit.audit.timeline.Palette;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Look;
+import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.replay.Status;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -47,8 +47,9 @@ final class Icons {
 
     /** A look as the timeline draws it. */
     static Node sign(Look look, Palette palette) {
-        return sign(look, palette, new Item(kraftaudit.audit.timeline.Kind.NOTE, -1, -1, -1, -1, java.util.Optional.empty(), "",
-            kraftaudit.audit.Locator.offset("", -1)));
+        return sign(look, palette, new Item(kraftaudit.audit.views.timeline.Kind.NOTE, -1, -1, -1, -1, java.util.Optional.empty(),
+                "",
+            kraftaudit.audit.facts.Locator.offset("", -1)));
     }
 
     static Node sign(Look look, Palette palette, Item item) {

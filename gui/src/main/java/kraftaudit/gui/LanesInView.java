@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import kraftaudit.audit.figures.Symbol;
-import kraftaudit.audit.timeline.Layout;
-import kraftaudit.audit.timeline.Layout.Line;
-import kraftaudit.audit.timeline.QuorumView;
-import kraftaudit.audit.timeline.Row;
+import kraftaudit.audit.views.timeline.Layout;
+import kraftaudit.audit.views.timeline.Layout.Line;
+import kraftaudit.audit.views.timeline.QuorumView;
+import kraftaudit.audit.views.timeline.Row;
+import kraftaudit.audit.views.timeline.Symbol;
 
 /**
  * The lines of a layout that fit into a pane whole. The quorum stays in place, and the other lines scroll one by one. Where room

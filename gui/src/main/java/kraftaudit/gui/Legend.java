@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
-import kraftaudit.audit.figures.Symbol;
-import kraftaudit.audit.timeline.Palette;
-import kraftaudit.audit.timeline.QuorumView;
+import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.audit.views.timeline.QuorumView;
+import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.gui.model.ClusterViewModel;
 
 /** Explains the symbols of the lanes. The help sheet has those for which there is no room. */

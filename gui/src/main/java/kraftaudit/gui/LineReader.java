@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
-import kraftaudit.audit.loglines.LineFilter;
-import kraftaudit.audit.loglines.LinePosition;
-import kraftaudit.audit.loglines.LogLines;
-import kraftaudit.audit.loglines.MaskedLine;
-import kraftaudit.audit.loglines.Progress;
+import kraftaudit.audit.views.loglines.LineFilter;
+import kraftaudit.audit.views.loglines.LinePosition;
+import kraftaudit.audit.views.loglines.LogLines;
+import kraftaudit.audit.views.loglines.MaskedLine;
+import kraftaudit.audit.views.loglines.Progress;
 
 /** Asks {@link LogLines} outside the window's thread. A new question cancels the one before it. */
 final class LineReader {

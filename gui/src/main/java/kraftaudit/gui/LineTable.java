@@ -21,9 +21,9 @@ import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.text.Font;
 import javafx.scene.text.Text;
-import kraftaudit.audit.loglines.MaskedLine;
-import kraftaudit.audit.words.Names;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Zone;
+import kraftaudit.audit.views.loglines.MaskedLine;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.LogLine;
 

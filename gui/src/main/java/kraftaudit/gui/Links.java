@@ -1,7 +1,7 @@
 package kraftaudit.gui;
 
-import kraftaudit.audit.Locator;
-import kraftaudit.audit.Rule;
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.rules.Rule;
 
 /** Where the details pane can send the user. */
 interface Links {

@@ -32,19 +32,19 @@ import javafx.scene.layout.VBox;
 import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
-import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.Locator;
-import kraftaudit.audit.Output;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.files.ArchiveLimits;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Palette;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.print.Zone;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.gui.model.KeptNotes;
+import kraftaudit.gui.model.Output;
 import kraftaudit.gui.model.Remembered;
 import kraftaudit.gui.model.Session;
+import kraftaudit.reader.archive.ArchiveLimits;
 
 /** The content of the window: the tool bar, a tab for each capture, the status line, and sheets on top. */
 final class MainWindow extends StackPane {

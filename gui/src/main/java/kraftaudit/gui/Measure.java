@@ -1,9 +1,9 @@
 package kraftaudit.gui;
 
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Viewport;
-import kraftaudit.audit.words.Names;
-import kraftaudit.audit.words.TimeWords;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Viewport;
 
 /** A range that was marked on the ruler, as places on an axis. */
 record Measure(Axis axis, double from, double to) {

@@ -13,13 +13,13 @@ import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Kind;
-import kraftaudit.audit.timeline.Lane;
-import kraftaudit.audit.timeline.Look;
-import kraftaudit.audit.timeline.Palette;
-import kraftaudit.audit.timeline.Timeline;
-import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.Look;
+import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 
 /**

@@ -20,11 +20,11 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
-import kraftaudit.audit.diagnosis.Diagnosis;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.watermarks.ChangeVerdicts;
-import kraftaudit.audit.words.Names;
+import kraftaudit.audit.Urgency;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import org.kordamp.ikonli.feather.Feather;
 
 /** A column of wrapping text, links and commands, written from top to bottom. All text is shown as text. */

@@ -7,9 +7,9 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.explore.ChosenPeriod;
-import kraftaudit.audit.explore.Explorer;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.print.Zone;
+import kraftaudit.gui.explore.ChosenPeriod;
+import kraftaudit.gui.explore.Explorer;
 
 /** Asks for the period of the verdict, the tables and the case folders. */
 final class PeriodSheet {

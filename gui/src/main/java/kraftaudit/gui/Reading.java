@@ -9,7 +9,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.CaptureLoader;
+import kraftaudit.audit.facts.CaptureLoader;
 
 /** Work that reads a capture on a thread of its own, shows its progress, and can be cancelled. */
 abstract class Reading<T> extends Task<T> implements CaptureLoader.Progress {

@@ -3,11 +3,11 @@ package kraftaudit.gui;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
-import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.LogSpan;
-import kraftaudit.audit.explore.Explorer;
-import kraftaudit.audit.lineage.Generations;
-import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.facts.lineage.Generations;
+import kraftaudit.audit.views.describe.Describe;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.model.Session;
 
 /** Finds the cluster and the generation that a saved view is about. */

@@ -11,12 +11,11 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.English;
-import kraftaudit.audit.moment.AnswerWords;
-import kraftaudit.audit.moment.QuorumAnswer;
-import kraftaudit.audit.quorum.QuorumWords;
-import kraftaudit.audit.report.Words;
-import kraftaudit.audit.words.Names;
+import kraftaudit.audit.facts.voters.AnswerWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.verdict.table.QuorumWords;
+import kraftaudit.audit.views.audit.Words;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.QuorumMoment;
 import kraftaudit.reader.event.Voter;
@@ -27,6 +26,7 @@ import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
+import kraftaudit.replay.quorum.QuorumAnswer;
 
 /** A short summary of the state at the cursor. */
 final class StatePane extends ScrollPane {

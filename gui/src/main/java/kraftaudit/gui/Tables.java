@@ -8,24 +8,24 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Hyperlink;
 import javafx.util.Duration;
-import kraftaudit.audit.Locator;
-import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.explore.ChangeEntry;
-import kraftaudit.audit.explore.Excerpt;
-import kraftaudit.audit.explore.LogEntry;
-import kraftaudit.audit.explore.PartitionEntry;
-import kraftaudit.audit.explore.Span;
-import kraftaudit.audit.explore.Story;
-import kraftaudit.audit.report.Times;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Viewport;
-import kraftaudit.audit.watermarks.ChangeVerdicts;
-import kraftaudit.audit.watermarks.Standing;
-import kraftaudit.audit.words.Names;
-import kraftaudit.audit.words.TimeWords;
+import kraftaudit.audit.Urgency;
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.voters.Standing;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.gui.explore.ChangeEntry;
+import kraftaudit.gui.explore.Excerpt;
+import kraftaudit.gui.explore.LogEntry;
+import kraftaudit.gui.explore.PartitionEntry;
+import kraftaudit.gui.explore.Span;
+import kraftaudit.gui.explore.Story;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.state.Origin;
 
 /** The tables of partitions, changes and log events. They follow the scope, the selection and the range in view. */
@@ -163,7 +163,8 @@ final class Tables {
     }
 
     private static List<Column<ChangeEntry>> changeColumns(Exploration exploration) {
-        long stalledAt = ChangeVerdicts.ongoingStall(exploration.explorer().analysis().quorum()).map(stall -> stall.record().offset())
+        long stalledAt = ChangeVerdicts.ongoingStall(exploration.explorer().analysis().quorum())
+                .map(stall -> stall.record().offset())
             .orElse(Long.MAX_VALUE);
         return List.of(
             Column.time("Time", row -> row.at().timestamp()),

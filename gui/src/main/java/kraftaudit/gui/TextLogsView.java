@@ -3,14 +3,14 @@ package kraftaudit.gui;
 import java.util.Set;
 import javafx.geometry.Orientation;
 import javafx.scene.control.SplitPane;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.explore.LogEntry;
-import kraftaudit.audit.explore.NodeNames;
-import kraftaudit.audit.loglines.LogLines;
-import kraftaudit.audit.logs.ChosenLogs;
-import kraftaudit.audit.logs.LogsText;
-import kraftaudit.audit.report.Page;
-import kraftaudit.audit.report.Style;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.print.Page;
+import kraftaudit.audit.print.Style;
+import kraftaudit.audit.views.loglines.LogLines;
+import kraftaudit.audit.views.logs.ChosenLogs;
+import kraftaudit.audit.views.logs.LogsText;
+import kraftaudit.gui.explore.LogEntry;
+import kraftaudit.gui.explore.NodeNames;
 import kraftaudit.replay.cluster.TextLogs;
 
 /**

@@ -11,17 +11,17 @@ import javafx.scene.control.ScrollBar;
 import javafx.scene.image.Image;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Ending;
-import kraftaudit.audit.timeline.Group;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Lane;
-import kraftaudit.audit.timeline.Layout;
-import kraftaudit.audit.timeline.Look;
-import kraftaudit.audit.timeline.Palette;
-import kraftaudit.audit.timeline.Picture;
-import kraftaudit.audit.timeline.Timeline;
-import kraftaudit.audit.words.Names;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Ending;
+import kraftaudit.audit.views.timeline.Group;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.Layout;
+import kraftaudit.audit.views.timeline.Look;
+import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.audit.views.timeline.Picture;
+import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.gui.model.ClusterViewModel;
 
 /** Draws lanes, ruler, cursor and selection on one canvas. {@link Gestures} handles the mouse and the keys. */

@@ -7,7 +7,7 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.Compliance;
-import kraftaudit.audit.compliance.Decision;
+import kraftaudit.audit.verdict.compliance.Decision;
 import org.kordamp.ikonli.feather.Feather;
 
 /** The verdict of {@code check} in the header, and below it the period that it is for. */

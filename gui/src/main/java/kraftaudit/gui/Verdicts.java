@@ -8,10 +8,10 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.explore.ChosenPeriod;
-import kraftaudit.audit.explore.Explorer;
-import kraftaudit.audit.explore.PeriodVerdict;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.print.Zone;
+import kraftaudit.gui.explore.ChosenPeriod;
+import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.PeriodVerdict;
 
 /** The verdict that a view shows. It is decided again, without loading the capture, when the user asks another question. */
 final class Verdicts {

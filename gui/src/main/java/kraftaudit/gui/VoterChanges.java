@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.explore.StalledVoters;
-import kraftaudit.audit.figures.ChangeFigure;
-import kraftaudit.audit.figures.Figure;
-import kraftaudit.audit.stalls.StallWords;
-import kraftaudit.audit.timeline.Fact;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Lane;
-import kraftaudit.audit.timeline.Timeline;
-import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.facts.words.StallWords;
+import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.Fact;
+import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.explore.StalledVoters;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.quorum.watermark.Stall;
 
 /** Tells the panes when the voter changes of a timeline took effect, which can be long after their records were written. */
 final class VoterChanges {

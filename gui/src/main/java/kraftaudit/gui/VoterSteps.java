@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import kraftaudit.audit.figures.ChangeFigure;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Lane;
-import kraftaudit.audit.words.Names;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.gui.model.ClusterViewModel;
 import org.kordamp.ikonli.feather.Feather;
 

@@ -10,17 +10,17 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.explore.PeriodVerdict;
-import kraftaudit.audit.explore.QuorumMarks;
-import kraftaudit.audit.quorum.QuorumLine;
-import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.QuorumTable;
-import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.verdict.table.QuorumLine;
+import kraftaudit.audit.verdict.table.QuorumLines;
+import kraftaudit.audit.verdict.table.QuorumRow;
+import kraftaudit.audit.verdict.table.QuorumTable;
+import kraftaudit.gui.explore.PeriodVerdict;
+import kraftaudit.gui.explore.QuorumMarks;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.quorum.changes.Transition;
 
 /** The central table as a page of the drawer. The row at the cursor is selected, and choosing a row moves the cursor there. */
 final class VotersTable {

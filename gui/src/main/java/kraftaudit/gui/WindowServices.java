@@ -6,14 +6,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.casefile.CsvForm;
-import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.gui.model.KeptNotes;
+import kraftaudit.reader.archive.ArchiveLimits;
 import kraftaudit.replay.ReplayOptions;
 
 /**

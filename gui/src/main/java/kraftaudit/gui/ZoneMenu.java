@@ -11,8 +11,8 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.ZoneNames;
-import kraftaudit.audit.words.IncidentWords;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.print.Zone;
 import org.kordamp.ikonli.feather.Feather;
 
 /** The menu for the zone in which the window shows times. */

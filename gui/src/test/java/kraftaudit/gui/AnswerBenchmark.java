@@ -21,16 +21,16 @@ import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.explore.ChangeEntry;
-import kraftaudit.audit.explore.ChosenPeriod;
-import kraftaudit.audit.explore.Directory;
-import kraftaudit.audit.explore.Explorer;
-import kraftaudit.audit.explore.PartitionEntry;
-import kraftaudit.audit.explore.Scope;
-import kraftaudit.audit.explore.Story;
-import kraftaudit.audit.files.ArchiveLimits;
-import kraftaudit.audit.rules.Rules;
-import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.explore.ChangeEntry;
+import kraftaudit.gui.explore.ChosenPeriod;
+import kraftaudit.gui.explore.Directory;
+import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.PartitionEntry;
+import kraftaudit.gui.explore.Scope;
+import kraftaudit.gui.explore.Story;
+import kraftaudit.reader.archive.ArchiveLimits;
 import kraftaudit.replay.health.Incident;
 
 /**

@@ -14,12 +14,12 @@ import javafx.application.Platform;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.files.ArchiveLimits;
-import kraftaudit.audit.rules.Rules;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Layout;
-import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Layout;
+import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.reader.archive.ArchiveLimits;
 
 /**
  * Measures how smooth the window is with a million events and 50 copies: {@code gui/benchmark [EVENTS [COPIES]]}. It measures the

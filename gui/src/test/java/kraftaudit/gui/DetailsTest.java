@@ -10,7 +10,7 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import kraftaudit.audit.cli.CommandLineTool;
-import kraftaudit.audit.timeline.Kind;
+import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.reader.batch.RecordDetail;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
@@ -88,7 +88,7 @@ class DetailsTest extends LostVoterChange {
 
     @Test
     void describeSaysWhatTheCommandSays() {
-        String text = kraftaudit.audit.report.DescribeText.at(model().report(), 55);
+        String text = kraftaudit.audit.views.describe.DescribeText.at(model().report(), 55);
         StringWriter printed = new StringWriter();
         CommandLineTool.run(new String[] {"describe", "--at", "55",
             kraftaudit.written.Samples.folder("lost-voter-change").toString()},

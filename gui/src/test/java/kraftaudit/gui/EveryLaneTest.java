@@ -18,7 +18,7 @@ import javafx.stage.Stage;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.answers.QuorumAt;
 import kraftaudit.audit.raft.RaftHistory;
-import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;

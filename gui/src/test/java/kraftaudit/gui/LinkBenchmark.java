@@ -9,8 +9,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import kraftaudit.audit.loglines.MaskedLine;
-import kraftaudit.audit.loglines.Progress;
+import kraftaudit.audit.views.loglines.MaskedLine;
+import kraftaudit.audit.views.loglines.Progress;
 import kraftaudit.replay.cluster.LogLine;
 
 /** Measures how long an evidence link takes with 1 GiB of text logs, and cancels a search: {@code gui/benchmark links}. */

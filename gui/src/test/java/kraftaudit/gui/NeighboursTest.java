@@ -9,16 +9,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.CaptureLoader;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.rules.Rules;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.ClusterLanes;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Lane;
-import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.ClusterLanes;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Neighbours;
 import kraftaudit.written.Samples;
@@ -108,7 +108,7 @@ class NeighboursTest {
     @Test
     void fromTheCursorTheRecordBelowItIsBehind() throws Exception {
         Timeline timeline = timeline("lost-voter-change");
-        Neighbours sets = new Neighbours(timeline.lanes(), item -> item.kind() == kraftaudit.audit.timeline.Kind.VOTERS);
+        Neighbours sets = new Neighbours(timeline.lanes(), item -> item.kind() == kraftaudit.audit.views.timeline.Kind.VOTERS);
         // The sets begin at 2, 43, 46 and, on the dead branch, 54.
         assertEquals(43, sets.of(Optional.empty(), 43, true).orElseThrow().offsetFrom());
         assertEquals(46, sets.of(Optional.empty(), 44, true).orElseThrow().offsetFrom());

@@ -3,7 +3,7 @@ package kraftaudit.gui;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.stage.Stage;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.LongStream;
+import kraftaudit.Inside;
 import kraftaudit.KraftAudit;
-import kraftaudit.audit.CaptureLoader;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.QuorumSpan;
-import kraftaudit.audit.rules.Rules;
-import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.QuorumMoment;
 import kraftaudit.reader.NothingFound;
@@ -41,7 +42,7 @@ class QuorumMomentTest {
     void theWindowHasTheAnswerOfTheLibraryAtEveryHighWatermark(String sample) throws Exception {
         try (KraftAudit audit = KraftAudit.read(Samples.folder(sample))) {
             CaptureHistory cluster = audit.clusters().get(0);
-            ClusterReport report = audit.audit().clusters().get(0);
+            ClusterReport report = Inside.report(audit).clusters().get(0);
             CursorAnswers answers = new CursorAnswers(new ClusterViewModel(report, Timeline.of(report)));
             List<QuorumSpan> spans = audit.quorum(cluster);
             for (long h : spans.stream().flatMapToLong(span -> LongStream.rangeClosed(span.first(), span.last())).toArray()) {

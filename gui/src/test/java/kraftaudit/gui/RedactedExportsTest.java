@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javafx.stage.Stage;
 import kraftaudit.audit.cli.CommandLineTool;
-import kraftaudit.audit.timeline.Palette;
+import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;

@@ -14,10 +14,10 @@ import javafx.scene.layout.BorderPane;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.files.ArchiveLimits;
-import kraftaudit.audit.files.TemporaryFolder;
-import kraftaudit.audit.rules.Rules;
-import kraftaudit.audit.timeline.Palette;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.reader.archive.ArchiveLimits;
+import kraftaudit.reader.archive.TemporaryFolder;
 
 /**
  * Draws the window in both themes and in the sizes that fit the screen: {@code gui/screenshots FOLDER [SAMPLE...]}. Like the

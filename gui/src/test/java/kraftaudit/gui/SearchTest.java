@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.OptionalLong;
-import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.rules.Rules;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Kind;
-import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.gui.model.Search;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.BeforeAll;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.copy.Cause;

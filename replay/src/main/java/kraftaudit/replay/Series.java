@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.order.CopyOrder;

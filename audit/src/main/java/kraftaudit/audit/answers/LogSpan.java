@@ -51,13 +51,13 @@ public record LogSpan(Instant start, Instant end) {
     }
 
     /** The start of a period from one time of day to another: the last such period that reaches into the log, if one does. */
-    Instant since(Moment.Clock since, Moment.Clock until) {
+    public Instant since(Moment.Clock since, Moment.Clock until) {
         Instant last = since.lastUpTo(end);
         return until(last, until).plus(until.unit()).isAfter(start) ? last : place(since);
     }
 
     /** The end of a period. One that is just before its start is a slip, and not the next day. */
-    static Instant until(Instant since, Moment.Clock until) {
+    public static Instant until(Instant since, Moment.Clock until) {
         Instant sameDay = until.on(LocalDate.ofInstant(since, until.zone()));
         return sameDay.isAfter(since.minus(ROUNDING)) ? sameDay : until.firstFrom(since);
     }

@@ -8,10 +8,10 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.OptionalLong;
-import kraftaudit.audit.watermarks.ChangeVerdicts;
-import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
+import kraftaudit.replay.quorum.watermark.Stall;
 
 /**
  * A moment as people give it to {@code --at}, {@code --since} and {@code --until}: an offset, a time, a time before the log's
@@ -192,7 +192,7 @@ public sealed interface Moment {
             return day.atTime(clock).atZone(zone).toInstant();
         }
 
-        Instant lastUpTo(Instant limit) {
+        public Instant lastUpTo(Instant limit) {
             LocalDate day = LocalDate.ofInstant(limit, zone);
             return on(on(day).isAfter(limit) ? day.minusDays(1) : day);
         }

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.Stack;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import kraftaudit.audit.repair.ChoiceWords;
+import kraftaudit.audit.remedy.repair.ChoiceWords;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;

@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.answers.Period;
-import kraftaudit.audit.changes.MissingLog;
-import kraftaudit.audit.moment.AnswerWords;
-import kraftaudit.audit.moment.QuorumAnswer;
-import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.audit.quorum.AskedFor;
-import kraftaudit.audit.quorum.StalledMoments;
-import kraftaudit.audit.typed.MomentNotes;
+import kraftaudit.audit.cli.shell.MomentNotes;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.period.Period;
+import kraftaudit.audit.facts.voters.AnswerWords;
+import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.verdict.table.AskedFor;
+import kraftaudit.audit.verdict.table.StalledMoments;
+import kraftaudit.audit.views.changes.MissingLog;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.QuorumHistory;
 import picocli.CommandLine.Option;
 
 /** Asks for one high watermark instead of all. */

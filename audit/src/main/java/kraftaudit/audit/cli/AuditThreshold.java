@@ -3,10 +3,10 @@ package kraftaudit.audit.cli;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
-import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.Severity;
-import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.Urgency;
+import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.verdict.answers.Answers;
 
 /** The value of {@code --fail-on} for {@code audit}: a severity of findings, or an urgency of diagnoses. */
 enum AuditThreshold {

@@ -3,9 +3,9 @@ package kraftaudit.audit.cli;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
-import kraftaudit.audit.Rule;
-import kraftaudit.audit.report.Glossary;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.rules.Rule;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.audit.Glossary;
 import kraftaudit.reader.record.Schemas;
 
 /** Values for shell completion that no enum lists. */

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import kraftaudit.audit.evidence.Difference;
-import kraftaudit.audit.evidence.Verification;
-import kraftaudit.audit.files.Archives;
-import kraftaudit.audit.files.OutputFolder;
-import kraftaudit.audit.files.OutputRefused;
-import kraftaudit.audit.files.RunFacts;
+import kraftaudit.audit.output.OutputFolder;
+import kraftaudit.audit.output.OutputRefused;
+import kraftaudit.audit.output.casefile.RunFacts;
+import kraftaudit.audit.output.evidence.Difference;
+import kraftaudit.audit.output.evidence.Verification;
+import kraftaudit.reader.archive.Archives;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 

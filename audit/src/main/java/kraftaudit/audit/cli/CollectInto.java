@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import kraftaudit.audit.report.Escape;
+import kraftaudit.audit.print.Escape;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.reader.collect.FinalSeal;
 import kraftaudit.reader.collect.Notice;

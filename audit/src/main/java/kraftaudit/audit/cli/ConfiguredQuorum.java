@@ -2,7 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.words.Names;
+import kraftaudit.audit.print.Names;
 import kraftaudit.reader.identity.ServerSettings;
 
 /**

@@ -13,10 +13,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntConsumer;
-import kraftaudit.audit.files.ArchiveRefused;
-import kraftaudit.audit.files.Archives;
-import kraftaudit.audit.report.CaptureSummary;
+import kraftaudit.audit.views.audit.CaptureSummary;
+import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.archive.Archives;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.threads.SecondThread;
 

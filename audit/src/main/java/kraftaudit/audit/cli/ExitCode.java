@@ -2,11 +2,11 @@ package kraftaudit.audit.cli;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.verdict.answers.Answers;
 
 /** Exit codes of every command. */
 public final class ExitCode {

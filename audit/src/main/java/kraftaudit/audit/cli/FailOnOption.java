@@ -3,8 +3,8 @@ package kraftaudit.audit.cli;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import kraftaudit.audit.Finding;
-import kraftaudit.audit.Severity;
+import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.rules.Finding;
 import picocli.CommandLine.Option;
 
 /** {@code --fail-on} for commands that answer a question, and so exit with 0 unless they are told otherwise. */

@@ -6,11 +6,11 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.stream.Stream;
-import kraftaudit.audit.dump.OutputFailed;
-import kraftaudit.audit.files.ArchiveRefused;
-import kraftaudit.audit.files.OutputRefused;
-import kraftaudit.audit.recover.RecoveryRefused;
-import kraftaudit.audit.report.Escape;
+import kraftaudit.audit.output.OutputRefused;
+import kraftaudit.audit.output.recover.RecoveryRefused;
+import kraftaudit.audit.print.Escape;
+import kraftaudit.audit.views.dump.OutputFailed;
+import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.SystemReason;
 

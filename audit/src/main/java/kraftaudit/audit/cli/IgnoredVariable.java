@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import kraftaudit.audit.shell.Suggestions;
+import kraftaudit.audit.print.Suggestions;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Definition;
 import kraftaudit.reader.settings.Definitions;

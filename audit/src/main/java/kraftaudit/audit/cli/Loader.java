@@ -1,8 +1,8 @@
 package kraftaudit.audit.cli;
 
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.reader.capture.Capture;
 
 /** Reads and replays the capture of a command. Tests replace it to run many commands on a capture that was loaded once. */

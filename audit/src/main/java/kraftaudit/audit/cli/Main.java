@@ -3,7 +3,7 @@ package kraftaudit.audit.cli;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import kraftaudit.audit.process.StandardOutput;
+import kraftaudit.audit.cli.shell.StandardOutput;
 
 /** Entry point of the command line: the only place that knows the process's streams and ends it. */
 public final class Main {

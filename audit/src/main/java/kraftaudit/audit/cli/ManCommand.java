@@ -1,14 +1,12 @@
 package kraftaudit.audit.cli;
 
 import java.util.concurrent.Callable;
-import kraftaudit.audit.cli.CommandLineTool;
-import kraftaudit.audit.cli.ExitCode;
-import kraftaudit.audit.shell.ManPage;
+import kraftaudit.audit.cli.shell.ManPage;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine;
 
 /** Prints the man page, made from the same definitions that parse the command line. */
 @Command(addMethodSubcommands = false, name = "man", header = "the man page", synopsisHeading = "Usage: ",

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import kraftaudit.audit.shell.Suggestions;
+import kraftaudit.audit.print.Suggestions;
 
 /** Suggests the file or folder that a mistyped path may mean. */
 final class MissingPaths {

@@ -1,7 +1,7 @@
 package kraftaudit.audit.cli;
 
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.print.Zone;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

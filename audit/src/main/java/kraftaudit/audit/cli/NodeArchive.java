@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.print.Quote;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.node.VerifiedListing;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;

@@ -2,8 +2,8 @@ package kraftaudit.audit.cli;
 
 import java.time.ZoneId;
 import java.util.Locale;
-import kraftaudit.audit.report.Style;
-import kraftaudit.audit.typed.ZoneOption;
+import kraftaudit.audit.cli.shell.ZoneOption;
+import kraftaudit.audit.print.Style;
 import picocli.CommandLine.Option;
 
 /** The output options of every command. */

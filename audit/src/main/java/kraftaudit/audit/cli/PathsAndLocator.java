@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.Locator;
+import kraftaudit.audit.facts.Locator;
 
 /**
  * The arguments of a command that takes {@code PATH... LOCATOR}. An argument that names a file or folder is a PATH, whatever it

@@ -2,8 +2,8 @@ package kraftaudit.audit.cli;
 
 import java.util.HashSet;
 import java.util.List;
-import kraftaudit.audit.meaning.RuleId;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.rules.RuleId;
+import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.reader.record.Schemas;
 
 /**

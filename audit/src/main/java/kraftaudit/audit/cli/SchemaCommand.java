@@ -2,9 +2,9 @@ package kraftaudit.audit.cli;
 
 import java.util.Set;
 import java.util.concurrent.Callable;
-import kraftaudit.audit.bundled.Bundled;
-import kraftaudit.audit.report.Documents;
-import kraftaudit.audit.shell.Suggestions;
+import kraftaudit.audit.print.Bundled;
+import kraftaudit.audit.print.Suggestions;
+import kraftaudit.audit.views.audit.Documents;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

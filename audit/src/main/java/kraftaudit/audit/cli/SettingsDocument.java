@@ -3,8 +3,8 @@ package kraftaudit.audit.cli;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.audit.Severity;
-import kraftaudit.audit.report.Product;
+import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.print.Product;
 
 /**
  * The answer for settings alone, as JSON.

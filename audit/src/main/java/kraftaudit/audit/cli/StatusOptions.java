@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import kraftaudit.audit.casefile.WithNotice;
-import kraftaudit.audit.report.Json;
-import kraftaudit.audit.status.NodeStatus;
-import kraftaudit.audit.status.StatusDocument;
-import kraftaudit.audit.status.StatusMetrics;
-import kraftaudit.audit.status.StatusText;
+import kraftaudit.audit.print.Json;
+import kraftaudit.audit.print.WithNotice;
+import kraftaudit.audit.views.status.NodeStatus;
+import kraftaudit.audit.views.status.StatusDocument;
+import kraftaudit.audit.views.status.StatusMetrics;
+import kraftaudit.audit.views.status.StatusText;
 import picocli.CommandLine.Option;
 
 /** The options of {@code collect --status}, and its answer. */

@@ -3,7 +3,7 @@ package kraftaudit.audit.cli;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
-import kraftaudit.audit.files.CompliancePackage;
+import kraftaudit.audit.output.casefile.CompliancePackage;
 import picocli.CommandLine.Option;
 
 /** The long tables that a case folder holds only on request. */

@@ -1,7 +1,7 @@
 package kraftaudit.audit.cli;
 
 import java.util.Optional;
-import kraftaudit.audit.report.Style;
+import kraftaudit.audit.print.Style;
 
 /**
  * What stdout and stderr are connected to.

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import kraftaudit.audit.dump.RowType;
-import kraftaudit.audit.shell.Suggestions;
+import kraftaudit.audit.print.Suggestions;
+import kraftaudit.audit.views.dump.RowType;
 import kraftaudit.reader.record.Schemas;
 
 /** Names of record types as people write them: PARTITION_CHANGE_RECORD, PartitionChangeRecord, partition-change, 5. */

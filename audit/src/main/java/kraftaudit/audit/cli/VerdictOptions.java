@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.check.Checked;
+import kraftaudit.audit.views.check.Checked;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.diagnosis.VoterPlan;
-import kraftaudit.audit.members.Members;
-import kraftaudit.audit.members.VoterRequest;
-import kraftaudit.audit.recover.WantedVoter;
+import kraftaudit.audit.output.recover.WantedVoter;
+import kraftaudit.audit.remedy.members.Members;
+import kraftaudit.audit.remedy.members.VoterRequest;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.verdict.diagnosis.VoterPlan;
 import kraftaudit.reader.event.Endpoint;
 import picocli.CommandLine.Option;
 

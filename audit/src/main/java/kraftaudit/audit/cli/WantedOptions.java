@@ -3,7 +3,7 @@ package kraftaudit.audit.cli;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import kraftaudit.audit.changes.Wanted;
+import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.replay.state.Kind;
 import picocli.CommandLine.Option;
 

@@ -3,10 +3,10 @@ package kraftaudit.audit.cli;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.reader.archive.ArchiveLimits;
 
 /** Opens the timeline window. The module with the window provides this service; the command line also works without it. */
 public interface Window {

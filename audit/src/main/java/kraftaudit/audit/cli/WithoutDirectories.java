@@ -1,13 +1,13 @@
 package kraftaudit.audit.cli;
 
 import java.util.List;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.English;
-import kraftaudit.audit.logs.ChosenLogs;
-import kraftaudit.audit.logs.LogsText;
-import kraftaudit.audit.report.Page;
-import kraftaudit.audit.report.Style;
-import kraftaudit.audit.words.Names;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Page;
+import kraftaudit.audit.print.Style;
+import kraftaudit.audit.views.logs.ChosenLogs;
+import kraftaudit.audit.views.logs.LogsText;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.identity.FileReading;

@@ -1,8 +1,15 @@
 /**
- * The catalogue of what should hold. {@link kraftaudit.audit.rules.Rules} lists all rules in order. Each family has a file
- * ({@code VoterRules}, {@code CheckpointRules}, ...) with a row for each rule and a small function that checks it.
+ * Applies rules to the history of a capture.
  *
- * <p>To add a rule, write a row and its function, a page {@code pages/ID.md} in the resources, and a mutant: a log that only
- * this rule rejects. Tests fail as long as one of them is missing.
+ * <p>{@link kraftaudit.audit.rules.Audit#audit} applies the table of {@link kraftaudit.audit.rules.catalogue.Rules} to the
+ * clusters of a
+ * capture. A rule is a row in a table of its family, and a small function there or in a file beside it. To add one, write the
+ * row, the function, and a page {@code rules/pages/ID.md} among the resources.
+ *
+ * <p>A function looks at a {@link kraftaudit.audit.rules.ClusterInput} (or, for rules about several clusters, a
+ * {@link kraftaudit.audit.facts.CaptureInput}) and tells a {@link kraftaudit.audit.rules.Verdict} what it saw. A finding is data,
+ * and its
+ * sentence is made when it is printed. One fault gives one finding: what another rule already reports is "not applicable"
+ * with that rule's id, and what is inside damage is "undecided".
  */
 package kraftaudit.audit.rules;

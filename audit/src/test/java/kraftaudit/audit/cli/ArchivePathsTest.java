@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import kraftaudit.audit.files.ArchiveWriter;
+import kraftaudit.audit.output.ArchiveWriter;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.AfterEach;

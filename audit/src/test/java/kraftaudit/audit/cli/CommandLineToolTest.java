@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
@@ -323,7 +323,7 @@ class CommandLineToolTest {
         WrittenLog log = WrittenLog.of("at 100 epoch 1; lead 1; noop 2; voters 1 2; noop 2");
         String node = log.node("an-id", 1, 1).write(folder.resolve("n")).toString();
         List<String> rows = run("voters", "--format", "csv", node).out().lines().toList();
-        String time = kraftaudit.audit.report.Times.iso(WrittenLog.START + 103_000).orElseThrow();
+        String time = kraftaudit.audit.print.Times.iso(WrittenLog.START + 103_000).orElseThrow();
         assertTrue(rows.get(1).matches("an-id,0,103,,,UNKNOWN,,,,,,,,node1,node1,,not examined,1,INCOMPLETE"), rows::toString);
         assertEquals("an-id,104,106,UNPROVEN,,VOTERS_RECORD,103,2," + time + ",,1," + WrittenVoter.directory(1, 1)
             + ",CONTROLLER://c1.example:9093,node1,node1,,undecided,1,INCOMPLETE", rows.get(2), rows::toString);

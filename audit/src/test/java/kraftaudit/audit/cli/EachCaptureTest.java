@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import kraftaudit.audit.files.ArchiveWriter;
+import kraftaudit.audit.output.ArchiveWriter;
 import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVRecord;

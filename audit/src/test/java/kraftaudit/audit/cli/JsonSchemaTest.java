@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class JsonSchemaTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Path PUBLISHED = Samples.all().resolveSibling("audit/src/main/resources/kraftaudit/audit/report");
+    private static final Path PUBLISHED = Samples.all().resolveSibling("audit/src/main/resources/kraftaudit/audit/views/audit");
 
     private static Path published(String name) {
         return PUBLISHED.resolve(name + ".schema.json");

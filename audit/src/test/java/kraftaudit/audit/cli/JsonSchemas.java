@@ -14,8 +14,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.audit.report.OldNames;
-import kraftaudit.audit.report.Product;
+import kraftaudit.audit.print.OldNames;
+import kraftaudit.audit.print.Product;
 
 /** Derives the JSON Schema from the components of a record. The published schemas have to be the same. */
 final class JsonSchemas {

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kraftaudit.audit.Outcome;
+import kraftaudit.audit.rules.Outcome;
 import org.junit.jupiter.api.Test;
 
 /** When the launcher makes, uses and removes its archive of classes. */

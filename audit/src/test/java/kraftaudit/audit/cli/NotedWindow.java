@@ -1,7 +1,7 @@
 package kraftaudit.audit.cli;
 
 import java.util.Optional;
-import kraftaudit.audit.recover.Request;
+import kraftaudit.audit.output.recover.Request;
 
 /** Stands in for the window, which is in another module, and notes what it was asked to show. */
 public final class NotedWindow implements Window {

@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.CaptureLoader;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 

@@ -15,7 +15,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import kraftaudit.audit.Auditing;
-import kraftaudit.audit.compliance.Retimed;
+import kraftaudit.audit.verdict.compliance.Retimed;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.reader.collect.Notice;
 import kraftaudit.written.Checkpoints;

@@ -20,7 +20,7 @@ import kraftaudit.audit.Auditing;
 import kraftaudit.audit.cli.CliAccess;
 import kraftaudit.audit.cli.Main;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.audit.compliance.Retimed;
+import kraftaudit.audit.verdict.compliance.Retimed;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.Slow;

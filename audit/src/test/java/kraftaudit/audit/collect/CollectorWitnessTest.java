@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.audit.lineage.Views;
+import kraftaudit.audit.facts.lineage.Views;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.reader.collect.Notice;
 import kraftaudit.replay.WrittenCopies;

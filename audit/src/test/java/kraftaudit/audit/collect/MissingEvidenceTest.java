@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.audit.diagnosis.Audits;
+import kraftaudit.audit.verdict.diagnosis.Audits;
 import kraftaudit.reader.batch.BatchHeader;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.written.RotatingLog;

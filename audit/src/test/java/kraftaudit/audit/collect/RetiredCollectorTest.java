@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.audit.lineage.Views;
+import kraftaudit.audit.facts.lineage.Views;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.reader.collect.FinalSeal;
 import kraftaudit.written.Samples;

@@ -22,10 +22,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.Inside;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.drill.Machines.Layout;
+import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.screen.CampaignScreens;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.state.Kind;
@@ -215,7 +216,7 @@ public final class ElectionCampaign {
         ReplayOptions stopped = new ReplayOptions(true, Optional.empty(), List.of());
         try (KraftAudit audit = KraftAudit.read(List.of(copies),
             new Pipe.Settings(usual.profile(), usual.schemas(), stopped, 1))) {
-            Analysis analysis = audit.audit().clusters().get(0).analysis();
+            Analysis analysis = Inside.report(audit).clusters().get(0).analysis();
             analysis.end().orElseThrow().entities(Kind.PARTITION).forEach(partition -> forecast.put(partition.topic().name(),
                 analysis.replicas().possibleLeaders(partition, Set.of())));
         }

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.cli.Terminal;
 import kraftaudit.audit.drill.Scenario.Mishap;
-import kraftaudit.audit.fix.MetadataRepair;
-import kraftaudit.audit.recover.PrintedPlan;
+import kraftaudit.audit.output.recover.PrintedPlan;
+import kraftaudit.audit.remedy.fix.MetadataRepair;
 import kraftaudit.audit.screen.CampaignScreens;
 import org.apache.kafka.common.TopicPartition;
 

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.print.Quote;
 
 /**
  * Runs a command as in a repair pod: in a PID and a mount namespace of its own, as an ordinary user, with a read-only root. It

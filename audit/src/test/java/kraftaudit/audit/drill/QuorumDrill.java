@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.recover.KafkaProcess;
+import kraftaudit.audit.output.recover.KafkaProcess;
 import kraftaudit.audit.screen.CampaignScreens;
 import kraftaudit.written.Samples;
 

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.drill.ClusterShape.Feature;
-import kraftaudit.audit.recover.KafkaProcess;
+import kraftaudit.audit.output.recover.KafkaProcess;
 
 /** The machines of a drill of the quorum's members, on 127.0.0.1. Their numbers are their node ids, except for a twin. */
 final class QuorumMachines implements AutoCloseable {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import kraftaudit.audit.diagnosis.Diagnosis;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.faults.Heard.Command;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.production.Agenda;
 import kraftaudit.replay.health.Episode;
 

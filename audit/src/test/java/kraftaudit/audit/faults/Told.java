@@ -2,13 +2,13 @@ package kraftaudit.audit.faults;
 
 import java.util.List;
 import java.util.stream.Stream;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.diagnosis.Diagnosis;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.incidents.ChosenIncidents;
-import kraftaudit.audit.incidents.Unrecorded;
-import kraftaudit.audit.logs.ChosenLogs;
-import kraftaudit.audit.logs.trouble.LogTrouble;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.trouble.LogTrouble;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.views.incidents.ChosenIncidents;
+import kraftaudit.audit.views.incidents.Unrecorded;
+import kraftaudit.audit.views.logs.ChosenLogs;
 import kraftaudit.replay.nodes.Absence;
 
 /**

@@ -14,10 +14,10 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.raft.Score.Logs;
 import kraftaudit.audit.raft.Score.Question;
 import kraftaudit.audit.raft.Score.Result;
+import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
 
 /** Looks for a PASS that a history does not deserve. No assumption excuses one. */

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import kraftaudit.audit.files.ArchiveLimits;
-import kraftaudit.audit.files.ArchiveRefused;
-import kraftaudit.audit.files.Archives;
+import kraftaudit.reader.ArchiveRefused;
+import kraftaudit.reader.archive.ArchiveLimits;
+import kraftaudit.reader.archive.Archives;
 
 /** The audit of each fixture without options. A test process works it out once, unless it runs short of memory. */
 public final class AuditedFixtures {

@@ -1,6 +1,6 @@
 package kraftaudit.audit.screen;
 
-import static kraftaudit.audit.diagnosis.Audits.assertHas;
+import static kraftaudit.audit.verdict.diagnosis.Audits.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.reader.ArchiveRefused;
 
 /** Checks the first screen of every capture that a campaign takes. A violation fails the campaign, but does not end it early. */
 public final class CampaignScreens {

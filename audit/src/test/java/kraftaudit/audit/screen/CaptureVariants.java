@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.reader.ArchiveRefused;
 
 /** Checks the screens of one capture: with each option, without one node and without one kind of file. */
 public final class CaptureVariants {

@@ -1,6 +1,6 @@
 package kraftaudit.audit.screen;
 
-import static kraftaudit.audit.diagnosis.Audits.assertHas;
+import static kraftaudit.audit.verdict.diagnosis.Audits.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.audit.diagnosis.Audits;
+import kraftaudit.audit.verdict.diagnosis.Audits;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

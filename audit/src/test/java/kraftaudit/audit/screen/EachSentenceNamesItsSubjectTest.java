@@ -1,8 +1,8 @@
 package kraftaudit.audit.screen;
 
-import static kraftaudit.audit.diagnosis.Audits.assertHas;
-import static kraftaudit.audit.diagnosis.Audits.audit;
-import static kraftaudit.audit.diagnosis.Audits.typedDiagnoses;
+import static kraftaudit.audit.verdict.diagnosis.Audits.assertHas;
+import static kraftaudit.audit.verdict.diagnosis.Audits.audit;
+import static kraftaudit.audit.verdict.diagnosis.Audits.typedDiagnoses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;

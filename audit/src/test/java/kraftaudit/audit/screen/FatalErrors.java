@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Answers;
-import kraftaudit.audit.nodefacts.NodeFact;
-import kraftaudit.audit.report.AnswersText;
-import kraftaudit.audit.report.Style;
+import kraftaudit.audit.print.Style;
+import kraftaudit.audit.rules.nodefacts.NodeFact;
+import kraftaudit.audit.verdict.answers.Answers;
+import kraftaudit.audit.views.audit.AnswersText;
 
 /**
  * If a server.log ends with a fatal error, the first screen shows it. The errors are found as grep would find them, without the

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.audit.diagnosis.Audits;
+import kraftaudit.audit.verdict.diagnosis.Audits;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;

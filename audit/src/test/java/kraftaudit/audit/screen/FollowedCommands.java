@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.remedy.Action;
 
 /** Rule 9: a command of kraft-audit in a step ends in a plan or in a clear refusal, and never leads in a circle. */
 record FollowedCommands(Screen screen) {

@@ -1,6 +1,6 @@
 package kraftaudit.audit.screen;
 
-import static kraftaudit.audit.diagnosis.Audits.assertHas;
+import static kraftaudit.audit.verdict.diagnosis.Audits.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.audit.compliance.Retimed;
-import kraftaudit.audit.diagnosis.Audits;
+import kraftaudit.audit.verdict.compliance.Retimed;
+import kraftaudit.audit.verdict.diagnosis.Audits;
 import kraftaudit.written.Captures;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.audit.lineage.Views;
+import kraftaudit.audit.facts.lineage.Views;
 import kraftaudit.written.Batches;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;

@@ -8,11 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import kraftaudit.audit.diagnosis.Diagnosis;
-import kraftaudit.audit.Registrations;
-import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.evidence.Registrations;
 
 /** Rule 7: "up to" is an upper bound and "at least" a lower bound, and the time beside "restarted" is that of a start. */
 record StatedTimes(Diagnosis diagnosis, Analysis analysis) {

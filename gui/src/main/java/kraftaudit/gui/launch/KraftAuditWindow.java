@@ -24,7 +24,6 @@ public final class KraftAuditWindow extends Application {
     }
 
     @Override
-    @SuppressWarnings("exports")
     public void start(Stage unused) {
         OPENING.get().run();
     }

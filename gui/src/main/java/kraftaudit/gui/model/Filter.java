@@ -4,9 +4,9 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Kind;
-import kraftaudit.audit.timeline.Row;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.audit.views.timeline.Row;
 import kraftaudit.replay.Status;
 
 /**

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import kraftaudit.audit.Output;
 
 /**
  * Saves the notes about each cluster in a session file next to the settings of the window, so that none is lost when it closes.

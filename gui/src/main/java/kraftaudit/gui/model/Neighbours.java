@@ -3,8 +3,8 @@ package kraftaudit.gui.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Lane;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Lane;
 
 /**
  * Finds the next or previous item by offset. Items at the same offset follow in the order of their lanes, and items without an

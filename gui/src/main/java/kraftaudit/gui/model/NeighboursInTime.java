@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Lane;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Lane;
 
 /**
  * Finds the next or previous item on the axis of time. That is not the order of the offsets: a lost record is older than the one

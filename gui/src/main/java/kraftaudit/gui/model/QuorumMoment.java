@@ -6,11 +6,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import kraftaudit.audit.answers.BranchName;
-import kraftaudit.audit.timeline.LevelLanes;
-import kraftaudit.audit.watermarks.Leader;
-import kraftaudit.audit.watermarks.Leaders;
-import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.audit.views.timeline.LevelLanes;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
@@ -20,6 +16,10 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.watermark.Leader;
+import kraftaudit.replay.quorum.watermark.Leaders;
+import kraftaudit.replay.quorum.watermark.VoterAnswer;
+import kraftaudit.replay.quorum.watermark.Watermarks;
 
 /**
  * The quorum at one high watermark, on every branch that reaches it.

@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.English;
-import kraftaudit.audit.timeline.Layout;
-import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.views.timeline.Layout;
+import kraftaudit.audit.views.timeline.Timeline;
 
 /** A saved window state names rows by their titles, and some had other titles in earlier releases. */
 final class SavedLanes {

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import kraftaudit.audit.lineage.Generations;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.audit.facts.lineage.Generations;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.gui.model.Session.Question;
 import kraftaudit.gui.model.Session.Reading;
 

@@ -10,21 +10,21 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.explore.Explorer;
-import kraftaudit.audit.explore.StalledVoters;
-import kraftaudit.audit.figures.ChangeFigure;
-import kraftaudit.audit.figures.Figure;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Kind;
-import kraftaudit.audit.timeline.Lane;
-import kraftaudit.audit.timeline.Subject;
-import kraftaudit.audit.timeline.Timeline;
-import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.words.TimeWords;
-import kraftaudit.audit.words.Zone;
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Zone;
+import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.Subject;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.StalledVoters;
+import kraftaudit.replay.quorum.watermark.Stall;
 
 /** Finds places by offset, time, locator, or words of an item or its lane. */
 public final class Search {

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.directory.DirectoryScan;
 
 /** The notes in a collected copy: where it is from, and when it was last up to date. They have the format of an archive's. */
 public final class CollectedNotes {

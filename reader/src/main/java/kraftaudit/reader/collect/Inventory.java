@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.reader.DirectoryScan;
-import kraftaudit.reader.Hashes;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.Hashes;
+import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.stored.StoredFiles;
 
 /** Compares the collected months of a capture with their journals and seals. */

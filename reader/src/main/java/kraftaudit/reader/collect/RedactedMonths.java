@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kraftaudit.reader.Hashes;
 import kraftaudit.reader.capture.Capture;
+import kraftaudit.reader.capture.Hashes;
 import kraftaudit.reader.stored.RedactionMarks;
 
 /**

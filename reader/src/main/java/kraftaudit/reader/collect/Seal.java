@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kraftaudit.reader.Hashes;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.Hashes;
 import kraftaudit.reader.stored.StoredFiles;
 
 /**

@@ -18,7 +18,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
-import kraftaudit.reader.Hashes;
+import kraftaudit.reader.capture.Hashes;
 import kraftaudit.reader.stored.StoredFiles;
 
 /** Seals finished months, oldest first. A list appears in one step, so after a kill the hashing just begins again. */

@@ -1,2 +1,2 @@
-/** The settings and features that each release of Kafka defines, as tables that were printed from its own jars. */
+/** How the releases of Kafka differ. */
 package kraftaudit.reader.settings;

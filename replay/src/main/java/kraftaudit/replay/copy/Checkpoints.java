@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
@@ -15,6 +14,7 @@ import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
 
 /** Turns the scans of checkpoints into facts. */

@@ -3,10 +3,10 @@ package kraftaudit.replay.copy;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.directory.DirectoryScan;
 
 /**
  * One copy, replayed on its own.

@@ -7,10 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.traces.RaftMessage;
 

@@ -17,17 +17,23 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.KraftAudit;
-import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.Triage;
-import kraftaudit.audit.answers.Answers;
-import kraftaudit.audit.answers.ClusterAnswers;
-import kraftaudit.audit.answers.FindingLine;
+import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.changes.LoggedChange;
-import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.verdict.answers.Answers;
+import kraftaudit.audit.verdict.answers.ClusterAnswers;
+import kraftaudit.audit.verdict.answers.FindingLine;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.verdict.diagnosis.Triage;
+import kraftaudit.audit.views.changes.ClusterChanges;
+import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.archive.ArchiveLimits;
+import kraftaudit.reader.archive.Archives;
+import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Value;
@@ -90,8 +96,11 @@ final class AuditedCapture implements Serializable {
         Pipe.Settings settings = Pipe.Settings.defaults();
         // The other cores have captures of their own.
         Pipe.Settings alone = new Pipe.Settings(settings.profile(), settings.schemas(), settings.options(), 1);
-        try (KraftAudit capture = KraftAudit.read(List.of(local), alone)) {
-            Answers answers = capture.answers();
+        // The tables have more than the library's values, so this job is built with the release whose classes it uses.
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            CaptureInput capture = CaptureLoader.load(CaptureFinder.findGiven(archives.given(List.of(local))), alone,
+                CaptureLoader.Progress.NONE);
+            Answers answers = Answers.of(Rules.check(capture));
             for (ClusterAnswers cluster : answers.clusters()) {
                 add(Table.ANSWERS, cluster.clusterId(), answers.headline(), answers.worst().map(Object::toString).orElse(""),
                     cluster.copies(), cluster.committedVoters().answer(), cluster.lastChange().answer(),
@@ -106,7 +115,7 @@ final class AuditedCapture implements Serializable {
             for (CaptureHistory cluster : capture.clusters()) {
                 if (cluster.main().isPresent()) {
                     String id = String.join(";", cluster.clusterIds());
-                    capture.changes(cluster, new Moment.Offset(0), Moment.END, change -> add(id, change));
+                    new ClusterChanges(capture, cluster, 0, Moment.end(cluster)).each(change -> add(id, change));
                 }
             }
         }

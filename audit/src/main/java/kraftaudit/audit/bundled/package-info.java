@@ -1,2 +1,0 @@
-/** Reads the texts that are packed into the jar. */
-package kraftaudit.audit.bundled;

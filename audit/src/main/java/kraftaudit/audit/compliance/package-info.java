@@ -1,2 +1,0 @@
-/** The compliance check: a result for each control, and one verdict. Begin with {@link ComplianceCheck}. */
-package kraftaudit.audit.compliance;

@@ -1,2 +1,0 @@
-/** Opens single files that may be compressed, such as rotated text logs. */
-package kraftaudit.audit.compression;

@@ -1,2 +1,0 @@
-/** What fills the log directories, and what Kafka's retention and compaction do about it. */
-package kraftaudit.audit.disk;

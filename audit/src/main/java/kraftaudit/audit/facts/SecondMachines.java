@@ -1,0 +1,80 @@
+package kraftaudit.audit.facts;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import kraftaudit.audit.facts.replicas.BorrowedId;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.directory.DirectoryScan;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.MetaProperties;
+import kraftaudit.reader.node.NodeCopies;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.copy.CopyId;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.lineage.Lineage;
+
+/**
+ * The machines that ran with the node id of another one: a broker that was given that id, or the nodes of a clone. Their text
+ * logs must not be joined with those of the id's owner, where each of their starts would look like the restart after a kill.
+ *
+ * @param clones the copies on the other side of a clone
+ * @param rest   all other copies of those clusters
+ */
+record SecondMachines(List<BorrowedId> brokers, List<CopyId> clones, List<CopyId> rest) {
+    static final SecondMachines NONE = new SecondMachines(List.of(), List.of(), List.of());
+
+    /** @param lineage that of a cluster. Only what its copies show is used */
+    static SecondMachines of(List<CaptureHistory> all, List<CapturedFile> others, Function<CaptureHistory, Lineage> lineage) {
+        List<CopyId> clones = new ArrayList<>();
+        List<CopyId> rest = new ArrayList<>();
+        for (CaptureHistory cluster : all) {
+            if (cluster.conflict() && lineage.apply(cluster).breaks().stream().anyMatch(SecondMachines::isCopiedClone)) {
+                cluster.copies().forEach(copy -> (isClone(copy.id(), cluster) ? clones : rest).add(copy.id()));
+            }
+        }
+        return new SecondMachines(borrowedIds(ClusterLogs.scansOf(all), others), clones, rest);
+    }
+
+    private static boolean isCopiedClone(Break event) {
+        return event.kind() == Break.Kind.CLONE && event.isCertain() && event.basis() != Break.Basis.TEXT_LOG;
+    }
+
+    private static boolean isClone(CopyId copy, CaptureHistory cluster) {
+        List<String> onMain = cluster.main().orElseThrow().copies();
+        return !onMain.contains(copy.name()) && copy.nodeId().stream().mapToObj(cluster.series()::of).flatMap(List::stream)
+            .anyMatch(twin -> onMain.contains(twin.id().name()));
+    }
+
+    /** The settings are only read if two disks have one node id. */
+    private static List<BorrowedId> borrowedIds(List<DirectoryScan> scans, List<CapturedFile> others) {
+        List<MetaProperties> ids = scans.stream().flatMap(scan -> scan.metaProperties().flatMap(FileReading::value).stream())
+            .toList();
+        boolean isPossible = ids.stream().map(MetaProperties::nodeId).distinct().count() < ids.size();
+        return isPossible ? BorrowedId.among(NodeCopies.of(scans, others).nodes()) : List.of();
+    }
+
+    /** Whether a file lies nearer to the directory of such a machine than to the owner's. */
+    boolean hold(String file) {
+        return brokers.stream().anyMatch(broker -> broker.holds(file)) || isOfClone(file);
+    }
+
+    boolean isOfBroker(NodeLog log) {
+        return brokers.stream().anyMatch(broker -> broker.wrote(log));
+    }
+
+    boolean isOfClone(NodeLog log) {
+        return log.files().stream().allMatch(this::isOfClone);
+    }
+
+    private boolean isOfClone(String file) {
+        return nearness(file, clones) > nearness(file, rest);
+    }
+
+    /** How many folders the path of a file shares with the nearest of some copies. */
+    private static int nearness(String file, List<CopyId> copies) {
+        return copies.stream().mapToInt(copy -> Arrays.mismatch(file.split("/"), copy.label().split("/"))).max().orElse(0);
+    }
+}

@@ -1,0 +1,66 @@
+package kraftaudit.audit.facts;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.LongConsumer;
+import kraftaudit.audit.Pipe;
+import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.SystemReason;
+import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.reader.threads.SecondThread;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.lives.LogScanner;
+import kraftaudit.replay.lives.NodeFolders;
+import kraftaudit.replay.lives.NodeLogs;
+import kraftaudit.replay.lives.RecordedTimes;
+import kraftaudit.replay.lives.ScannedFile;
+
+/** Reads the text logs of a capture, several at a time. */
+final class TextLogReading {
+    private TextLogReading() {
+    }
+
+    /** @param records those of the same capture, which can show the time zone of a node */
+    static TextLogs read(List<CapturedFile> files, RecordedTimes records, NodeFolders folders, Pipe.Settings settings,
+        LongConsumer progress) {
+        ExecutorService threads = Executors.newFixedThreadPool(Math.min(settings.threads(), files.size()));
+        try {
+            List<Future<ScannedFile>> pending = files.stream()
+                .map(file -> threads.submit(() -> scan(file, files.size(), progress))).toList();
+            return NodeLogs.of(pending.stream().map(SecondThread::await).toList(), settings.logZones(), records, folders);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static ScannedFile scan(CapturedFile file, int files, LongConsumer progress) {
+        try (InputStream in = Decompressed.of(new Counted(StoredFiles.open(file.path()), progress))) {
+            return LogScanner.scan(file.name(), in, files);
+        } catch (IOException unreadable) {
+            return LogScanner.unreadable(file.name(), SystemReason.of(unreadable));
+        }
+    }
+
+    /** Reports how many bytes of the file were read. */
+    private static final class Counted extends FilterInputStream {
+        private final LongConsumer progress;
+
+        Counted(InputStream in, LongConsumer progress) {
+            super(in);
+            this.progress = progress;
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            int count = super.read(bytes, from, length);
+            progress.accept(Math.max(0, count));
+            return count;
+        }
+    }
+}

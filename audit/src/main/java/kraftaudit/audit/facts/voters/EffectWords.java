@@ -1,0 +1,80 @@
+package kraftaudit.audit.facts.voters;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import kraftaudit.audit.facts.words.ProofNames;
+import kraftaudit.audit.facts.words.SignWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.replay.quorum.timing.Commit;
+import kraftaudit.replay.quorum.timing.FetchTimeout;
+import kraftaudit.replay.quorum.timing.TookEffect;
+
+/** Says when a voter change took effect, and what shows that. */
+public final class EffectWords {
+    private EffectWords() {
+    }
+
+    public static String withEvidence(TookEffect effect, long named) {
+        return interval(effect, named) + "; " + evidence(effect);
+    }
+
+    /** For a moment within the interval, so the date is left out if both ends have the same one. */
+    static String interval(TookEffect effect) {
+        return interval(effect, effect.until().orElse(-1));
+    }
+
+    /** Such as {@code between 09:44:23.120Z and 09:44:23.640Z}. The date is left out if the named time has the same one. */
+    public static String interval(TookEffect effect, long named) {
+        OptionalLong from = effect.from();
+        OptionalLong until = effect.until();
+        if (from.isPresent() && until.isPresent()) {
+            return "between " + exactly(from.getAsLong(), named) + " and " + exactly(until.getAsLong(), from.getAsLong());
+        } else if (from.isPresent()) {
+            return "at or after " + exactly(from.getAsLong(), named);
+        }
+        return until.isPresent() ? "by " + exactly(until.getAsLong(), named) : "at an unknown time";
+    }
+
+    /** Such as {@code by 09:44:23Z}. The date is left out if the named time has the same one. */
+    public static String briefly(TookEffect effect, long named) {
+        if (effect.until().isPresent()) {
+            return "by " + TimeWords.second(effect.until().getAsLong(), named);
+        }
+        return effect.from().isPresent() ? "after " + TimeWords.second(effect.from().getAsLong(), named) : "later";
+    }
+
+    private static String exactly(long time, long named) {
+        String millis = Long.toString(1000 + Math.floorMod(time, 1000)).substring(1);
+        return TimeWords.second(time, named).replaceFirst("(\\d\\d:\\d\\d:\\d\\d)", "$1." + millis);
+    }
+
+    /** What the ends of the interval rest on. */
+    public static String evidence(TookEffect effect) {
+        List<String> clauses = new ArrayList<>();
+        clauses.add(effect.by().map(EffectWords::shownBy).orElse("no file shows by when"));
+        if (effect.skew().widest() > 0) {
+            clauses.add("the nodes' clocks differ by about " + TimeWords.lasted(effect.skew().widest()));
+        }
+        return String.join("; ", clauses);
+    }
+
+    private static String shownBy(Commit commit) {
+        if (commit instanceof Commit.ByRecord later) {
+            return "proven by " + ProofNames.of(later.proof().kind()) + " at offset " + Names.number(later.proof().shownAt());
+        } else if (commit instanceof Commit.Logged logged) {
+            return "high watermark " + Names.number(logged.highWatermark()) + " was logged at " + logged.line();
+        } else if (commit instanceof Commit.ByMajority majority) {
+            return "a majority of the new voters had it, as logged at " + English.and(majority.lines());
+        }
+        if (commit instanceof Commit.ByAcknowledgements acknowledged) {
+            return SignWords.evidence(acknowledged.sign());
+        }
+        FetchTimeout timeout = ((Commit.ByTimeout) commit).timeout();
+        return "likely, because its leader would have resigned by then without a majority, with "
+            + (timeout.isAssumed() ? "an assumed fetch timeout of at most " : "its fetch timeout of ")
+            + TimeWords.lasted(timeout.millis());
+    }
+}

@@ -1,0 +1,211 @@
+package kraftaudit.audit.facts.voters;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.answers.Reconfiguration.Source;
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.words.ProofNames;
+import kraftaudit.audit.facts.words.SignWords;
+import kraftaudit.audit.facts.words.StallWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.Assumption;
+import kraftaudit.replay.Evidence;
+import kraftaudit.replay.Proof;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.quorum.changes.Effect;
+import kraftaudit.replay.quorum.changes.Fate;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.SeenIn;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** Says in words what a voter change does, what became of it, and how we know. */
+final class FateWords {
+    private FateWords() {
+    }
+
+    static Reconfiguration listed(QuorumChange change) {
+        Effect effect = change.effect();
+        String address = effect.voter().filter(voter -> effect.kind() == Effect.Kind.NEW_ADDRESS)
+            .map(voter -> "; the new address is " + English.and(voter.endpoints())).orElse("");
+        return new Reconfiguration(change.timestamp().stream().filter(TimeWords::isTime).findFirst(), change.offset(),
+            change.epoch(), Reconfiguration.Kind.valueOf(effect.kind().name()),
+            effect.voter().stream().mapToInt(Voter::id).findFirst(),
+            effect.voter().map(Voter::directoryId).filter(id -> !id.isZero()), effect.before(), effect.after(), outcome(change),
+            source(change.seenIn()), summary(effect, change.isCommitted()), reason(change.fate()),
+            where(change) + evidence(change) + address,
+            change.seenIn() instanceof SeenIn.Lines lines ? Optional.of(lines.best()) : Optional.empty());
+    }
+
+    private static Outcome outcome(QuorumChange change) {
+        if (change.isCommitted()) {
+            return Outcome.COMMITTED;
+        } else if (change.isLost()) {
+            return Outcome.LOST;
+        }
+        return change.fate() instanceof Fate.Aborted ? Outcome.ABORTED : Outcome.UNDECIDED;
+    }
+
+    private static Source source(SeenIn seen) {
+        if (seen instanceof SeenIn.Lines) {
+            return Source.TEXT_LOG;
+        }
+        return seen instanceof SeenIn.Checkpoint ? Source.CHECKPOINT : Source.METADATA_LOG;
+    }
+
+    /** @param done whether to tell it as something that took effect */
+    private static String summary(Effect effect, boolean done) {
+        String controller = effect.voter().map(one -> "controller " + one.id()).orElse("");
+        return switch (effect.kind()) {
+            case ADD -> (done ? "added " : "adding ") + controller;
+            case REMOVE -> (done ? "removed " : "removing ") + controller;
+            case NEW_DISK -> "new disk for " + controller;
+            case NEW_ADDRESS -> "new address for " + controller;
+            case NEW_VERSIONS -> "new kraft.version range for " + controller;
+            case STATIC_LIST -> "static list changed from " + English.list(effect.before());
+            case TO_DYNAMIC -> (done ? "upgraded" : "upgrading") + " to a dynamic quorum";
+            case OTHER -> (done ? "voters set to " : "setting the voters to ") + English.list(effect.after());
+        };
+    }
+
+    private static String reason(Fate fate) {
+        if (fate instanceof Fate.LoggedCommit) {
+            return "by the text logs";
+        } else if (fate instanceof Fate.Stalled stalled) {
+            return "stalled; " + StallWords.outlook(stalled.stall());
+        } else if (fate instanceof Fate.Open open && open.isFinal()) {
+            return "it can no longer be lost, but nothing shows that a leader committed it";
+        } else if (fate instanceof Fate.Untrusted) {
+            return "a client could have forged the line";
+        } else if (fate instanceof Fate.Lost lost) {
+            return (lost.successor().isPresent() ? "controller " + lost.successor().getAsInt() + " took over"
+                : "the quorum continued") + " without it";
+        } else if (fate instanceof Fate.Aborted aborted) {
+            return whyAborted(aborted.addition());
+        }
+        return fate instanceof Fate.PerhapsCommitted ? "dropped, but it may have been committed first" : "";
+    }
+
+    private static String whyAborted(RaftMessage.Aborted addition) {
+        return switch (addition.reason()) {
+            case NO_ANSWER -> "it did not answer";
+            case BEHIND -> "it had not caught up";
+            case UNSUPPORTED -> "it does not support the kraft.version";
+        };
+    }
+
+    private static String where(QuorumChange change) {
+        SeenIn seen = change.seenIn();
+        if (seen instanceof SeenIn.VotersRecord record) {
+            return "the record at " + Locator.offset(record.copy(), change.place()).text() + onlyOn(record.onlyOn());
+        } else if (seen instanceof SeenIn.Election election) {
+            return "the election at " + Locator.offset(election.copy(), change.place()).text() + onlyOn(election.onlyOn());
+        } else if (seen instanceof SeenIn.ListOfEpoch list) {
+            return "the list of epoch " + change.epoch().orElseThrow() + " from " + list.list().source() + onlyOn(list.onlyOn());
+        } else if (seen instanceof SeenIn.Checkpoint checkpoint) {
+            return "the checkpoint " + checkpoint.file()
+                + " lists different voters from the log before it; no copy holds the records between them";
+        }
+        SeenIn.Lines lines = (SeenIn.Lines) seen;
+        return "logged at " + lines.best() + (lines.truncations().isEmpty() ? ""
+            : "; truncated at " + English.and(lines.truncations().stream().map(LogLine::toString).sorted().distinct().toList()));
+    }
+
+    private static String onlyOn(List<String> copies) {
+        return copies.isEmpty() ? "" : ", only on " + English.and(copies);
+    }
+
+    /** Clauses that follow {@link #where}. */
+    private static String evidence(QuorumChange change) {
+        Fate fate = change.fate();
+        if (fate.isCommitted()) {
+            return commit(fate);
+        } else if (fate instanceof Fate.Stalled stalled) {
+            return "; " + StallWords.evidence(stalled.stall());
+        } else if (fate instanceof Fate.Open open) {
+            return open.isFinal() ? finality(open.proofs()) : "; nothing shows whether it was committed";
+        } else if (fate instanceof Fate.Lost lost) {
+            return loss(lost);
+        } else if (fate instanceof Fate.Aborted aborted) {
+            boolean mayBeForged = change.seenIn() instanceof SeenIn.Lines lines && lines.mayBeForged();
+            return (aborted.tries() == 1 ? "" : ", the first of " + aborted.tries() + " tries")
+                + (mayBeForged ? "; a client could have forged the line" : "");
+        }
+        return fate instanceof Fate.PerhapsCommitted dropped ? doubt(dropped) : "";
+    }
+
+    private static String commit(Fate fate) {
+        if (fate instanceof Fate.Proven proven) {
+            Optional<Proof> best = best(proven.proofs());
+            return best.map(proof -> "; proven by " + name(proof)).orElse("") + assumes(best.stream()
+                .flatMap(proof -> proof.assumptions().stream()).filter(Assumption::canBreakUnseen).toList());
+        } else if (fate instanceof Fate.Signed signed) {
+            return finality(signed.proofs()) + "; " + SignWords.evidence(signed.sign());
+        }
+        return "; " + logged((Fate.LoggedCommit) fate);
+    }
+
+    private static String logged(Fate.LoggedCommit commit) {
+        if (commit instanceof Fate.LaterOffset later) {
+            return later.line() + " shows that a later offset was committed";
+        } else if (commit instanceof Fate.NextChange next) {
+            return next.line() + " shows that its leader accepted the next change";
+        }
+        return "the metadata log has later committed records of epoch " + ((Fate.LaterRecord) commit).epoch();
+    }
+
+    /** A record that a majority had acknowledged can only be replaced if one of them forgot it. */
+    private static String loss(Fate.Lost lost) {
+        Optional<Proof> best = best(lost.proofs());
+        Set<Assumption> assumed = EnumSet.of(Assumption.FSYNC, Assumption.NO_WIPED_VOTER);
+        best.ifPresent(proof -> assumed.addAll(proof.assumptions()));
+        return without(lost.without())
+            + best.map(proof -> "; other records were committed in its place, as shown by " + name(proof)).orElse("")
+            + assumes(assumed);
+    }
+
+    private static String doubt(Fate.PerhapsCommitted fate) {
+        if (fate instanceof Fate.Forgotten forgotten) {
+            return without(forgotten.without()) + "; " + Names.nodes("controller", forgotten.emptied())
+                + " may have acknowledged it, and then came back without it";
+        } else if (fate instanceof Fate.Contradicted contradicted) {
+            return "; but " + logged(contradicted.commit());
+        }
+        return fate instanceof Fate.Restored ? "; the log was restored to an earlier offset"
+            : "; but a majority of the new voters had it, and none truncated it";
+    }
+
+    private static String without(Optional<LogLine> line) {
+        return line.map(shown -> "; " + shown + " shows this offset committed without a voters record").orElse("");
+    }
+
+    private static String finality(List<Proof> proofs) {
+        return best(proofs).map(proof -> "; final, as shown by " + name(proof)).orElse("");
+    }
+
+    private static Optional<Proof> best(List<Proof> proofs) {
+        return proofs.stream().min(Comparator.comparing((Proof proof) -> !proof.kind().exposed())
+            .thenComparing(proof -> !proof.isFirm()));
+    }
+
+    private static String name(Proof proof) {
+        if (!proof.kind().exposed()) {
+            return ProofNames.of(proof.kind()) + " on "
+                + English.and(proof.evidence().stream().map(Evidence::copy).distinct().sorted().toList());
+        }
+        return ProofNames.of(proof.kind()) + " at offset " + proof.shownAt();
+    }
+
+    private static String assumes(Collection<Assumption> assumptions) {
+        return assumptions.isEmpty() ? ""
+            : "; this assumes " + English.and(assumptions.stream().map(one -> "that " + ProofNames.of(one)).toList());
+    }
+}

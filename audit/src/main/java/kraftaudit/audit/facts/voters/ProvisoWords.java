@@ -1,0 +1,79 @@
+package kraftaudit.audit.facts.voters;
+
+import java.util.stream.Collectors;
+import kraftaudit.audit.facts.lineage.BreakWords;
+import kraftaudit.audit.facts.words.SignWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.replay.quorum.Committed;
+import kraftaudit.replay.quorum.Proviso;
+import kraftaudit.replay.quorum.watermark.Outside;
+
+/** A clause for each {@link Proviso}. */
+public final class ProvisoWords {
+    private ProvisoWords() {
+    }
+
+    static String clause(Proviso proviso, Committed committed) {
+        if (proviso instanceof Proviso.Plain plain) {
+            return plain(plain);
+        } else if (proviso instanceof Proviso.AsOf last) {
+            return "as of " + TimeWords.second(last.time()) + ", because no majority of the voters has a current copy";
+        } else if (proviso instanceof Proviso.NoRecords none) {
+            return why(none.where());
+        } else if (proviso instanceof Proviso.NotNamed unnamed) {
+            return unnamed.span().why().isEmpty() ? "these files do not name them" : unnamed.span().why();
+        } else if (proviso instanceof Proviso.LastWritten last) {
+            return "the last ones written are " + English.list(last.voters());
+        } else if (proviso instanceof Proviso.LeaderActedOn older) {
+            return "the leader acted on voters " + English.and(older.voters());
+        } else if (proviso instanceof Proviso.OtherList list) {
+            String source = list.isStatedByOperator() ? "--static-voters states " : "controller.quorum.voters is now ";
+            return source + English.list(list.voters());
+        } else if (proviso instanceof Proviso.ClocksDisagree clocks) {
+            return "the nodes' clocks differ by about " + TimeWords.lasted(clocks.skew().widest());
+        } else if (proviso instanceof Proviso.AfterStall late) {
+            return "that change had stalled since " + TimeWords.second(late.written(), committed.since().orElse(-1));
+        } else if (proviso instanceof Proviso.FetchedAgain fetched) {
+            return "this assumes that " + SignWords.assumption(fetched.sign()).orElseThrow();
+        } else if (proviso instanceof Proviso.Since since) {
+            return "this is the log since " + BreakWords.name(since.event());
+        } else if (proviso instanceof Proviso.Until until) {
+            return "only until " + BreakWords.name(until.event());
+        }
+        return eitherLog((Proviso.EitherLog) proviso, committed);
+    }
+
+    private static String plain(Proviso.Plain proviso) {
+        return switch (proviso) {
+            case NO_LOG -> "the files contain no metadata log or checkpoint";
+            case NOTHING_PROVEN -> "nothing in these files proves a commit";
+            case BEFORE_SPLIT -> "set before the split";
+            case ON_ONE_SIDE_OF_SPLIT -> "on one side of the split";
+            case END_IS_MISSING -> "the end of the log is missing and may contain a change";
+            case MAY_MISS_A_CHANGE -> "this assumes that no later records are missing from the copies";
+            case IN_BLACKOUT -> "a restore in this outage would not show";
+            case IN_SILENT_END -> "the log ends earlier, but the quorum has had no leader since";
+            case STAYED_STOPPED -> "the log ends earlier; this assumes that the stopped controllers were not started again";
+        };
+    }
+
+    private static String eitherLog(Proviso.EitherLog either, Committed committed) {
+        String event = BreakWords.name(either.event());
+        if (committed.voters().isPresent()) {
+            return "the same on both sides of " + event;
+        }
+        return "undecided because of " + event + "; the copies have "
+            + either.voters().stream().map(English::list).collect(Collectors.joining(" or "));
+    }
+
+    /** A clause. */
+    public static String why(Outside where) {
+        return "that time is " + switch (where) {
+            case BEFORE -> "before the oldest copied record";
+            case GAP -> "in a part of the log that no copy holds";
+            case UNDONE -> "in a part of the log that a restore undid, and that no copy holds";
+            case AFTER -> "after the newest copied record";
+        };
+    }
+}

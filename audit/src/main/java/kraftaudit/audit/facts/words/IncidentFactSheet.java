@@ -1,0 +1,88 @@
+package kraftaudit.audit.facts.words;
+
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.audit.facts.replicas.Replicas;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.state.Origin;
+
+/** All that is known about an incident, as names and values. The text, the HTML report and the window show the same. */
+public final class IncidentFactSheet {
+    private IncidentFactSheet() {
+    }
+
+    /** @param most how many topics and earlier changes are named */
+    public static List<List<String>> of(Incident incident, Replicas replicas, int most) {
+        List<List<String>> facts = new ArrayList<>();
+        Origin from = incident.from();
+        facts.add(List.of("Began", began(incident)));
+        outage(facts, "Offline", incident, incident.offline(), Episode.Type.OFFLINE, most);
+        outage(facts, "Below min ISR", incident, incident.belowMinIsr(), Episode.Type.BELOW_MIN_ISR, most);
+        reach(facts, "Unclean leader", incident.unclean(), most);
+        if (!incident.unclean().isEmpty()) {
+            facts.add(List.of("Messages", LossWords.of(incident, replicas)));
+        }
+        reach(facts, "Out of sync", incident.reach(Episode.Type.OUT_OF_SYNC), most);
+        reach(facts, "Moving", incident.reach(Episode.Type.REASSIGNMENT), most);
+        Reach returned = incident.reach(Episode.Type.LAST_LEADER_RETURNED);
+        if (!returned.isEmpty()) {
+            facts.add(List.of("Re-elected", "the previous leader of " + Names.count(returned.partitions(), "partition")
+                + " came back and was elected again. Kafka calls that an unclean election, but only messages that were not yet "
+                + "on disk can be lost"));
+        }
+        String lasted = TimeWords.lasted(incident.lasted()) + (IncidentParts.isIntermittent(incident) ? " (on and off)" : "");
+        // A single record, such as a new registration, does not show how long the node was away.
+        String after = incident.lasted() == 0 ? ""
+            : ", after " + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + lasted;
+        facts.add(incident.lasts() ? List.of("Ongoing", "it had lasted " + lasted + " by the end of the log")
+            : List.of("Ended", TimeWords.second(incident.until().timestamp(), from.timestamp()) + after + ": "
+            + IncidentWords.end(incident)));
+        List<String> before = new ArrayList<>(IncidentWords.before(incident, most));
+        if (incident.before().size() > most) {
+            before.add("and " + Names.count(incident.before().size() - most, "more change"));
+        }
+        for (int i = 0; i < before.size(); i++) {
+            facts.add(List.of(i == 0 ? "Changed before" : "", before.get(i)));
+        }
+        return facts;
+    }
+
+    private static String began(Incident incident) {
+        Origin from = incident.from();
+        String record = "metadata offset " + (from.offset() + (from.checkpoint() ? 1 : 0)) + switch (incident.status()) {
+            case PROVEN -> "";
+            case UNPROVEN -> "; its last records may be uncommitted";
+            case LOST -> ", in records that the quorum discarded";
+        };
+        String time = TimeWords.second(incident.began());
+        String before = incident.beganEarlier() ? "at or before " : "";
+        if (time.equals(TimeWords.second(from.timestamp()))) {
+            return (from.checkpoint() ? "before " : before) + time + ", " + record;
+        }
+        return before + time + " (first recorded at " + TimeWords.second(from.timestamp(), incident.began()) + ", " + record
+            + ")";
+    }
+
+    private static void outage(List<List<String>> facts, String name, Incident incident, Reach reach, Episode.Type type,
+        int most) {
+        if (!reach.isEmpty()) {
+            reach(facts, name, reach, IncidentWords.length(incident, reach, type), most);
+        }
+    }
+
+    private static void reach(List<List<String>> facts, String name, Reach reach, int most) {
+        reach(facts, name, reach, reach.longest() == 0 ? "" : " for up to " + TimeWords.lasted(reach.longest()), most);
+    }
+
+    private static void reach(List<List<String>> facts, String name, Reach reach, String length, int most) {
+        if (!reach.isEmpty()) {
+            facts.add(List.of(name, Names.count(reach.partitions(), "partition") + length
+                + (reach.lasting() == 0 ? "" : ", " + Names.number(reach.lasting()) + " ongoing when the log ends") + ": "
+                + Names.byTopic(reach, most)));
+        }
+    }
+}

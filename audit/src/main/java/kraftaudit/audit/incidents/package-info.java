@@ -1,2 +1,0 @@
-/** The output of {@code incidents}: which ones are asked for, as text, CSV and JSON. */
-package kraftaudit.audit.incidents;

@@ -1,2 +1,0 @@
-/** What the commands {@code logs} and {@code explain} print about text logs. */
-package kraftaudit.audit.logs;

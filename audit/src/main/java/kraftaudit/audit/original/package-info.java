@@ -1,2 +1,0 @@
-/** What a redacted copy stores about the audit of its original. */
-package kraftaudit.audit.original;

@@ -1,0 +1,209 @@
+package kraftaudit.audit.output.casefile;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.LoggedChange;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.lineage.Generations;
+import kraftaudit.audit.facts.lineage.SecondLogs;
+import kraftaudit.audit.facts.period.Period;
+import kraftaudit.audit.print.Cells;
+import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.verdict.table.GenerationPeriod;
+import kraftaudit.audit.views.access.AccessRow;
+import kraftaudit.audit.views.access.ClusterAccess;
+import kraftaudit.audit.views.audit.Words;
+import kraftaudit.audit.views.changes.ChangeRow;
+import kraftaudit.audit.views.changes.StateAt;
+import kraftaudit.audit.views.changes.StateRow;
+import kraftaudit.audit.views.changes.Tables;
+import kraftaudit.audit.views.logs.ChosenLogs;
+import kraftaudit.audit.views.logs.LogsDocument;
+import kraftaudit.audit.views.voters.VotersCsv;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.access.AccessQuery;
+import kraftaudit.replay.access.Authorizer;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.Steps;
+import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
+import kraftaudit.replay.state.ClusterState;
+
+/**
+ * The tables of a case folder that depend on its period. They are written while the log is read.
+ *
+ * @param accounts   one for each cluster
+ * @param authorizer settings that take precedence over those in the capture
+ */
+public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, Authorizer authorizer, boolean csvRaw) {
+    public static final List<String> COVERAGE = List.of("cluster_id", "covered", "from", "until", "from_offset", "until_offset",
+        "coverage", "unproven_records", "net_changes", "note", "voters", "metadata_versions", "cluster_id_record_due",
+        "recorded_cluster_id");
+    public static final List<String> GAPS = List.of("cluster_id", "from", "until", "from_offset", "until_offset", "kind", "name",
+        "action", "attribute", "before", "after");
+
+    public PeriodTables {
+        accounts = List.copyOf(accounts);
+    }
+
+    /** @param periods one for each cluster, or none for all of each log */
+    public static PeriodTables of(CaptureInput capture, List<Period> periods, Authorizer authorizer, boolean csvRaw)
+        throws IOException {
+        List<PeriodAccount> accounts = new ArrayList<>();
+        for (Analysis analysis : capture.analyses()) {
+            accounts.add(new PeriodAccount(analysis, periods.isEmpty() ? PeriodAccount.WHOLE : periods.get(accounts.size())));
+        }
+        return new PeriodTables(capture, accounts, authorizer, csvRaw);
+    }
+
+    /** The capture to audit: it has only the incidents of the period. */
+    public CaptureInput narrowed() {
+        return new CaptureInput(capture.capture(), capture.clusters(), capture.profile(), capture.schemas(), capture.files(),
+            accounts.stream().map(PeriodAccount::narrowed).toList(), capture.textLogs());
+    }
+
+    private CsvForm form() {
+        return CsvForm.of(csvRaw, capture.capture());
+    }
+
+    public List<PeriodSection> sections() {
+        return accounts.stream().flatMap(account -> PeriodWords.section(account).stream()).toList();
+    }
+
+    public String coverage() {
+        Cells cells = new Cells(form(), COVERAGE);
+        for (PeriodAccount account : accounts) {
+            for (Stretch stretch : account.stretches()) {
+                cells.text(Words.clusterId(account.analysis().cluster()))
+                    .text(Boolean.toString(stretch.extent() == Stretch.Extent.COVERED));
+                bounds(cells, stretch).text(stretch.extent().name())
+                    .number(stretch.isHeld() ? OptionalLong.of(stretch.unproven()) : OptionalLong.empty())
+                    .number(stretch.net().stream().mapToLong(List::size).findFirst()).text(PeriodWords.note(stretch));
+                (stretch.isHeld() ? inForce(cells, account, stretch) : cells.empty(4)).end();
+            }
+        }
+        return cells.toString();
+    }
+
+    /** What the rules about voters and KIP-1262 looked at in a stretch. Their outcomes are for all of the log. */
+    private Cells inForce(Cells cells, PeriodAccount account, Stretch stretch) {
+        Branch main = account.analysis().cluster().main().orElseThrow();
+        long from = stretch.fromOffset().orElseThrow();
+        long to = stretch.untilOffset().orElseThrow();
+        List<Integer> levels = values(main.state().features().get(LogState.METADATA_VERSION), from, to);
+        ClusterIdRequirement requirement = ClusterIdRequirement.of(account.analysis().profile(), account.analysis().cluster());
+        return cells.text(main.spans().stream().filter(span -> span.to() >= Math.max(1, from) && span.from() <= to)
+                .filter(span -> span.status().orElse(Status.PROVEN) == Status.PROVEN).flatMap(span -> span.voters().stream())
+                .map(Words::ids).distinct().collect(Collectors.joining(";")))
+            .text(levels.stream().map(String::valueOf).collect(Collectors.joining(";")))
+            .text(levels.stream().max(Integer::compare).flatMap(requirement::isRequiredAt).map(String::valueOf))
+            .text(String.join(";", values(main.state().clusterId(), from, to)));
+    }
+
+    private static <T> List<T> values(Steps<T> steps, long from, long to) {
+        return Stream.concat(Stream.of(steps.at(from)),
+                steps.steps().stream().filter(step -> step.offset() > from && step.offset() < to))
+            .flatMap(step -> step.value().stream()).distinct().toList();
+    }
+
+    private static Cells bounds(Cells cells, Stretch stretch) {
+        return cells.time(stretch.from()).time(stretch.until()).number(stretch.fromOffset()).number(stretch.untilOffset());
+    }
+
+    /** The net difference across each gap. */
+    public void gaps(Consumer<String> out) {
+        Cells cells = new Cells(form(), GAPS);
+        for (PeriodAccount account : accounts) {
+            CaptureHistory cluster = account.analysis().cluster();
+            for (Stretch gap : account.stretches()) {
+                gap.net().orElse(List.of()).stream().flatMap(change -> ChangeRow.of(cluster, new LoggedChange(change, cluster)))
+                    .forEach(row -> bounds(cells.text(row.clusterId()), gap).text(row.kind()).text(row.name()).text(row.action())
+                        .text(row.attribute()).text(row.before()).text(row.after()).end());
+                out.accept(cells.take());
+            }
+        }
+    }
+
+    /** The starts, ends and errors in the text logs; only those of the period if it is given as times. */
+    public String logs() {
+        long from = accounts.stream().mapToLong(account -> account.period().timeFrom().orElse(Long.MIN_VALUE)).min()
+            .orElse(Long.MIN_VALUE);
+        long until = accounts.stream().mapToLong(account -> account.period().timeTo().orElse(Long.MAX_VALUE)).max()
+            .orElse(Long.MAX_VALUE);
+        return LogsDocument.of(ChosenLogs.of(capture.textLogs(), ChosenLogs.Filter.between(from, until))).csv(form());
+    }
+
+    public String voters() {
+        return VotersCsv.during(Rules.checkClusterIds(capture), accounts.stream().map(PeriodAccount::offsets).toList(), form());
+    }
+
+    /** The state at the last moment of the period that the copies cover. */
+    public void state(Consumer<String> out) throws IOException {
+        Rows rows = Rows.csv(out, form(), StateRow.HEADER);
+        for (PeriodAccount account : accounts) {
+            CaptureHistory cluster = account.analysis().cluster();
+            try (StateAt fold = new StateAt(capture, cluster)) {
+                boolean atEnd = account.isWhole() || account.lastHeld().orElse(-1) > account.analysis().last().offset();
+                Optional<ClusterState> state = atEnd ? account.analysis().orThrow().end()
+                    : account.lastHeld().isPresent() ? fold.at(account.lastHeld().getAsLong()) : Optional.empty();
+                state.ifPresent(known -> known.entities().forEach(entity -> rows.addAll(StateRow.of(cluster, entity))));
+            }
+        }
+        rows.flush();
+    }
+
+    public void changes(Consumer<String> out) throws IOException {
+        PeriodTables all = acrossGenerations();
+        Tables.changes(all.capture, all.accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw, out);
+    }
+
+    public void sentences(Consumer<String> out) throws IOException {
+        PeriodTables all = acrossGenerations();
+        Tables.sentences(all.capture, all.accounts.stream().map(PeriodAccount::offsets).toList(), out);
+    }
+
+    public void access(Consumer<String> out) throws IOException {
+        Rows rows = Rows.csv(out, form(), AccessRow.HEADER);
+        for (PeriodAccount account : acrossGenerations().accounts) {
+            ClusterAccess.during(account.analysis(), AccessQuery.ALL, authorizer, account.period()).write(rows);
+        }
+        rows.flush();
+    }
+
+    /** The same period, with an account for each generation that it reaches into. */
+    public PeriodTables acrossGenerations() throws IOException {
+        if (capture.analyses().stream().allMatch(analysis -> analysis.generations().size() == 1)) {
+            return this;
+        }
+        List<GenerationPeriod> shares = new ArrayList<>();
+        for (PeriodAccount account : accounts) {
+            shares.addAll(GenerationPeriod.of(account.analysis(), account.period()));
+        }
+        return of(Generations.only(capture, shares.stream().map(GenerationPeriod::generation).toList()),
+            shares.stream().map(GenerationPeriod::period).toList(), authorizer, csvRaw);
+    }
+
+    /** Each generation once, the newest first, because it begins with the break that is its worst incident. */
+    public PeriodTables forIncidents() throws IOException {
+        PeriodTables across = acrossGenerations();
+        List<PeriodAccount> shares = new ArrayList<>(across.accounts);
+        if (shares.size() == accounts.size()) {
+            return across;
+        }
+        Collections.reverse(shares);
+        shares.removeIf(share -> SecondLogs.repeatsEarlier(share.analysis()));
+        return new PeriodTables(Generations.only(capture, shares.stream().map(PeriodAccount::analysis).toList()), shares,
+            authorizer, csvRaw);
+    }
+}

@@ -1,0 +1,218 @@
+package kraftaudit.audit.output.casefile;
+
+import static kraftaudit.audit.verdict.table.HistoryCoverage.duration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import kraftaudit.audit.Profiles;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.facts.Lookalikes;
+import kraftaudit.audit.facts.voters.EffectWords;
+import kraftaudit.audit.facts.voters.Split;
+import kraftaudit.audit.facts.words.ProofNames;
+import kraftaudit.audit.facts.words.SignWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.When;
+import kraftaudit.audit.rules.Family;
+import kraftaudit.audit.rules.RuleId;
+import kraftaudit.audit.verdict.table.AskedPeriod;
+import kraftaudit.audit.verdict.table.ClusterIdWords;
+import kraftaudit.audit.verdict.table.CoverageSentences;
+import kraftaudit.audit.verdict.table.HistoryCoverage;
+import kraftaudit.audit.verdict.table.QuorumRow;
+import kraftaudit.audit.verdict.table.QuorumRow.Facts;
+import kraftaudit.audit.verdict.table.QuorumTable;
+import kraftaudit.audit.verdict.table.QuorumWords;
+import kraftaudit.reader.record.Profile;
+import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
+import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
+import kraftaudit.replay.quorum.watermark.VoterAnswer;
+import kraftaudit.replay.traces.StaticList;
+
+/** The central table of one cluster, summed up in a sentence for each question of an auditor. */
+public final class QuorumSentences {
+    private static final int NAMED = 4;
+    private static final int DAYS_NAMED = 16;
+
+    private final QuorumTable table;
+    private final HistoryCoverage coverage;
+    private final List<QuorumRow> examined;
+
+    public QuorumSentences(QuorumTable table) {
+        this.table = table;
+        coverage = table.coverage();
+        examined = table.rows().stream().filter(row -> row.facts().isPresent()).toList();
+    }
+
+    /** From when until when, and how much of that the copies cover. */
+    public String period() {
+        String bounds = English.sentences(List.of(CoverageSentences.period(coverage)));
+        if (coverage.examined().isEmpty()) {
+            return bounds + (isAllBeforeCluster() ? ". That is before the cluster's first record."
+                : ". The copies hold no record of it.");
+        }
+        boolean wasGiven = !table.period().equals(AskedPeriod.UNBOUNDED);
+        if (!wasGiven && coverage.leftOut().isEmpty()) {
+            bounds += " (all that the copies hold)";
+        }
+        if (coverage.isComplete()) {
+            return bounds + (wasGiven ? ". The copies cover all of it." : ". No period was given.");
+        }
+        return bounds + ". The copies cover " + TimeWords.lasted(duration(coverage.examined())) + " ("
+            + CoverageSentences.share(coverage) + ").";
+    }
+
+    private boolean isAllBeforeCluster() {
+        return table.rows().size() == 1 && table.rows().get(0).place() == QuorumRow.Place.BEFORE_CLUSTER
+            && table.cluster().analysis().migration().isEmpty();
+    }
+
+    /** The times of the period that no copy holds; empty if there are none. */
+    public Optional<String> notCovered() {
+        List<QuorumRow> missing = coverage.missing();
+        if (missing.isEmpty() || examined.isEmpty()) {
+            return Optional.empty();
+        }
+        if (missing.size() <= NAMED) {
+            return Optional.of(String.join("; ", missing.stream().map(this::stretch).toList())
+                + ". No copy has the records of that time.");
+        }
+        if (missing.size() <= DAYS_NAMED && missing.stream().allMatch(row -> row.from() >= 0 && row.until() >= 0)) {
+            return Optional.of(TimeWords.lasted(duration(missing)) + " in all: "
+                + English.list(missing.stream().map(QuorumSentences::days).toList()) + ". The table has the exact times.");
+        }
+        QuorumRow longest = missing.stream().reduce((a, b) -> duration(List.of(b)) > duration(List.of(a)) ? b : a).orElseThrow();
+        return Optional.of(missing.size() + " periods, " + TimeWords.lasted(duration(missing)) + " in all. The longest is "
+            + stretch(longest) + ". The table lists each as \"not examined\".");
+    }
+
+    private static String days(QuorumRow row) {
+        String first = When.text(row.from()).split(" ")[0];
+        String last = When.text(row.until()).split(" ")[0];
+        return first + (first.equals(last) ? "" : " to " + last) + " (" + TimeWords.lasted(duration(List.of(row))) + ")";
+    }
+
+    private String stretch(QuorumRow row) {
+        if (row.from() < 0 || row.until() < 0) {
+            return row.from() < 0 ? "until " + TimeWords.second(row.until()) : "from " + When.text(row.from()) + " on";
+        }
+        return CoverageSentences.times(row.from(), coverage.inclusive(row.until())) + " ("
+            + TimeWords.lasted(duration(List.of(row))) + ")";
+    }
+
+    /** Who the voters were, and whether that is proven. A failure comes first. */
+    public String voters() {
+        List<String> failures = new ArrayList<>();
+        if (!where(facts -> facts.voters().disputed()).isEmpty()) {
+            failures.addAll(Split.sentences(table.cluster().analysis()));
+        }
+        if (examined.stream().anyMatch(row -> row.brokenRules().contains(RuleId.E12.name()))) {
+            failures.add("A leader was elected without a majority of the voters.");
+        }
+        List<String> broken = examined.stream().flatMap(row -> row.brokenRules(Family.V).stream()).distinct().toList();
+        if (failures.isEmpty() && !broken.isEmpty()) {
+            failures.add("The records of the voters break " + English.and(broken) + ".");
+        }
+        return failures.isEmpty() ? onMainBranch()
+            : "FAILS. " + String.join(" ", failures) + " In the main history: " + onMainBranch();
+    }
+
+    private String onMainBranch() {
+        List<QuorumRow> known = where(facts -> facts.voters().votersAreKnown());
+        if (known.isEmpty()) {
+            return isAllBeforeCluster() ? "The period ends before the cluster's first record."
+                : "The copies do not prove who the voters were.";
+        }
+        List<QuorumRow> changes = new ArrayList<>();
+        for (QuorumRow row : known) {
+            if (changes.isEmpty() || !set(changes.get(changes.size() - 1)).equals(set(row))) {
+                changes.add(row);
+            }
+        }
+        QuorumRow last = changes.get(changes.size() - 1);
+        String text = changes.size() == 1 ? nodes(last) + (known.size() == examined.size() ? ", at every examined moment." : ".")
+            : nodes(last) + When.text(", last set at ", last.settled()) + ".";
+        VoterAnswer latest = last.facts().orElseThrow().voters();
+        boolean isStatic = latest.assumed() || latest.isElected() && !latest.isProven();
+        String proof = latest.verdict().sign().map(sign -> " The change was committed: " + SignWords.evidence(sign) + ".")
+            .orElseGet(() -> " This is proven" + assuming(latest, last.first().orElseThrow()) + ".");
+        String assumed = latest.restsOn(StaticList.Basis.OPERATOR) ? " The operator stated them."
+            : " They come from the settings of the nodes.";
+        text += isStatic ? assumed : proof;
+        text += last.effect().filter(effect -> changes.size() > 1 && effect.wasHeldUp())
+            .map(effect -> " That change took effect " + EffectWords.interval(effect, last.from()) + ".").orElse("");
+        if (examined.get(examined.size() - 1) != known.get(known.size() - 1)) {
+            text += " For the end of the log, the voters are not proven.";
+        } else if (!isStatic) {
+            text += unprovenTail(known.get(known.size() - 1));
+        }
+        return text + outcomes();
+    }
+
+    private String outcomes() {
+        List<Reconfiguration> changes = table.allChanges();
+        if (changes.isEmpty()) {
+            return "";
+        }
+        String lastLost = changes.stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
+            .reduce((earlier, later) -> later)
+            .map(lost -> " The last lost change was " + lost.summary() + ": " + lost.reason() + ".").orElse("");
+        return " " + QuorumWords.outcomes(table) + lastLost;
+    }
+
+    private static String assuming(VoterAnswer answer, long highWatermark) {
+        List<String> assumed = answer.assumptions(highWatermark).stream().map(ProofNames::of).toList();
+        return assumed.isEmpty() ? "" : ", provided that " + English.and(assumed);
+    }
+
+    /** The voters of a row are proven by their own record. Later records need a proof of their own. */
+    private String unprovenTail(QuorumRow last) {
+        long records = last.last().orElse(0) - table.cluster().cluster().provenEnd();
+        if (records <= 0) {
+            return "";
+        }
+        return records == 1 ? " Only the last record of the log is not proven final, and it does not change the voters."
+            : " Only the last " + Names.count(records, "record") + " of the log are not proven final, and they do not change the "
+                + "voters.";
+    }
+
+    private static String set(QuorumRow row) {
+        return QuorumWords.voters(row.facts().orElseThrow().voters().span());
+    }
+
+    private static String nodes(QuorumRow row) {
+        return (set(row).contains(",") ? "Nodes " : "Node ") + set(row);
+    }
+
+    private List<QuorumRow> where(Predicate<Facts> test) {
+        return examined.stream().filter(row -> test.test(row.facts().orElseThrow())).toList();
+    }
+
+    /** The result of the cluster id check, and what it rests on. */
+    public String clusterId() {
+        Profile profile = table.cluster().analysis().profile();
+        String summary = English.sentences(List.of(ClusterIdWords.summary(table))) + ".";
+        if (ClusterIdRequirement.isWaived(profile)) {
+            return summary;
+        }
+        Optional<String> numbers = Lookalikes.found(profile);
+        if (numbers.isPresent()) {
+            return summary + " The record was " + numbers.get() + ".";
+        }
+        boolean recorded = !where(facts -> facts.clusterId().isPresent()).isEmpty();
+        if (recorded && !table.failsClusterId()) {
+            boolean compared = !where(facts -> facts.check() == ClusterIdCheck.MATCHES).isEmpty();
+            return summary + (compared ? " The recorded id matches that of all copied nodes." : "");
+        }
+        if (Profiles.isGuess(profile, table.cluster().cluster())) {
+            return summary + " No released Kafka writes the record yet.";
+        }
+        return summary + (profile.provisional() ? " No released Kafka writes the record yet; the audit assumes that it is"
+            : " The record is") + " required from metadata.version " + MetadataVersions.shown(profile.firstLevel()) + " on.";
+    }
+}

@@ -1,0 +1,2 @@
+/** Writes folders, whole or not at all. */
+package kraftaudit.audit.output;

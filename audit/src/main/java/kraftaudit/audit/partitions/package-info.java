@@ -1,2 +1,0 @@
-/** The output of the command {@code partitions}. */
-package kraftaudit.audit.partitions;

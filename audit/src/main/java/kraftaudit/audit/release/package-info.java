@@ -1,2 +1,0 @@
-/** How the releases of Kafka differ. */
-package kraftaudit.audit.release;

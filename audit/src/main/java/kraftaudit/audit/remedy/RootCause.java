@@ -1,0 +1,77 @@
+package kraftaudit.audit.remedy;
+
+import java.util.List;
+import java.util.Objects;
+import kraftaudit.audit.Urgency;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
+
+/** What a finding goes back to. Assessments that have a root cause in common become one diagnosis. */
+public sealed interface RootCause {
+    /** States of the cluster that several rules notice. */
+    enum Shared implements RootCause {
+        /** Nodes are down together, and the quorum is with them. */
+        NODES_DOWN,
+        FAILED_ELECTIONS,
+        VOTER_WITH_NEW_DISK,
+        /** The diagnosis that the model of the quorum's members gives. */
+        MEMBERS,
+        /** What that diagnosis takes in. */
+        MEMBER_SYMPTOM,
+        SPLIT,
+        /** A voter change keeps the leader from committing. */
+        ONGOING_STALL,
+        BEGUN_RECOVERY,
+        BLOCKED_BY_REPAIR,
+        OVERTAKEN_REPAIR,
+        /** The copies hold no record of the period that was asked for. */
+        PERIOD_NOT_EXAMINED,
+        /** Only the operator can tell, so the headline asks. */
+        RUNNING_OR_CRASHED
+    }
+
+    /** All findings of a rule that bring no root cause of their own. */
+    record OfRule(String id) implements RootCause {
+    }
+
+    /** An incident as a whole. */
+    record OfIncident(Incident incident) implements RootCause {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof OfIncident that && Objects.equals(incident, that.incident);
+        }
+
+        /** The hash of the incident would cover each of its episodes and changes. */
+        @Override
+        public int hashCode() {
+            return Long.hashCode(incident.until().offset());
+        }
+    }
+
+    /** A fault that is in no incident. */
+    record OfFault(Absence fault) implements RootCause {
+    }
+
+    /** The messages that an incident has cost, or may cost. They are a diagnosis apart for each urgency. */
+    record LossIn(Incident incident, Urgency urgency) implements RootCause {
+    }
+
+    /**
+     * Something about the present that is worth a look, although nothing shows that it does harm. It rules out an all-clear,
+     * and gives way to a pressing diagnosis of its nodes.
+     */
+    record Look(Class<?> reporter, Object subject) implements RootCause {
+    }
+
+    /** What one class reports, as far as it has equal traits. Only that class looks at them. */
+    record Own(Class<?> reporter, List<Object> traits) implements RootCause {
+    }
+
+    static RootCause own(Class<?> reporter, Object... traits) {
+        return new Own(reporter, List.of(traits));
+    }
+
+    static RootCause of(Incident incident) {
+        return new OfIncident(incident);
+    }
+}

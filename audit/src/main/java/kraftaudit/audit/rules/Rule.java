@@ -1,0 +1,47 @@
+package kraftaudit.audit.rules;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import kraftaudit.audit.facts.Severity;
+
+/**
+ * A row of the catalogue.
+ *
+ * @param id          letter of the family and two digits; never reused for another rule
+ * @param title       what is true if the rule holds, without a full stop
+ * @param severity    of its findings, unless the rule chooses one for each
+ * @param needs       what the capture must contain for the rule to say anything
+ * @param explainedBy ids of the rules whose findings explain those of this rule: reports show them first
+ * @param check       the function
+ */
+public record Rule(String id, String title, Severity severity, Set<Need> needs, List<String> explainedBy, Check check) {
+    /** If the text about what was found begins with one of these verbs, it continues the sentence that the subject begins. */
+    private static final Pattern PREDICATE = Pattern.compile("(is|are|was|were|has|have|did|could|diverges?|names?|supports?) ");
+
+    public Rule {
+        needs = needs.isEmpty() ? Set.of() : java.util.Collections.unmodifiableSet(EnumSet.copyOf(needs));
+        explainedBy = List.copyOf(explainedBy);
+        if (!id.matches("[FOEVMCITRHND][0-9]{2}")) {
+            throw new IllegalArgumentException("rule id " + id);
+        }
+    }
+
+    /** The family that the first letter of the id names. */
+    public Family family() {
+        return Family.valueOf(id.substring(0, 1));
+    }
+
+    /** Whether it is about the whole capture instead of one cluster. */
+    public boolean onCapture() {
+        return check instanceof Check.OnCapture;
+    }
+
+    /** The sentence for a finding, without a full stop. */
+    public String message(Finding finding) {
+        String glue = PREDICATE.matcher(finding.found()).lookingAt() ? " " : ": ";
+        String head = finding.subject().isEmpty() ? finding.found() : finding.subject() + glue + finding.found();
+        return finding.expected().isEmpty() ? head : head + "; expected " + finding.expected();
+    }
+}

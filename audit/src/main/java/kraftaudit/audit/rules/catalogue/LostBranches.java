@@ -1,0 +1,279 @@
+package kraftaudit.audit.rules.catalogue;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.Urgency;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.copies.Copies;
+import kraftaudit.audit.facts.copies.Recovery;
+import kraftaudit.audit.facts.history.QuorumSigns;
+import kraftaudit.audit.facts.nodes.Nodes;
+import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.voters.Split;
+import kraftaudit.audit.facts.voters.VoterChangeWords;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Quote;
+import kraftaudit.audit.remedy.Action;
+import kraftaudit.audit.remedy.Assessment;
+import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.audit.remedy.RootCause.Shared;
+import kraftaudit.audit.remedy.SharedWords;
+import kraftaudit.audit.remedy.repair.Traces;
+import kraftaudit.audit.rules.RuleId;
+import kraftaudit.audit.rules.controllers.LostRecords;
+import kraftaudit.audit.rules.controllers.MajorityWords;
+import kraftaudit.audit.rules.controllers.Shortfall;
+import kraftaudit.audit.rules.start.MemberAdvice;
+import kraftaudit.reader.event.Event;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.MinorityLeader;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.quorum.changes.Transition;
+
+/** Assessments for findings about branches that the quorum lost, or that split from it. */
+final class LostBranches {
+    /** A node that was last seen longer than this before the end of the log can have been repaired since. */
+    private static final long COPIED_TOGETHER_MS = 120_000;
+    private static final String COPY_AGAIN = "If Kafka has run since you copied these files, copy the log directory again and "
+        + "repeat the audit.";
+
+    private LostBranches() {
+    }
+
+    private static Optional<Incident> incident(Analysis analysis, Branch branch, Incident.Type type) {
+        return analysis.unplanned().stream().filter(incident -> incident.type() == type
+            && incident.from().offset() >= branch.forkOffset().orElse(Long.MAX_VALUE)
+            && branch.held().epochAt(incident.from().offset()).equals(OptionalInt.of(incident.from().epoch()))).findFirst();
+    }
+
+    /** Nothing if the branch changed nothing, as after most elections. */
+    static List<Assessment> diverged(Analysis analysis, Branch branch) {
+        if (forksWithinEpoch(analysis, branch)) {
+            return List.of(ledTwice(analysis, branch));
+        }
+        boolean isOnlyRepair = analysis.cluster().series().current().stream()
+            .anyMatch(copy -> branch.holders().contains(copy.id().name()) && RepairBatch.isOvertaken(analysis.cluster(), copy)
+                && Traces.startOfRepairs(copy) <= branch.forkOffset().orElseThrow());
+        if (isOnlyRepair) {
+            return List.of(Assessment.of(Urgency.OVER, Shared.OVERTAKEN_REPAIR, "").as(Assessment.Role.DETAIL));
+        }
+        return incident(analysis, branch, Incident.Type.LOST_CHANGES).map(lost -> {
+            // A lost change of the voters has a diagnosis of its own, which a count of one would only repeat.
+            boolean single = lost.episodes().get(0).amount() == 1;
+            return IncidentAssessments.of(analysis, lost).as(single ? Assessment.Role.DETAIL : Assessment.Role.PLAIN);
+        }).stream().toList();
+    }
+
+    private static boolean forksWithinEpoch(Analysis analysis, Branch branch) {
+        return analysis.cluster().main().orElseThrow().held().forkWithinEpoch(branch.held()).equals(branch.forkOffset());
+    }
+
+    /** Kafka compares only offsets and epochs, so it takes the two branches for one and cannot bring them together. */
+    private static Assessment ledTwice(Analysis analysis, Branch branch) {
+        Branch main = analysis.cluster().main().orElseThrow();
+        Assessment told = Assessment.of(Urgency.ACT_NOW, Shared.SPLIT, "The metadata log has two histories, one on "
+            + Copies.owners(analysis, main.holders().subList(0, 1)) + " and one on "
+            + Copies.owners(analysis, branch.holders().subList(0, 1)) + ".")
+            .because("From offset " + branch.forkOffset().orElseThrow() + " on, they hold different records in the same epoch.")
+            .because("Each "
+                + "history can have committed changes that the other lacks, and Kafka cannot tell them apart.");
+        return holdAndChoose(told, choose(analysis, branch, "Choose the history to keep."));
+    }
+
+    private static Assessment holdAndChoose(Assessment told, Action choice) {
+        return told.as(Assessment.Role.CAUSE_OF_ALL)
+            .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied."))
+            .needs(choice);
+    }
+
+    /** The commands come in the order main branch, other branch. */
+    private static Action choose(Analysis analysis, Branch other, String words) {
+        String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
+        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Neither command changes anything. Each prints a plan "
+            + "that shows what you would lose and how to save the affected messages.");
+        for (Branch side : List.of(analysis.cluster().main().orElseThrow(), other)) {
+            // A collected folder gives way to a copy of its disk.
+            String copy = Stream.concat(side.holders().stream().filter(name -> analysis.cluster().series().isCurrent(name)
+                || CopyDates.isDisk(analysis.cluster().copy(name).orElseThrow())), side.copies().stream()).findFirst()
+                .orElse("COPY");
+            recover = recover.tool("recover", "--from=" + Quote.shell(copy) + " --voters "
+                + (voters.isEmpty() ? "IDS" : voters) + " --plan");
+        }
+        return recover;
+    }
+
+    /** Finds the split that this branch belongs to, if the leader was elected after the two sides parted. */
+    static Optional<Split> splitBy(CaptureHistory history, Branch branch, MinorityLeader leader) {
+        return Split.all(history).stream().filter(split -> branch.isMain() || split.other().branch() == branch)
+            .filter(split -> leader.at().event().at().offset() >= split.offset()).findFirst();
+    }
+
+    private static Optional<MinorityLeader> minorityLeader(Split split, Split.Side side) {
+        return MinorityLeader.all(side.branch().state()).stream()
+            .filter(leader -> leader.at().event().at().offset() >= split.offset()).findFirst();
+    }
+
+    private static Assessment twoQuorums(Split split, Split.Side weaker, RootCause cause) {
+        Assessment assessment = Assessment.of(Urgency.ACT_NOW, cause, split.sentence()).as(Assessment.Role.CAUSE)
+            .at(minorityLeader(split, weaker).map(leader -> leader.at().event().at().timestamp()).orElse(-1L))
+            .because("Each side had a leader of its own, and they committed different records from offset " + split.offset()
+                + " on.")
+            .because(minorityLeader(split, weaker).map(LostBranches::howItWon).orElse("That takes two majorities: the "
+                + "controllers had different lists of voters, or one of them came back with an empty or older disk."));
+        for (Split.Side side : List.of(split.other(), split.main())) {
+            if (!side.brokers().isEmpty()) {
+                assessment = assessment.because("The side of " + side.name() + " was followed by "
+                    + Names.nodes("broker", side.brokers()) + ".");
+            }
+        }
+        return assessment;
+    }
+
+    /** The side that never had a majority is the one to stop. Without such a side it is the one that is behind. */
+    static Assessment split(Analysis analysis, Split split) {
+        Branch branch = split.other().branch();
+        Optional<Assessment> leftover = Leftovers.of(analysis);
+        if (leftover.isPresent()) {
+            return leftover.get();
+        }
+        Optional<Break> succession = Split.succession(analysis);
+        if (succession.isPresent()) {
+            return afterBreak(succession.get(), analysis, split);
+        }
+        if (forksWithinEpoch(analysis, branch)) {
+            return ledTwice(analysis, branch);
+        }
+        Split.Side weaker = minorityLeader(split, split.main()).isPresent() ? split.main() : split.other();
+        List<Integer> controllers = Stream.of(split.main(), split.other()).flatMap(side -> side.controllers().stream()).toList();
+        RootCause cause = incident(analysis, branch, Incident.Type.SPLIT).map(RootCause::of).orElse(Shared.SPLIT);
+        Assessment assessment = twoQuorums(split, weaker, cause).about(controllers);
+        List<Integer> toStop = weaker.controllers().stream().filter(id -> !hasLeft(weaker, id, analysis.cluster())).toList();
+        boolean mayBeRestore = minorityLeader(split, weaker).isEmpty() && endsBeforeSplit(weaker, analysis);
+        if (!toStop.isEmpty() && !mayBeRestore) {
+            assessment = assessment.needs(Action.of(Action.Type.STOP, toStop, "Stop Kafka now. If the two sides "
+                + "reconnect, one of them discards its records or crashes."));
+        }
+        return assessment.needs(Action.of(Action.Type.HOLD,
+                "Do not start any node that is down, and keep all the files that you copied."))
+            .needs(Action.of(Action.Type.CHECK, controllers, COPY_AGAIN))
+            .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))
+            .needs(choose(analysis, branch, "Choose one side. To keep the metadata of " + split.main().name() + ", use the "
+                + "first command. To keep the metadata of " + split.other().name() + ", use the second."));
+    }
+
+    /** Whether all files of a side are from before the other one began, so that its nodes can have joined that one since. */
+    private static boolean endsBeforeSplit(Split.Side side, Analysis analysis) {
+        long began = analysis.lineage().breaks().stream().filter(event -> !event.during().hasEnd()).mapToLong(Break::time).min()
+            .orElse(-1);
+        return side.controllers().stream().noneMatch(node -> isSeenAfter(began, node, analysis))
+            && side.branch().holders().stream().flatMap(name -> analysis.cluster().copy(name).stream())
+                .allMatch(copy -> CopyDates.lastWritten(copy).orElse(began) < began);
+    }
+
+    /** Whether only earlier copies show a node on a side, and its current ones have another log. */
+    private static boolean hasLeft(Split.Side side, int node, CaptureHistory cluster) {
+        List<String> current = cluster.series().of(node).stream().map(copy -> copy.id().name())
+            .filter(cluster.series()::isCurrent).toList();
+        return !current.isEmpty() && Collections.disjoint(current, side.branch().copies());
+    }
+
+    /** A node with a higher epoch ignores the restored quorum, and keeps its log only until that quorum reaches its epoch. */
+    private static Assessment afterBreak(Break event, Analysis analysis, Split split) {
+        Assessment told = BreakFindings.about(event, Urgency.ACT_NOW).because(UndoneChanges.sentences(event, analysis))
+            .because(BreakFindings.stillHeld(event));
+        Branch earlier = split.other().branch();
+        boolean isAhead = split.main().branch().held().lastEpoch().orElse(0) < earlier.held().lastEpoch().orElse(0);
+        long recently = Math.max(event.time(), analysis.last().timestamp() - COPIED_TOGETHER_MS);
+        if (event.holders().stream().noneMatch(node -> isSeenAfter(recently, node, analysis))) {
+            told = told.needs(Action.of(Action.Type.CHECK, event.holders(), COPY_AGAIN));
+        } else if (isAhead && analysis.lineage().doubt().isEmpty()) {
+            told = told.needs(Action.of(Action.Type.STOP, split.main().controllers(), "Stop Kafka now. Once this quorum reaches "
+                + "the epoch of the earlier log, a node that has that log discards its records or crashes."));
+        }
+        return holdAndChoose(told.needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", "")),
+            choose(analysis, earlier, "Choose the history to keep. The first command goes on with the later log, and the second "
+                + "goes back to the earlier one."));
+    }
+
+    private static boolean isSeenAfter(long time, int node, Analysis analysis) {
+        return analysis.replicas().states().signs(node).filter(copy -> copy.lastNote() > time).isPresent()
+            || analysis.textLogs().ofNode(node).stream().anyMatch(log -> log.last().utc().orElse(time) > time);
+    }
+
+    private static String howItWon(MinorityLeader leader) {
+        return "Controller " + ((Event.LeaderChange) leader.at().event()).leaderId() + " became leader with the votes of only "
+            + leader.granted() + " of the " + leader.inForce().value().orElseThrow().ids().size() + " voters. "
+            + SharedWords.MISSED_VOTERS;
+    }
+
+    /** It is over once the voters have changed again. */
+    static Assessment voterChange(Analysis analysis, Branch branch, Transition change) {
+        CaptureHistory history = analysis.cluster();
+        boolean open = Reconfigurations.of(analysis).lastRecord().map(Transition::appended)
+            .equals(Optional.of(change.appended()));
+        RootCause cause = incident(analysis, branch, Incident.Type.LOST_CHANGES).map(RootCause::of)
+            .orElse(RootCause.own(LostBranches.class, change));
+        Optional<Shortfall> shortfall = LostRecords.of(analysis).shortfalls().stream()
+            .filter(one -> one.change().offset().equals(OptionalLong.of(change.offset()))
+                && one.change().epoch().equals(OptionalInt.of(change.appended().epoch()))).findFirst();
+        String summary = shortfall.flatMap(MajorityWords::neverReached).map(reason -> VoterChangeWords.lostBecause(change,
+            reason))
+            .orElseGet(() -> VoterChangeWords.lost(history, change));
+        Assessment assessment = explained(Assessment.of(open ? Urgency.LOST : Urgency.OVER, cause, summary), analysis, shortfall)
+            .as(Assessment.Role.CAUSE).at(change.appended().timestamp())
+            .because("The files of " + Copies.owners(analysis, change.holders())
+                + " still contain the lost change, so do not use those files to recover the quorum. A node discards the lost "
+                + "change when it rejoins the quorum.");
+        return !open ? assessment : assessment.needs(MemberAdvice.repeat(analysis, change.onlyAdded(), change.onlyRemoved()));
+    }
+
+    /** Adds why a voter change was lost, and where to look for what the files do not show. */
+    static Assessment explained(Assessment lost, Analysis analysis, Optional<Shortfall> shortfall) {
+        MajorityWords words = new MajorityWords(analysis);
+        Assessment explained = lost.because(shortfall.map(words::why).orElse(List.of()));
+        return shortfall.flatMap(Shortfall::tail).map(tail -> explained.about(tail.bothSides()).needs(words.steps(tail)))
+            .orElse(explained);
+    }
+
+    /** Controllers that were formatted again overwrite the old history on every node that follows them. */
+    static Assessment twoHistories(String summary, List<CopyHistory> newControllers, String oldCopy, String owner) {
+        List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
+        String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
+        return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
+            .because("The new metadata log has the same cluster id as the old one, so Kafka cannot tell them apart. As the new "
+                + "log grows, it replaces the old metadata on the other nodes.")
+            .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
+            .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
+                + owner + "."))
+            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old metadata log of " + owner
+                + ". This command shows the steps, and changes nothing yet.")
+                .tool("recover", "--from=" + Quote.shell(oldCopy) + " --voters " + voters + " --plan"));
+    }
+
+    /** An observer that is down would give up what no voter has as soon as it starts. Empty for one that may be running. */
+    static List<Assessment> observerAhead(Analysis analysis, Recovery.Ranked observer) {
+        int id = analysis.cluster().copy(observer.copy()).orElseThrow().id().nodeId().orElse(-1);
+        if (id < 0 || !analysis.replicas().liveness(id).isKnownDown()) {
+            return List.of();
+        }
+        return List.of(Assessment.of(Urgency.ACT_NOW, RuleId.R07.rootCause(), "Do not start "
+            + Nodes.of(analysis).name(List.of(id))
+                + " yet: a start can discard metadata that no controller has.").about(List.of(id))
+            .because("Its metadata log goes further than that of every controller, to offset " + observer.endOffset()
+                + " in epoch " + observer.lastEpoch() + ". Either a "
+                + "controller was restored from an older disk, or the controllers' files were copied much earlier.")
+            .needs(Action.of(Action.Type.HOLD, List.of(id), "Leave Kafka stopped until you have repeated the audit with fresh "
+                + "files from the controllers. If the controllers are still behind, keep them stopped too, and plan a recovery "
+                + "from " + Nodes.of(analysis).name(List.of(id)) + " with `kraft-audit recover --plan`.")));
+    }
+}

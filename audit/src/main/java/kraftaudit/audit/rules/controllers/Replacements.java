@@ -1,0 +1,31 @@
+package kraftaudit.audit.rules.controllers;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.replay.nodes.Absence;
+
+/** Says how the absence of a controller ended if that controller never came back. */
+public final class Replacements {
+    private Replacements() {
+    }
+
+    /** A sentence for each of these faults that ended with the removal of its node. */
+    public static List<String> ending(List<Absence> faults, Analysis analysis) {
+        return faults.stream().filter(analysis.absences()::endedWithRemoval).map(fault -> sentence(fault, analysis)).distinct()
+            .toList();
+    }
+
+    private static String sentence(Absence fault, Analysis analysis) {
+        long removed = fault.notice().back().orElseThrow();
+        Optional<Reconfiguration> added = Reconfigurations.of(analysis).all().stream()
+            .filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED && change.kind() == Reconfiguration.Kind.ADD)
+            .filter(change -> change.timestamp().orElse(-1) > fault.from()).findFirst();
+        return "Controller " + fault.node() + " was removed from the voters at " + TimeWords.second(removed, fault.from())
+            + added.map(change -> ", and controller " + change.voterId().orElseThrow() + " was added at "
+                + TimeWords.second(change.timestamp().orElseThrow(), fault.from())).orElse("") + ".";
+    }
+}

@@ -1,0 +1,48 @@
+package kraftaudit.audit.rules.start;
+
+import java.util.Optional;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.KnownReleases;
+import kraftaudit.audit.facts.replicas.BrokerCopy;
+import kraftaudit.audit.remedy.Action;
+import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.Steps;
+
+/** N14: an older release supports today's metadata.version, but has to replay a higher one that was lowered again. */
+final class DowngradeCheck {
+    private DowngradeCheck() {
+    }
+
+    /** A start that fails does not print its release, so the highest level in its error has to stand for that. */
+    static Optional<Problem> of(Analysis analysis, BrokerCopy node) {
+        Optional<Integer> highest = analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
+            .flatMap(process -> process.ending().flatMap(Ending::cause).stream()).filter(event -> event.is("LEVEL_TOO_HIGH"))
+            .flatMap(event -> event.field(Field.NUMBER).stream()).filter(number -> number.matches("[0-9]{1,4}"))
+            .map(Integer::valueOf).findFirst();
+        Optional<CopyHistory> copy = BrokerCopy.history(node.node(), analysis.cluster());
+        Optional<Steps<Integer>> levels = copy.map(log -> log.state().features().get(LogState.METADATA_VERSION));
+        if (highest.isEmpty() || levels.flatMap(steps -> steps.at(Long.MAX_VALUE).value())
+            .orElse(Integer.MAX_VALUE) > highest.get()) {
+            return Optional.empty();
+        }
+        return levels.get().steps().stream().filter(step -> step.value().orElse(0) > highest.get())
+            .reduce((earlier, later) -> later).map(step -> problem(node, highest.get(), step));
+    }
+
+    private static Problem problem(BrokerCopy node, int highest, Step<Integer> raised) {
+        String release = KnownReleases.withHighestLevel(highest).stream().findFirst().map(known -> "Kafka " + known)
+            .orElse("its release");
+        return Problem.of(AdmissionChecks.RULE, Problem.Effect.REFUSES, node, release + " cannot replay metadata.version "
+            + MetadataVersions.shown(raised.value().orElseThrow()) + " at offset " + raised.offset(),
+            Action.of(Action.Type.CHANGE_SETTING, "Go back to the newer release. Run it until it has written a new .checkpoint "
+                + "file in __cluster_metadata-0 (metadata.log.max.snapshot.interval.ms, an hour by default), and only then "
+                + "downgrade."))
+            .assessed(one -> one.because("The level was lowered again, but no checkpoint follows that, so every start replays "
+                + "the higher one."));
+    }
+}

@@ -1,2 +1,0 @@
-/** Which release a node runs, and whether that accepts its settings. A test compares the checks with KafkaConfig. */
-package kraftaudit.audit.settings;

@@ -1,2 +1,0 @@
-/** The answer of {@code collect --status}: whether each collector works. */
-package kraftaudit.audit.status;

@@ -1,2 +1,0 @@
-/** What people type: files of arguments, zones, names of copies, and notes on moments that need one. */
-package kraftaudit.audit.typed;

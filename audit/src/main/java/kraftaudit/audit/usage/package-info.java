@@ -1,2 +1,0 @@
-/** The output of {@code disk}. */
-package kraftaudit.audit.usage;

@@ -1,0 +1,100 @@
+package kraftaudit.audit.verdict.answers;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
+
+/**
+ * Whether every partition always had a leader. While one has none, nobody can write to it or read from it.
+ *
+ * @param over whether leaders were missing, and are all back
+ */
+public record PartitionLeaders(State state, String reason, boolean over) implements Answer {
+    /** Without an outage that is over. */
+    public PartitionLeaders(State state, String reason) {
+        this(state, reason, false);
+    }
+    /** What is known. */
+    public enum State {
+        /** Every partition had a leader all the time. */
+        ALWAYS("always"),
+        /** The same for a log that begins late. */
+        NO_GAP_HERE("no gap here"),
+        /** Some partition had no leader for a while, or has none at the end. */
+        MISSING("MISSING"),
+        /** No partition was ever created. */
+        NO_PARTITIONS("no partitions"),
+        /** Nothing was found, but not everything could be examined. */
+        UNKNOWN("unknown");
+
+        private final String word;
+
+        State(String word) {
+            this.word = word;
+        }
+    }
+
+    /** The answer for a cluster. An orderly shutdown of all brokers at the end of the log does not count. */
+    public static PartitionLeaders of(Analysis analysis) {
+        List<Episode> ended = new ArrayList<>();
+        List<Episode> lasting = new ArrayList<>();
+        List<Episode> routine = new ArrayList<>();
+        String shutdown = "";
+        for (Incident incident : analysis.incidents()) {
+            for (Episode episode : incident.of(Episode.Type.OFFLINE)) {
+                if (incident.planned() && episode.lasts()) {
+                    shutdown = shutdown.isEmpty() ? " before the shutdown at " + TimeWords.second(episode.began().time())
+                        : shutdown;
+                } else {
+                    (incident.planned() ? routine : episode.lasts() ? lasting : ended).add(episode);
+                }
+            }
+        }
+        List<String> clauses = new ArrayList<>();
+        Stream.of(lasting, ended).forEach(episodes -> episodes.sort(Comparator.comparingLong(episode ->
+            episode.from().offset())));
+        if (!lasting.isEmpty()) {
+            clauses.add(IncidentWords.lasting(Reach.of(lasting, analysis.last()), " offline"));
+        }
+        if (!ended.isEmpty()) {
+            clauses.add(IncidentWords.ended(ended, analysis.last(), " offline"));
+        }
+        if (!routine.isEmpty()) {
+            clauses.add("during routine operations, " + IncidentWords.ended(routine, analysis.last(), " offline"));
+        }
+        Coverage coverage = analysis.coverage();
+        if (!clauses.isEmpty()) {
+            return new PartitionLeaders(State.MISSING, String.join("; ", clauses), lasting.isEmpty());
+        } else if (!coverage.isComplete()) {
+            return new PartitionLeaders(State.UNKNOWN, coverage.from().isEmpty() ? "no log could be examined"
+                : "no partition lost its leader in the records that could be examined" + shutdown);
+        } else if (!analysis.health().hasPartitions()) {
+            return new PartitionLeaders(State.NO_PARTITIONS, "the log names no partition");
+        }
+        return new PartitionLeaders(coverage.from().orElseThrow().offset() == 0 ? State.ALWAYS : State.NO_GAP_HERE,
+            shutdown.isEmpty() ? "every partition always had a leader" : "no gap" + shutdown);
+    }
+
+    /** Whether some partition had no leader. */
+    public boolean isMissing() {
+        return state == State.MISSING;
+    }
+
+    @Override
+    public String question() {
+        return "Partition leaders";
+    }
+
+    @Override
+    public String answer() {
+        return over ? "outage over" : state.word;
+    }
+}

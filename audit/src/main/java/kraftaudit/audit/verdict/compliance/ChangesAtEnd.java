@@ -1,0 +1,103 @@
+package kraftaudit.audit.verdict.compliance;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.verdict.table.QuorumWords;
+import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.timing.TimeBasis;
+import kraftaudit.replay.quorum.watermark.VoterAnswer;
+import kraftaudit.replay.traces.RaftMessage;
+
+/**
+ * The signs that the voters at the end of a period were not settled, although no change is open in the copied records.
+ *
+ * @param answer the voters of the last stretch
+ */
+record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
+    private static final NextStep END_LATER = NextStep.of("End the period after that change, or leave out --until.");
+
+    /** Text logs can be newer than the copies. Without --until, the question is about the latest voters. */
+    Optional<Judgement> afterLog() {
+        if (end.table().period().until().isPresent()) {
+            return Optional.empty();
+        }
+        Stream<LogLine> recorded = changes().filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED)
+            .filter(change -> change.offset().orElse(-1) >= end.highWatermark()).flatMap(change -> change.line().stream());
+        Stream<LogLine> led = nodeLogs().flatMap(node -> node.raftLines().stream())
+            .filter(line -> line.message() instanceof RaftMessage.Led later && later.epoch() > end.epoch() && !line.mayBeForged()
+                && line.time().utc().orElse(Long.MAX_VALUE) >= end.time()
+                && NodeList.differ(later.voters(), answer.ids().orElse(List.of())))
+            .map(NodeLog.RaftLine::line);
+        return Stream.concat(recorded, led).findFirst().map(line -> Judgement.incomplete("A text log shows that the voters "
+            + "changed after the last copied record.", NextStep.of("Copy all controllers again.")).shownBy(line.toString()));
+    }
+
+    /** A change that is decided today need not have been decided at an earlier time. */
+    Optional<Judgement> inProgress() throws IOException {
+        if (!answer.votersAreKnown()) {
+            return Optional.of(unproven(END_LATER));
+        }
+        OptionalLong until = end.table().period().lastTime();
+        if (until.isPresent() && answer.span().source() == VoterSource.VOTERS_RECORD && !wasCommittedBy(until.getAsLong())) {
+            return Optional.of(unproven(NextStep.of("End the period later and add the controllers' server.log, which shows "
+                + "when the change took effect, or give --until as a high watermark.")));
+        }
+        return changes().filter(change -> change.timestamp().orElse(-1) <= end.time() && isInProgress(change)).findFirst()
+            .map(change -> Judgement.incomplete("At the end, the committed voters were " + QuorumWords.voters(answer.span())
+                + ", and a change was in progress: " + OpenChanges.describe(change) + ".", END_LATER)).or(this::rollingRestart);
+    }
+
+    private Judgement unproven(NextStep step) {
+        return Judgement.incomplete("The voters " + QuorumWords.voters(answer.span()) + " were written, but the copies do not "
+            + "prove that they were committed by the end of the period.", step);
+    }
+
+    /** A time that only the fetch timeout shows is likely, which is not enough for a pass. */
+    private boolean wasCommittedBy(long time) throws IOException {
+        return QuorumHistory.of(end.table().cluster().analysis().quorum()).atTime(time).stream().filter(then -> then.outside()
+                .isEmpty())
+            .map(QuorumAnswer::committed).allMatch(committed -> committed.voters().equals(answer.ids())
+                && !committed.timeBasis().equals(Optional.of(TimeBasis.FETCH_TIMEOUT)));
+    }
+
+    private boolean isInProgress(Reconfiguration change) {
+        boolean isAhead = change.offset().orElse(-1) >= end.highWatermark();
+        return switch (change.outcome()) {
+            case ABORTED, UNDECIDED -> false;
+            case COMMITTED -> isAhead && change.timestamp().isPresent();
+            // It is only lost once a later leader has taken over.
+            case LOST -> isAhead && change.epoch().stream().allMatch(its -> its >= end.epoch());
+        };
+    }
+
+    /** A static list changes node by node, and shows in the metadata log only when such a node is elected. */
+    Optional<Judgement> rollingRestart() {
+        if (answer.span().source() != VoterSource.STATIC) {
+            return Optional.empty();
+        }
+        NextStep step = end.isEndOfLog() ? NextStep.of("Finish the change, and copy all controllers again.") : END_LATER;
+        List<Integer> voters = answer.ids().orElseThrow();
+        return voters.stream().map(node -> new NodeList(end.analysis(), node))
+            .filter(list -> list.followedWithOtherThan(voters, end) || list.seenWithOtherThan(voters)
+                .anyMatch(at -> at > answer.span().from() && end.isSameProcessAt(list.node(), at)))
+            .findFirst().map(list -> Judgement.incomplete("A further change was in progress at the end: controller " + list.node()
+                + " already ran with another list.", step));
+    }
+
+    private Stream<Reconfiguration> changes() {
+        return Reconfigurations.of(end.analysis()).all().stream();
+    }
+
+    private Stream<NodeLog> nodeLogs() {
+        return end.analysis().textLogs().nodes().stream();
+    }
+}

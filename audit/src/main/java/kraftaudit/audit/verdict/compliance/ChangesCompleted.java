@@ -1,0 +1,97 @@
+package kraftaudit.audit.verdict.compliance;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.words.SignWords;
+import kraftaudit.audit.print.When;
+import kraftaudit.audit.verdict.table.Extent;
+import kraftaudit.audit.verdict.table.Extents;
+import kraftaudit.audit.verdict.table.HistoryCoverage;
+import kraftaudit.audit.verdict.table.QuorumRow;
+import kraftaudit.audit.verdict.table.QuorumTable;
+import kraftaudit.audit.verdict.table.QuorumWords;
+
+/** The control {@code changes-completed}: no change is open, and each lost one was repeated or accepted. */
+final class ChangesCompleted implements PeriodControl {
+    private final QuorumTable whole;
+    private final Analysis analysis;
+    private final ComplianceRequest request;
+    private final Extents log;
+    private final List<Extent> places;
+    private final List<Ruling> open;
+
+    ChangesCompleted(QuorumTable whole, ComplianceRequest request, Extents log) throws IOException {
+        this.whole = whole;
+        this.request = request;
+        this.log = log;
+        analysis = whole.cluster().analysis();
+        places = log.of(whole.changes());
+        open = OpenChanges.of(whole, places, log);
+    }
+
+    List<Ruling> open() {
+        return open;
+    }
+
+    @Override
+    public List<Ruling> objections() throws IOException {
+        List<Ruling> objections = new ArrayList<>(open);
+        for (int i = 0; i < places.size(); i++) {
+            Extent place = places.get(i);
+            unrepaired(whole.changes().get(i)).ifPresent(judgement -> objections.add(judgement.during(place)));
+        }
+        objections.addAll(UnreadableText.in(whole.cluster().textLogs(), analysis, log));
+        return objections;
+    }
+
+    private Optional<Judgement> unrepaired(Reconfiguration change) {
+        if (change.outcome() != Outcome.LOST || LostChanges.acceptance(change, request).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Reconfiguration> retry = Reconfigurations.of(analysis).retryOf(change);
+        if (retry.isPresent()) {
+            return retry.filter(one -> one.outcome() == Outcome.UNDECIDED).map(one -> OpenChanges.undecided(one, analysis));
+        }
+        String accept = LostChanges.id(change) + "=REASON";
+        return Optional.of(Judgement.fail("A voter change was lost, and the copies show no successful retry: "
+            + OpenChanges.describe(change) + ".", NextStep.of("Repeat the change, and copy the controllers again. If it was "
+                + "given up on purpose, record that with --accept " + accept + ".", "--accept", accept))
+            .shownBy(change.reason(), change.evidence()));
+    }
+
+    /** A dynamic quorum records each change. A static one does not, so unknown voters mean that a change is possible. */
+    @Override
+    public Ruling judge(QuorumRow stretch, HistoryCoverage period) {
+        if (MissingEvidence.votersOf(stretch, whole).isEmpty()) {
+            return MissingEvidence.voters(stretch, period, analysis.cluster());
+        }
+        return Judgement.supportedBy("the history of the quorum, which has the evidence for each change")
+            .during(Extent.of(stretch));
+    }
+
+    @Override
+    public String passed(QuorumTable period) {
+        List<String> sentences = new ArrayList<>(List.of(QuorumWords.outcomes(period)));
+        LostChanges.of(period).forEach(lost -> Reconfigurations.of(analysis).retryOf(lost)
+            .filter(retry -> retry.outcome() == Outcome.COMMITTED).ifPresent(retry -> sentences.add("The lost change ("
+                + lost.summary() + ") was repeated successfully" + When.text(" at ", retry.timestamp().orElse(-1))
+                + (period.allChanges().contains(retry) ? "." : ", outside the period."))));
+        UnfinishedChange.of(period).ifPresent(change -> sentences.add(change.sentence()));
+        period.coverage().last().facts().flatMap(facts -> SignWords.sentence(facts.voters().verdict())).ifPresent(sentences::add);
+        return String.join(" ", sentences);
+    }
+
+    @Override
+    public List<String> statements(QuorumTable period) {
+        return LostChanges.of(period).flatMap(lost -> LostChanges.acceptance(lost, request).stream()
+            .map(reason -> "The operator stated that the lost change " + LostChanges.id(lost) + " (" + OpenChanges.describe(lost)
+                + ") was given up: \"" + reason + "\".")).toList();
+    }
+}

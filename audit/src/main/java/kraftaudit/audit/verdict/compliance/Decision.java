@@ -1,0 +1,41 @@
+package kraftaudit.audit.verdict.compliance;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.rules.Control;
+
+/**
+ * A verdict as every view prints it. It refers to no copy, so that those of many captures fit in memory.
+ *
+ * @param compliance the same results for the library
+ * @param period     in words
+ * @param statements what the operator stated, which is not evidence
+ * @param steps      what to do about the controls that did not pass
+ * @param periods    the parts of the period that would pass
+ * @param briefNotes the notes for page one, which only count what a restore undid
+ */
+public record Decision(Compliance compliance, String period, Map<Control, Judgement> controls, List<String> statements,
+    List<NextStep> steps, List<NextStep> periods, List<String> briefNotes) {
+    /** For copies that could not be opened at all. */
+    public static Decision unreadable(String reason) {
+        NextStep step = NextStep.of("Copy the log directories of the controllers again.");
+        Map<Control, Judgement> unread = Map.of(Control.FILES_INTACT,
+            Judgement.incomplete("The copies could not be read: " + reason, step));
+        return new Decision(new Compliance("", unread.get(Control.FILES_INTACT).details(), Optional.empty(), Optional.empty(),
+            OptionalDouble.of(0), released(unread), List.of(), List.of(step.text())), "an unknown period", unread, List.of(),
+            List.of(step), List.of(), List.of());
+    }
+
+    static List<Compliance.Control> released(Map<Control, Judgement> controls) {
+        return controls.entrySet().stream().map(one -> new Compliance.Control(one.getKey().id(), one.getKey().title(),
+            one.getValue().result(), one.getValue().details(), String.join("; ", one.getValue().evidence()))).toList();
+    }
+
+    public List<NextStep> allSteps() {
+        return Stream.concat(steps.stream(), periods.stream()).toList();
+    }
+}

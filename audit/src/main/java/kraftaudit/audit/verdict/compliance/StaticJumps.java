@@ -1,0 +1,41 @@
+package kraftaudit.audit.verdict.compliance;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.verdict.table.Extent;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.traces.StaticList;
+
+/** Kafka does not check a change of a static list. After a large one, the earlier voters can go on as a quorum of their own. */
+final class StaticJumps {
+    private StaticJumps() {
+    }
+
+    /** The changes that a majority of the earlier voters is not shown to have followed. */
+    static Stream<Ruling> of(Analysis analysis) {
+        return Reconfigurations.of(analysis).all().stream()
+            .filter(change -> change.kind() == Reconfiguration.Kind.STATIC_LIST && change.isProven())
+            .filter(change -> StaticList.canElectApart(change.before(), change.after()))
+            .flatMap(change -> judge(change, analysis.cluster()).stream());
+    }
+
+    private static Optional<Ruling> judge(Reconfiguration change, CaptureHistory cluster) {
+        long offset = change.offset().orElseThrow();
+        HeldOffsets main = cluster.main().orElseThrow().held();
+        List<Integer> unseen = change.before().stream()
+            .filter(node -> cluster.series().of(node).stream().noneMatch(copy -> copy.held().sharedEnd(main) > offset)).toList();
+        if (unseen.size() <= change.before().size() / 2) {
+            return Optional.empty();
+        }
+        String nodes = Names.controllers(unseen);
+        return Optional.of(Judgement.incomplete("The static voters changed so much at once that " + nodes + " may have gone on "
+            + "as a second quorum.", NextStep.of("Copy " + nodes + " again. If they no longer exist, begin the period after that "
+            + "change.")).shownBy(OpenChanges.describe(change)).during(Extent.of(offset + 1, offset + 1)));
+    }
+}

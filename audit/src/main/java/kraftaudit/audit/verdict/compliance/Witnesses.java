@@ -1,0 +1,106 @@
+package kraftaudit.audit.verdict.compliance;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.verdict.table.Extent;
+import kraftaudit.audit.verdict.table.QuorumTable;
+import kraftaudit.replay.quorum.witness.Blackouts;
+import kraftaudit.replay.quorum.witness.Elections;
+import kraftaudit.replay.quorum.witness.RiskyMoment;
+
+/**
+ * The part of a control that asks for a witness of each moment that can hide a fault. Without one, the control is INCOMPLETE,
+ * unless the operator states that nothing happened then.
+ */
+final class Witnesses {
+    /** The id with which {@code --accept} covers every moment without a witness. */
+    static final String ALL = "unwitnessed";
+
+    private final List<? extends RiskyMoment> moments;
+    private final ComplianceRequest request;
+    private final WitnessWords words;
+
+    private Witnesses(List<? extends RiskyMoment> moments, Analysis analysis, ComplianceRequest request) {
+        this.moments = moments;
+        this.request = request;
+        words = new WitnessWords(analysis.textLogs());
+    }
+
+    static Witnesses ofElections(Analysis analysis, ComplianceRequest request) {
+        return new Witnesses(elections(analysis), analysis, request);
+    }
+
+    static Witnesses ofBlackouts(Analysis analysis, ComplianceRequest request) {
+        return new Witnesses(Blackouts.of(analysis.quorum()), analysis, request);
+    }
+
+    /** The moments without a witness in all generations of a cluster. */
+    static Stream<RiskyMoment> unwitnessed(QuorumTable table) {
+        return table.parts().stream().flatMap(part -> Stream.concat(Blackouts.of(part.cluster().analysis().quorum()).stream(),
+                elections(part.cluster().analysis()).stream()).filter(moment -> isIn(moment, part)))
+            .filter(moment -> moment.witness().isEmpty()).map(RiskyMoment.class::cast);
+    }
+
+    private static List<RiskyMoment.Election> elections(Analysis analysis) {
+        record Found(List<RiskyMoment.Election> all) {
+        }
+        return analysis.derived(Found.class, whole -> new Found(Elections.of(whole.quorum(),
+            Reconfigurations.of(whole).blindSpots())))
+            .all();
+    }
+
+    /** The operator's reason for a moment. A strict check only takes one that names the moment. */
+    static Optional<String> acceptance(RiskyMoment moment, ComplianceRequest request) {
+        return Optional.ofNullable(request.accepted().get(moment.id()))
+            .or(() -> Optional.ofNullable(request.accepted().get(ALL)).filter(reason -> !request.strict()));
+    }
+
+    /** One for each moment of the period. Those that lack a witness share their reason and their next step. */
+    List<Ruling> rulings(QuorumTable period) {
+        List<RiskyMoment> open = new ArrayList<>();
+        List<Ruling> rulings = new ArrayList<>();
+        for (RiskyMoment moment : in(period)) {
+            if (moment.witness().isPresent()) {
+                rulings.add(Judgement.supportedBy(WitnessWords.evidence(moment.witness().get())).during(extentOf(moment)));
+            } else if (acceptance(moment, request).isPresent()) {
+                rulings.add(Judgement.supportedBy(WitnessWords.stated(moment)).during(extentOf(moment)));
+            } else {
+                open.add(moment);
+            }
+        }
+        if (!open.isEmpty()) {
+            Judgement missing = words.missing(open, request.strict() ? open.get(0).id() : ALL);
+            open.forEach(moment -> rulings.add(new Ruling(extentOf(moment), missing, true)));
+        }
+        return rulings;
+    }
+
+    /** One sentence for each reason that the operator gave. */
+    List<String> statements(QuorumTable period) {
+        List<RiskyMoment> accepted = in(period).stream()
+            .filter(moment -> moment.witness().isEmpty() && acceptance(moment, request).isPresent()).toList();
+        return accepted.stream().collect(Collectors.groupingBy(moment -> acceptance(moment, request).orElseThrow(),
+                LinkedHashMap::new, Collectors.toList())).entrySet().stream()
+            .map(same -> WitnessWords.statement(same.getValue(), same.getKey())).toList();
+    }
+
+    private List<RiskyMoment> in(QuorumTable period) {
+        return moments.stream().filter(moment -> isIn(moment, period)).map(RiskyMoment.class::cast).toList();
+    }
+
+    private static boolean isIn(RiskyMoment moment, QuorumTable period) {
+        return extentOf(moment).overlaps(period.period().extent());
+    }
+
+    /** What the moment hides was written after the last record of the old epoch, and was open until the next record. */
+    private static Extent extentOf(RiskyMoment moment) {
+        return Extent.of(moment.handover().offset(), moment.handover().offset() + 1);
+    }
+}

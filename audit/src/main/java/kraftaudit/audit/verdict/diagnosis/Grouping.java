@@ -1,0 +1,283 @@
+package kraftaudit.audit.verdict.diagnosis;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import kraftaudit.audit.Urgency;
+import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.facts.history.Histories;
+import kraftaudit.audit.facts.nodes.Nodes;
+import kraftaudit.audit.remedy.Action;
+import kraftaudit.audit.remedy.Assessment;
+import kraftaudit.audit.remedy.Assessment.Role;
+import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.rules.Family;
+import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.rules.RuleId;
+import kraftaudit.audit.rules.original.OriginalResult;
+import kraftaudit.audit.verdict.diagnosis.RuleDefaults.Headline;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
+
+/** Groups the findings of a report by root cause, and ranks the groups. */
+final class Grouping {
+    private final AuditReport report;
+    private final Map<Finding, ClusterReport> clusterOf = new IdentityHashMap<>();
+    private final Map<Key, Group> groups = new LinkedHashMap<>();
+    /** The first group of each finding that has one, by rule. */
+    private final Map<String, List<Map.Entry<Finding, Group>>> causes = new HashMap<>();
+    private final Map<String, RulePage> pages = new HashMap<>();
+    private final List<Finding> notes = new ArrayList<>();
+    /** They wait until the pressing diagnoses are known. */
+    private final List<Look> looks = new ArrayList<>();
+
+    /** What only the original of a redacted copy showed. Nothing that the copy shows may absorb it. */
+    private final List<Group> ofOriginal = new ArrayList<>();
+
+    private record Look(Optional<ClusterReport> cluster, Group.Member member) {
+    }
+
+    /** @param cluster its index; -1 for the capture as a whole */
+    private record Key(int cluster, RootCause rootCause) {
+    }
+
+    Grouping(AuditReport report) {
+        this.report = report;
+        report.clusters().forEach(cluster -> cluster.findings().forEach(finding -> clusterOf.put(finding, cluster)));
+        // A cause stands before what it explains.
+        report.findings().stream().filter(finding -> !OriginalResult.isRecorded(finding)).forEach(this::add);
+        report.clusters().forEach(cluster -> FailedRules.of(report, cluster).ifPresent(failure -> add(cluster, failure)));
+        OriginalResult.in(report.capture()).forEach(this::add);
+    }
+
+    private void add(OriginalResult result) {
+        Group group = group(report.clusters().stream().filter(one -> one.clusterId().equals(result.clusterId())).findFirst()
+            .or(() -> report.clusters().stream().findFirst()), result.assessment());
+        group.add(new Group.Member(result.assessment(), Optional.empty()));
+        report.findings().stream().filter(finding -> OriginalResult.isRecorded(finding)
+            && finding.assessments().contains(result.assessment())).forEach(group::explain);
+        ofOriginal.add(group);
+    }
+
+    /** Adds something that breaks no rule. */
+    void add(ClusterReport cluster, Assessment assessment) {
+        Group.Member member = new Group.Member(assessment, Optional.empty());
+        if (assessment.isLook()) {
+            looks.add(new Look(Optional.of(cluster), member));
+        } else {
+            group(Optional.of(cluster), assessment).add(member);
+        }
+    }
+
+    /**
+     * Beside a pressing diagnosis or a doubt, a look adds no step, since a restart could then end the quorum. About a node with a
+     * pressing diagnosis, or about a period in the past, it adds nothing.
+     */
+    void addLooks() {
+        List<Group> pressing = groups.values().stream().filter(group -> group.lead().urgency().isPressing()).toList();
+        boolean isCalm = pressing.isEmpty() && groups.values().stream().noneMatch(Group::isDoubtBeyondComplaints);
+        for (Look look : looks) {
+            Assessment seen = look.member().assessment();
+            boolean isPast = look.cluster().filter(one -> one.analysis().precedesTrouble()).isPresent();
+            if (isPast || pressing.stream().anyMatch(group -> group.concerns(seen.nodes()))) {
+                look.member().finding().ifPresent(notes::add);
+            } else {
+                group(look.cluster(), seen).add(new Group.Member(isCalm ? seen : seen.withoutActions(), look.member().finding()));
+            }
+        }
+    }
+
+    List<Finding> notes() {
+        return notes;
+    }
+
+    private Group group(Optional<ClusterReport> cluster, Assessment assessment) {
+        int index = IntStream.range(0, report.clusters().size()).filter(i -> report.clusters().get(i) == cluster.orElse(null))
+            .findFirst().orElse(-1);
+        List<Key> keys = assessment.rootCauses().stream().map(root -> new Key(index, root)).toList();
+        Group first = keys.stream().map(groups::get).filter(Objects::nonNull).findFirst().orElseGet(() -> new Group(cluster));
+        for (Key key : keys) {
+            Group other = groups.putIfAbsent(key, first);
+            if (other != null && other != first) {
+                join(first, other);
+            }
+        }
+        return first;
+    }
+
+    private void join(Group kept, Group other) {
+        kept.join(other);
+        groups.replaceAll((key, group) -> group == other ? kept : group);
+        causes.values().forEach(entries -> entries.replaceAll(
+            entry -> entry.getValue() == other ? Map.entry(entry.getKey(), kept) : entry));
+    }
+
+    private Optional<ClusterReport> cluster(Finding finding) {
+        return Optional.ofNullable(clusterOf.get(finding)).or(() -> report.clusters().stream()
+            .filter(one -> one.cluster().copy(finding.where().copy()).isPresent()).findFirst())
+            .or(() -> report.clusters().stream().findFirst()
+                .filter(first -> report.clusters().stream().allMatch(other -> other.clusterId().equals(first.clusterId()))));
+    }
+
+    private void add(Finding finding) {
+        Optional<ClusterReport> cluster = cluster(finding);
+        List<Assessment> assessments = finding.assessments().isEmpty() ? byDefault(finding, cluster) : finding.assessments();
+        Optional<Group> cause = finding.rule().explainedBy().stream().flatMap(id -> causes.getOrDefault(id, List.of()).stream())
+            .filter(entry -> entry.getKey().where().mayExplain(finding.where())).map(Map.Entry::getValue)
+            .filter(group -> group.cluster().isEmpty() || group.cluster().get() == cluster.orElse(null)).findFirst();
+        if (assessments.stream().allMatch(Assessment::isLook)) {
+            if (cause.isPresent()) {
+                cause.get().explain(finding);
+            } else if (assessments.isEmpty()) {
+                notes.add(finding);
+            } else {
+                assessments.forEach(one -> looks.add(new Look(cluster, new Group.Member(one, Optional.of(finding)))));
+            }
+            return;
+        }
+        for (Assessment assessment : assessments) {
+            Assessment worded = completed(assessment, finding);
+            Optional<Group> under = cause.filter(any -> assessment.role() != Role.CAUSE_OF_ALL);
+            Group group = under.orElseGet(() -> group(cluster, worded));
+            group.add(new Group.Member(under.isPresent() ? consequence(worded, group) : worded, Optional.of(finding)));
+            causes.computeIfAbsent(finding.ruleId(), id -> new ArrayList<>()).add(Map.entry(finding, group));
+        }
+    }
+
+    /** With the message of the finding and the cause of its rule, unless it has its own. */
+    private Assessment completed(Assessment assessment, Finding finding) {
+        Assessment worded = assessment.summary().isEmpty() ? assessment.saying(FindingWords.sentence(finding)) : assessment;
+        CauseKind cause = RuleId.of(finding.ruleId()).meaning().causeKind();
+        return assessment.blame().isEmpty() && cause.isShown() ? worded.blaming(new Blame(cause, assessment.nodes())) : worded;
+    }
+
+    private RulePage page(Finding finding) {
+        return pages.computeIfAbsent(finding.ruleId(), id -> RulePage.of(finding.rule()));
+    }
+
+    /** What is done about the cause deals with its consequence too, unless only the consequence forbids a start. */
+    private static Assessment consequence(Assessment assessment, Group cause) {
+        List<Action> planned = cause.actions();
+        boolean held = planned.stream().anyMatch(action -> action.type().holdsBack());
+        List<Action> actions = assessment.actions().stream()
+            .filter(action -> planned.isEmpty() || !held && action.type().holdsBack()).toList();
+        return new Assessment(assessment.urgency(), assessment.rootCauses(), Role.CONSEQUENCE, assessment.summary(), List.of(),
+            assessment.time(), assessment.nodes(), assessment.partitions(), assessment.evidence(), actions, assessment.blame(),
+            Optional.empty());
+    }
+
+    /** From {@link QuorumFaults}, or else from {@link RuleDefaults} and the rule's page. One diagnosis for each rule. */
+    private List<Assessment> byDefault(Finding finding, Optional<ClusterReport> cluster) {
+        Scene scene = new Scene(finding, cluster);
+        Optional<Assessment> known = QuorumFaults.of(scene, !causes.containsKey(finding.ruleId()));
+        if (known.isPresent()) {
+            return List.of(known.get());
+        }
+        Optional<Urgency> urgency = RuleDefaults.urgency(finding);
+        if (urgency.isEmpty()) {
+            return List.of();
+        }
+        RulePage page = page(finding);
+        Optional<Headline> headline = RuleDefaults.headline(scene);
+        Assessment assessment = Assessment.of(urgency.get(), new RootCause.OfRule(finding.ruleId()),
+            headline.map(Headline::summary).orElse("")).about(scene.node()).at(finding.where().timestamp().orElse(-1))
+            .because(headline.map(Headline::evidence).orElse(List.of())).because(page.text().isEmpty() ? List.of()
+            : List.of(scene.possibleCauses()));
+        // Further paragraphs are for cases that the audit cannot tell apart.
+        String advice = page.section("What to do").stream().findFirst().orElse("");
+        if (finding.severity() == Severity.NOTE) {
+            return List.of(assessment.as(Role.DETAIL));
+        } else if (advice.isEmpty()) {
+            return List.of(assessment);
+        }
+        Action.Type usual = RuleDefaults.action(scene.rule());
+        if (finding.rule().family() == Family.F && usual.holdsBack() && isCrashedObserver(cluster, scene.node())) {
+            return List.of(assessment.because("Only voters sync the metadata log, so a crash can take its end from a broker. The "
+                + "broker fetches it again when it starts."));
+        }
+        if (usual.holdsBack() && scene.isInDeletedSegment()) {
+            return List.of(assessment.because("Kafka does not read a .deleted segment again.").needs(Action.of(Action.Type.CHECK,
+                scene.node(), "Copy the node again, and check its disk for errors.")));
+        }
+        boolean unfounded = usual.holdsBack() && !scene.isOfCurrentCopy();
+        Action.Type type = unfounded ? Action.Type.CHECK : usual;
+        Assessment advised = assessment.needs(Action.of(type, scene.node(), advice));
+        return List.of(type == Action.Type.HOLD ? advised.needs(Action.REFETCH.on(scene.node())) : advised);
+    }
+
+    private static boolean isCrashedObserver(Optional<ClusterReport> cluster, List<Integer> ids) {
+        if (cluster.isEmpty()) {
+            return false;
+        }
+        Nodes nodes = Nodes.of(cluster.get().analysis());
+        List<Integer> voters = nodes.quorum().voters();
+        return !voters.isEmpty() && ids.stream().anyMatch(id -> !voters.contains(id) && nodes.liveness(id).mayHaveLostWrites());
+    }
+
+    /**
+     * The most urgent first, but what may still be wrong before what is over.
+     * Among equals a lost quorum comes first, then the worse incident, and otherwise the graver finding.
+     * Of what is over, the causes stand before their consequences.
+     */
+    List<Group> ranked() {
+        List<Group> all = MemberGroups.folded(groups.values().stream().distinct().filter(one -> !ofOriginal.contains(one))
+            .toList());
+        List<Group> ranked = new ArrayList<>(all);
+        for (Group cause : all) {
+            if (cause.lead().role() == Role.CAUSE_OF_ALL && ranked.contains(cause)) {
+                List<Group> following = ranked.stream()
+                    .filter(other -> other != cause && other.clusterId().equals(cause.clusterId())).toList();
+                following.forEach(cause::absorb);
+                ranked.removeAll(following);
+            }
+        }
+        ranked.addAll(ofOriginal.stream().distinct().toList());
+        Map<Incident, Integer> places = new IdentityHashMap<>();
+        report.clusters().forEach(cluster -> cluster.analysis().unplanned().forEach(one -> places.put(one, places.size())));
+        Map<Group, Urgency> urgencies = new HashMap<>();
+        Map<Group, Integer> order = new HashMap<>();
+        for (Group group : ranked) {
+            Urgency urgency = group.lead().urgency();
+            urgencies.put(group, StallCauses.isUntold(group, ranked) ? Urgency.DOWN : urgency);
+            order.put(group, group.incident().map(places::get).orElse(urgency == Urgency.OVER ? Integer.MAX_VALUE : -1));
+        }
+        // A lost voter change explains the incident in which it happened, so it takes that place.
+        Set<Group> lostChanges = ranked.stream().filter(group -> urgencies.get(group) == Urgency.OVER
+            && group.leadingRule().equals(Optional.of(RuleId.V10))).collect(Collectors.toSet());
+        for (Group lost : lostChanges) {
+            places.keySet().stream().filter(incident -> isDuring(lost.lead(), incident))
+                .forEach(incident -> order.merge(lost, places.get(incident), Math::min));
+        }
+        Set<Group> leading = ranked.stream().filter(group -> urgencies.get(group).isPressing() || group.isGraveDoubt())
+            .collect(Collectors.toSet());
+        // A look can explain a complaint, but nothing can be called up or down while the evidence is in doubt.
+        boolean looksLead = ranked.stream().noneMatch(Group::isDoubtBeyondComplaints);
+        ranked.sort(Comparator.comparing((Group group) -> !leading.contains(group))
+            .thenComparing(group -> group.lead().isLook() != looksLead)
+            .thenComparing(group -> group.lead().isLook() && group.actions().isEmpty())
+            .thenComparing(urgencies::get)
+            .thenComparing(group -> urgencies.get(group) == Urgency.OVER && group.lead().role() == Role.CONSEQUENCE)
+            .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && !group.stopsQuorum())
+            .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && group.isOnlyLoggedByNodesThatAreUp())
+            .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && group.isBehindFailedStart())
+            .thenComparing(order::get).thenComparing(group -> !lostChanges.contains(group)));
+        return ranked;
+    }
+
+    private static boolean isDuring(Assessment assessment, Incident incident) {
+        return assessment.time().stream().anyMatch(time -> incident.began() - Histories.OUTLIVED_MS <= time
+            && time <= incident.until().timestamp());
+    }
+}

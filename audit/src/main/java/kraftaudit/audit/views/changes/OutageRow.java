@@ -1,0 +1,43 @@
+package kraftaudit.audit.views.changes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.audit.print.Cells;
+import kraftaudit.audit.print.Product;
+import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.print.Times;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.state.Origin;
+
+/**
+ * One outage of one partition: a row of {@code changes --outages} in CSV, a line in JSON.
+ *
+ * @param problem      {@code NO_LEADER} or {@code BELOW_MIN_ISR}
+ * @param until        null if it lasted to the end of the period
+ * @param milliseconds null if it did not end
+ * @param began        what began it; empty if that was before the period
+ */
+public record OutageRow(int schemaVersion, String clusterId, String partition, Outage.Problem problem, Optional<String> from,
+    long fromOffset, Optional<String> until, OptionalLong untilOffset, OptionalLong milliseconds, String began, String ended)
+                        implements Rows.Row {
+    /** The columns of the CSV. */
+    public static final List<String> HEADER =
+        List.of("cluster_id", "partition", "problem", "from", "from_offset", "until", "until_offset",
+        "milliseconds", "began", "ended");
+
+    /** The row of an outage. */
+    public static OutageRow of(CaptureHistory cluster, Outage outage) {
+        return new OutageRow(Product.SCHEMA_VERSION, String.join(";", cluster.clusterIds()), outage.partition(),
+            outage.problem(), Times.iso(outage.from().timestamp()), outage.from().offset(),
+            outage.to().flatMap(to -> Times.iso(to.timestamp())),
+            outage.to().map(Origin::offset).map(OptionalLong::of).orElse(OptionalLong.empty()), outage.milliseconds(),
+            outage.begun(), outage.ended());
+    }
+
+    @Override
+    public void write(Cells cells) {
+        cells.text(clusterId).text(partition).text(problem.name()).text(from).number(fromOffset).text(until).number(untilOffset)
+            .number(milliseconds).text(began).text(ended).end();
+    }
+}

@@ -1,0 +1,288 @@
+package kraftaudit.audit.views.describe;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import kraftaudit.audit.answers.BranchName;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.lineage.BreakWords;
+import kraftaudit.audit.facts.voters.AnswerWords;
+import kraftaudit.audit.facts.voters.ProvisoWords;
+import kraftaudit.audit.facts.voters.Standing;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.EpochSpan;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.changes.Transitions;
+import kraftaudit.replay.quorum.watermark.Leader;
+import kraftaudit.replay.quorum.watermark.Leaders;
+import kraftaudit.replay.quorum.watermark.LogEnds;
+import kraftaudit.replay.quorum.watermark.Stall;
+import kraftaudit.replay.quorum.watermark.VoterAnswer;
+import kraftaudit.replay.quorum.watermark.Watermarks;
+
+/** What DescribeQuorum with committed voters (KIP-1204) would have answered. */
+public final class Describe {
+    private final Analysis analysis;
+    private final CaptureHistory history;
+    private final Branch branch;
+    private final Watermarks watermarks;
+
+    private Describe(Analysis analysis, Branch branch) {
+        this.analysis = analysis;
+        this.branch = branch;
+        history = analysis.cluster();
+        watermarks = Watermarks.of(analysis.quorum(), branch);
+    }
+
+    /** One answer for the main branch, and more only where branches that exclude each other are both proven. */
+    public static List<Description> now(Analysis analysis) {
+        CaptureHistory history = analysis.cluster();
+        return history.branches().stream()
+            .filter(branch -> branch.isMain() || history.conflict() && branch.provenEnd() > branch.forkOffset().orElse(0))
+            .map(branch -> new Describe(analysis, branch).now(QuorumHistory.of(analysis.quorum()).present(branch)))
+            .toList();
+    }
+
+    /** Like {@link #now}, but without an answer where a break leaves open which log is in use. A split has one for each side. */
+    static List<Description> present(Analysis analysis) {
+        List<Description> answers = now(analysis);
+        if (analysis.lineage().doubt().isEmpty() && analysis.lineage().behindConflict(analysis.cluster()).isPresent()) {
+            return answers.subList(0, 1);
+        }
+        if (answers.size() != 1) {
+            return answers;
+        }
+        QuorumAnswer present = QuorumHistory.of(analysis.quorum()).present();
+        Describe describe = new Describe(analysis, present.branch().orElseThrow());
+        Optional<Break> replacing = analysis.quorum().replacedBy();
+        if (replacing.isPresent()) {
+            return List.of(describe.unknown("this log ended with " + BreakWords.name(replacing.get())));
+        } else if (analysis.lineage().doubt().isEmpty()) {
+            return answers;
+        } else if (present.committed().candidates().isEmpty()) {
+            return List.of(describe.unknown(AnswerWords.reason(present)));
+        }
+        Description plain = answers.get(0);
+        return List.of(describe.description(plain.asked(), plain.highWatermark(), OptionalInt.empty(), plain.committed(),
+            plain.current(), plain.logEndOffset()));
+    }
+
+    /** One answer for each branch that holds this high watermark as its own, and is not lost there. */
+    public static List<Description> at(Analysis analysis, long highWatermark) {
+        return QuorumHistory.of(analysis.quorum()).atHighWatermark(highWatermark).stream()
+            .map(answer -> new Describe(analysis, answer.branch().orElseThrow()).at(highWatermark)).toList();
+    }
+
+    /** The answers at a time, in milliseconds since 1970. Each side of a split has its own high watermark then. */
+    static List<Description> atTime(Analysis analysis, long time) throws IOException {
+        List<QuorumAnswer> all = QuorumHistory.of(analysis.quorum()).atTime(time);
+        List<Description> answers = new ArrayList<>();
+        for (QuorumAnswer then : all.stream().filter(answer -> answer.branch().isPresent()).toList()) {
+            Describe describe = new Describe(analysis, then.branch().get());
+            if (then.outside().isEmpty()) {
+                answers.add(describe.byThen(describe.atTime(time, then), time, then.highWatermark().proven()));
+            } else if (all.size() == 1) {
+                answers.add(describe.unknown(Standing.NOT_EXAMINED.word() + ": " + ProvisoWords.why(then.outside().get())));
+            }
+        }
+        return answers;
+    }
+
+    private Description unknown(String why) {
+        return new Description(BranchName.of(branch), OptionalLong.empty(), 0, Optional.empty(), List.of(),
+            new Description.Bounds(0, 0, Optional.empty(), Optional.empty(), List.of()), OptionalInt.empty(), Optional.empty(),
+            new Description.Empty(why), new Description.Current(Optional.empty(), false, why), List.of(), OptionalLong.empty(),
+            List.of());
+    }
+
+    /** The highest high watermark that can be asked for. */
+    public static long highest(CaptureHistory history) {
+        return history.branches().stream().mapToLong(Branch::knownEnd).max().orElse(0);
+    }
+
+    /**
+     * The high watermark is the one that a leader is proven to have exposed. If the voters have changed since, or a leader has
+     * logged where a stall holds it, it is the end of the committed log.
+     */
+    private Description now(QuorumAnswer present) {
+        QuorumAnswer.HighWatermark range = present.highWatermark();
+        OptionalInt epoch = present.leader().stream().mapToInt(QuorumAnswer.Leadership::epoch).findFirst();
+        // Nothing ties a checkpoint ahead of the log to the records.
+        boolean isCheckpointAhead = branch.isMain() && branch.provenEnd() < history.provenEnd();
+        long end = isCheckpointAhead ? branch.provenEnd() : Math.min(watermarks.verdicts().endOfPresentVoters(),
+            branch.knownEnd());
+        boolean isOutdated = !span(range.proven()).flatMap(VoterSpan::voters).equals(span(end).flatMap(VoterSpan::voters));
+        long byRecords = isOutdated ? end : range.proven();
+        long highWatermark = present.stall().filter(Stall::isExact).map(Stall::highWatermark).orElse(byRecords);
+        long reached = Math.max(range.proven(), Math.min(branch.knownEnd(), watermarks.verdicts().present().atLeast()));
+        Description.Committed committed = emptyUntilExposed(epoch, isCheckpointAhead ? range.proven() : reached)
+            .<Description.Committed>map(Description.Empty::new).orElseGet(() -> committed(highWatermark));
+        return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, branch.knownEnd() - 1),
+            OptionalLong.of(branch.knownEnd()));
+    }
+
+    private Description at(long highWatermark) {
+        OptionalInt epoch = highWatermark > 0 ? branch.held().epochAt(highWatermark - 1) : OptionalInt.empty();
+        return description(OptionalLong.of(highWatermark), highWatermark, epoch, committed(highWatermark),
+            currentAt(highWatermark), OptionalLong.empty());
+    }
+
+    private Description.Current currentAt(long highWatermark) {
+        return current(branch, watermarks.evenIfLost(highWatermark).orElseThrow().lastAppended(highWatermark));
+    }
+
+    /** The high watermark is the end of the log, unless a voter change was held up. The committed voters are those there. */
+    private Description atTime(long time, QuorumAnswer then) throws IOException {
+        long logEnd = then.highWatermark().logEnd();
+        long atMost = then.highWatermark().atMost();
+        long highWatermark = branch.state().voters().at(logEnd - 1).offset() >= atMost ? atMost : Math.max(atMost, logEnd);
+        Description.Current current = currentAt(Math.max(logEnd, highWatermark));
+        if (current.voters().isPresent() && then.currentVoters().isEmpty()) {
+            current = new Description.Current(Optional.empty(), false, "the nodes' clocks differ, and a change was written then");
+        }
+        // While a change may have taken effect, the old voters are the last ones that are known to be committed.
+        long atLeast = then.highWatermark().atLeast();
+        boolean isOpen = then.committed().candidates().size() > 1 && span(atLeast).flatMap(VoterSpan::voters).isPresent();
+        Description plain = description(OptionalLong.of(highWatermark), highWatermark, branch.held().epochAt(logEnd - 1),
+            committed(isOpen ? atLeast : highWatermark), current, OptionalLong.empty());
+        if (then.leader().isEmpty()) {
+            return withoutHighWatermark(plain, OptionalInt.empty(), "Kafka lists none without a working leader, and the "
+                + "log shows none at that time");
+        }
+        OptionalInt epoch = plain.leaderEpoch();
+        List<EpochSpan> spans = history.copies().stream().flatMap(copy -> copy.epochs().stream())
+            .filter(span -> epoch.equals(OptionalInt.of(span.epoch()))).toList();
+        if (spans.stream().filter(EpochSpan::firstIsControl).anyMatch(span -> logEnd == span.firstBatchEnd()
+            && span.startIsHere())) {
+            return withoutHighWatermark(plain, epoch, "the leader had just been elected, and nothing shows that it knew its "
+                + "high watermark yet");
+        }
+        Optional<Branch> tail = watermarks.tail(logEnd);
+        if (tail.isPresent()) {
+            return description(plain.asked(), highWatermark, epoch, plain.committed(),
+                current(tail.get(), new LogEnds(history, tail.get()).at(time) - 1), OptionalLong.empty());
+        }
+        return plain;
+    }
+
+    /** What a later leader or a checkpoint proves may have been committed only after that time. */
+    private Description byThen(Description ever, long time, long proven) {
+        Description.Bounds bounds = new Description.Bounds(proven, ever.bounds().durableEnd(), span(proven),
+            ever.bounds().durableVoters(), ever.bounds().durableProofs());
+        return new Description(ever.branch(), ever.asked(), ever.highWatermark(), ever.status().map(later -> Status.UNPROVEN),
+            List.of(), bounds, ever.leaderEpoch(), ever.leader(), ever.committed(), ever.current(),
+            DescribedNodes.existingAt(time, ever.nodes(), history), ever.logEndOffset(), ever.pending());
+    }
+
+    private Description withoutHighWatermark(Description plain, OptionalInt epoch, String why) {
+        return description(OptionalLong.empty(), plain.highWatermark(), epoch, new Description.Empty(why), plain.current(),
+            OptionalLong.empty());
+    }
+
+    private Description description(OptionalLong asked, long highWatermark, OptionalInt epoch, Description.Committed committed,
+        Description.Current current, OptionalLong logEnd) {
+        Optional<Leader> leader = Optional.ofNullable(Leaders.all(analysis.quorum(), branch).get(epoch.orElse(-1)));
+        Optional<Status> status = highWatermark == 0 ? Optional.empty()
+            : atOrOnMain(highWatermark).map(VoterAnswer::below);
+        Description.Bounds bounds = new Description.Bounds(branch.exposedEnd(), branch.provenEnd(), span(branch.exposedEnd()),
+            span(branch.provenEnd()), branch.provenEnd() > 0 ? branch.proofsOf(branch.provenEnd() - 1) : List.of());
+        return new Description(BranchName.of(branch), asked, highWatermark, status,
+            status.equals(Optional.of(Status.PROVEN)) ? branch.proofsOf(highWatermark - 1) : List.of(), bounds, epoch, leader,
+            committed, current,
+            new DescribedNodes(history, branch, highWatermark, logEnd).of(current, leader, committed), logEnd,
+            Transitions.all(history, branch).stream().filter(t -> t.offset() >= highWatermark).toList());
+    }
+
+    // ---- the high watermark of the latest leader ----
+
+    /**
+     * Why the high watermark of the latest leader is unknown, so that it would answer with no committed voters; empty where
+     * a proof shows that it had exposed one. A leader's high watermark is unknown until its LeaderChange record is committed
+     * (LeaderState.maybeUpdateHighWatermark).
+     */
+    private Optional<String> emptyUntilExposed(OptionalInt epoch, long exposedEnd) {
+        if (epoch.isEmpty()) {
+            return Optional.of("no record and no quorum-state names a leader");
+        }
+        int latest = epoch.getAsInt();
+        List<EpochRange> ranges = branch.held().ranges().stream().filter(s -> s.epoch() == latest).toList();
+        boolean proven = branch.proofs().stream().anyMatch(p -> p.kind().exposed() && p.epoch().equals(epoch));
+        if (proven || !ranges.isEmpty() && exposedEnd > ranges.get(0).baseOffset()) {
+            return Optional.empty();
+        }
+        if (!ranges.isEmpty()) {
+            long start = ranges.get(0).baseOffset();
+            return Optional.of("nothing proves that the high watermark passed the first record of epoch " + latest
+                + ", at offset " + start + (branch.provenEnd() > start ? ", although that record can no longer be lost" : ""));
+        }
+        return Optional.of("a leader of epoch " + latest
+            + " was elected, and no record of that epoch on this branch shows its high watermark");
+    }
+
+    // ---- voters ----
+
+    private Optional<VoterSpan> span(long highWatermark) {
+        return highWatermark < 1 ? Optional.empty() : spanAt(highWatermark);
+    }
+
+    private Optional<VoterSpan> spanAt(long highWatermark) {
+        return atOrOnMain(highWatermark).map(VoterAnswer::span);
+    }
+
+    /** Up to its fork, a branch has the answers of the main one. */
+    private Optional<VoterAnswer> atOrOnMain(long highWatermark) {
+        return watermarks.at(highWatermark).or(() -> Watermarks.of(analysis.quorum(), history.main().orElseThrow())
+            .at(highWatermark));
+    }
+
+    private Description.Committed committed(long highWatermark) {
+        Optional<VoterSpan> span = spanAt(highWatermark);
+        if (span.isEmpty()) {
+            return new Description.Empty("no copy reaches high watermark " + highWatermark);
+        }
+        if (span.get().source() == VoterSource.UNKNOWN || span.get().source() != VoterSource.STATIC
+            && span.get().voters().isEmpty()) {
+            return new Description.Empty(span.get().why());
+        }
+        return span.get().source() == VoterSource.STATIC
+            ? new Description.Fixed(atOrOnMain(highWatermark).orElseThrow().cut(span.get().from(), span.get().to()))
+            : new Description.Recorded(span.get());
+    }
+
+    private Description.Current current(Branch log, long appendedTo) {
+        Step<VoterSet> step = log.state().voters().at(appendedTo);
+        if (step.value().isPresent()) {
+            return new Description.Current(step.value(), false, named(step.cause()));
+        }
+        Step<Integer> level = log.state().kraftVersion().at(appendedTo);
+        if (step.known() && level.known() && level.value().orElse(0) == 0) {
+            Optional<VoterSpan> fixed = Watermarks.of(analysis.quorum(), log).evenIfLost(appendedTo + 1).map(VoterAnswer::span)
+                .or(() -> spanAt(appendedTo + 1));
+            return new Description.Current(fixed.flatMap(VoterSpan::voters), true, fixed.map(VoterSpan::why).orElse(""));
+        }
+        return new Description.Current(Optional.empty(), false,
+            spanAt(appendedTo + 1).map(VoterSpan::why).filter(w -> !w.isEmpty())
+            .orElse("no copy holds a voters record at or below " + appendedTo));
+    }
+
+    private static String named(Cause cause) {
+        return switch (cause.kind()) {
+            case CHECKPOINT -> "the checkpoint that ends at " + (cause.offset() + 1);
+            case ZERO_CHECKPOINT -> "the zero checkpoint of " + cause.copy();
+            default -> "the voters record at " + cause.offset();
+        };
+    }
+}

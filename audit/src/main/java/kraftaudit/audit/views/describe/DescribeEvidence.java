@@ -1,0 +1,164 @@
+package kraftaudit.audit.views.describe;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.voters.AnswerWords;
+import kraftaudit.audit.facts.voters.DifferenceWords;
+import kraftaudit.audit.facts.voters.Standing;
+import kraftaudit.audit.facts.words.SignWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Page;
+import kraftaudit.audit.verdict.table.QuorumWords;
+import kraftaudit.audit.views.audit.ProofText;
+import kraftaudit.audit.views.audit.VoterChangesText;
+import kraftaudit.audit.views.describe.DescribeText.Part;
+import kraftaudit.replay.Proof;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.changes.Transition;
+import kraftaudit.replay.quorum.watermark.Watermarks;
+
+/** The part of {@code describe} that says what its answer rests on. */
+final class DescribeEvidence {
+    private DescribeEvidence() {
+    }
+
+    static void write(Page page, Described described, Description answer, QuorumAnswer quorum, Part part) {
+        page.heading("Evidence");
+        if (quorum.asked() == QuorumAnswer.Asked.TIME) {
+            Stream.concat(AnswerWords.highWatermark(quorum).stream(), AnswerWords.assumptions(quorum).stream())
+                .forEach(sentence -> page.line(2, 6, sentence));
+        } else {
+            AnswerWords.lowerBound(quorum.highWatermark()).ifPresent(sentence -> page.line(2, 6, sentence));
+            highWatermark(page, answer, quorum);
+        }
+        committed(page, answer, quorum, part);
+        if (quorum.asked() != QuorumAnswer.Asked.TIME) {
+            quorum.committed().source().flatMap(source -> source.verdict().sign())
+                .ifPresent(sign -> page.line(6, 8, English.sentences(List.of(SignWords.evidence(sign))) + "."));
+        }
+        page.line(2, 6, "Current voters: " + answer.current().voters().map(set -> English.list(List.copyOf(set.ids())))
+            .orElse("unknown") + " (" + answer.current().source() + ")." + inProgress(answer));
+        // The answer for an earlier moment does not rest on how far the log got afterwards.
+        boolean atEnd = answer.logEndOffset().isPresent();
+        if (atEnd) {
+            durable(page, answer);
+        }
+        for (Transition change : answer.pending()) {
+            page.line(2, 6, "This high watermark excludes the change at offset " + Names.number(change.offset()) + ": "
+                + VoterChangesText.what(change.change()) + " (outcome: "
+                + outcome(change, Watermarks.of(described.analysis().quorum(), quorum.branch().orElseThrow())).word() + ")");
+        }
+        ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
+        described.stopped().filter(any -> atEnd || !answer.exposed())
+            .ifPresent(found -> VoterChangesText.stopped(page, 2, found));
+        notes(page, answer, part);
+    }
+
+    private static String inProgress(Description answer) {
+        return answer.pendingDifference().filter(d -> !d.isEmpty()).map(d -> " A change was in progress: "
+            + DifferenceWords.text(d) + ".")
+            .orElse("");
+    }
+
+    private static Standing outcome(Transition change, Watermarks watermarks) {
+        boolean isRecord = change.appended().kind() == Cause.Kind.RECORD && change.status() != Status.LOST;
+        if (isRecord && change.change() instanceof Transition.Voters voters) {
+            return Standing.of(watermarks.verdicts().of(change.appended(), voters.after()));
+        }
+        return switch (change.status()) {
+            case PROVEN -> Standing.COMMITTED;
+            case UNPROVEN -> Standing.UNDECIDED;
+            case LOST -> Standing.LOST;
+        };
+    }
+
+    private static void highWatermark(Page page, Description answer, QuorumAnswer quorum) {
+        String h = Names.number(answer.highWatermark());
+        if (answer.highWatermark() == 0) {
+            page.line(2, 6, answer.asked().isPresent() ? "Nothing is committed at high watermark 0."
+                : "The files do not prove any high watermark.");
+        } else if (answer.exposed()) {
+            page.line(2, 6, "The files prove that the high watermark reached " + h + ".");
+        } else if (quorum.asked() == QuorumAnswer.Asked.PRESENT && answer.highWatermark() <= quorum.highWatermark().atLeast()) {
+            boolean isFinal = answer.status().equals(Optional.of(Status.PROVEN));
+            page.line(2, 6, "The files show that the high watermark reached " + h
+                + (isFinal ? ", and prove that the records below it can no longer be lost." : ", but no proof covers that."));
+        } else if (answer.status().equals(Optional.of(Status.PROVEN))) {
+            page.line(2, 6, "The records below " + h + " can no longer be lost, but no file shows that a leader knew it.");
+        } else {
+            page.line(2, 6, "The files do not prove that the high watermark reached " + h + ". This is the answer if it did.");
+        }
+        shownFor(answer).forEach(proof -> evidence(page, proof));
+    }
+
+    private static void evidence(Page page, Proof proof) {
+        page.line(6, 8, ProofText.evidence(proof));
+    }
+
+    private static void committed(Page page, Description answer, QuorumAnswer quorum, Part part) {
+        if (answer.committed() instanceof Description.Empty empty) {
+            page.line(2, 6, "No committed voters are shown, because " + empty.why() + ".");
+            return;
+        }
+        // Only both parts together begin with a sentence about the voters.
+        String voters = part == Part.BOTH ? AnswerWords.voters(quorum) : AnswerWords.withReason(quorum);
+        String source = answer.committed() instanceof Description.Recorded recorded ? source(recorded.span())
+            : ". A static quorum has no voters record, and KIP-1204 does not say what Kafka would list";
+        // Each log has its voters, even if it is unknown which log is in use.
+        String ofThisLog = answer.committedVoters().filter(any -> quorum.committed().candidates().isEmpty())
+            .map(set -> ". This log has " + English.list(List.copyOf(set.ids()))).orElse("");
+        page.line(2, 6, "Committed voters: " + voters + ofThisLog + source + ".");
+    }
+
+    private static List<Proof> shownFor(Description answer) {
+        return answer.proofs().stream().filter(p -> p.kind().exposed() || !answer.exposed()).toList();
+    }
+
+    /** Every proof that is named in the text. */
+    private static List<Proof> shown(Description answer) {
+        return Stream.concat(shownFor(answer).stream(), answer.bounds().durableProofs().stream()).distinct().toList();
+    }
+
+    private static void durable(Page page, Description answer) {
+        Description.Bounds bounds = answer.bounds();
+        if (bounds.durableEnd() > Math.max(bounds.exposedEnd(), answer.highWatermark())) {
+            page.line(2, 6, "The records below " + Names.number(bounds.durableEnd()) + " can no longer be lost."
+                + bounds.durableVoters().map(span -> " At that offset, the voters are " + QuorumWords.voters(span) + ".")
+                    .orElse(""));
+            bounds.durableProofs().stream().filter(p -> !shownFor(answer).contains(p))
+                .forEach(proof -> evidence(page, proof));
+        }
+    }
+
+    private static String source(VoterSpan span) {
+        return span.record().filter(record -> record.offset() >= 0).map(record -> span.source() == VoterSource.CHECKPOINT
+            ? ", from the checkpoint that ends at " + Names.number(record.offset() + 1)
+            : ", set at offset " + Names.number(record.offset())).orElse("");
+    }
+
+    private static void notes(Page page, Description answer, Part part) {
+        for (NodeState node : answer.nodes()) {
+            if (!node.note().isEmpty()) {
+                page.line(2, 6, "Node " + node.id() + ": " + node.note() + ".");
+            }
+        }
+        if (answer.nodes().stream().anyMatch(NodeState::sentinel)) {
+            page.line(2, 6, "The status Committed marks a committed voter that is neither a current voter nor an observer. "
+                + "KIP-1204 shows -1 for it.");
+        }
+        page.line(2, 6, "The observers are the other copied nodes and the unfenced brokers. Kafka does not store which of them "
+            + "were fetching.");
+        if (answer.logEndOffset().isPresent()) {
+            page.line(2, 6, "LogEndOffset and Lag count only the records that match the log described here. Kafka does not "
+                + "store fetch times.");
+        } else if (part != Part.BOTH) {
+            page.line(2, 6, "Kafka does not store the log ends and fetch times of earlier moments.");
+        }
+    }
+}

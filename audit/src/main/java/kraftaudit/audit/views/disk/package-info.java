@@ -1,0 +1,2 @@
+/** The output of {@code disk}. */
+package kraftaudit.audit.views.disk;

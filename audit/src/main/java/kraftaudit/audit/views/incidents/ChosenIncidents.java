@@ -1,0 +1,165 @@
+package kraftaudit.audit.views.incidents;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.facts.history.Histories;
+import kraftaudit.audit.facts.history.StallOutages;
+import kraftaudit.audit.facts.lineage.BreakIncidents;
+import kraftaudit.audit.facts.lineage.Generations;
+import kraftaudit.audit.facts.nodes.Nodes;
+import kraftaudit.audit.facts.replicas.Replicas;
+import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.words.AbsenceWords;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.facts.words.StallWords;
+import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.rules.catalogue.UndoneChanges;
+import kraftaudit.audit.rules.controllers.MajorityWords;
+import kraftaudit.audit.rules.controllers.MissedFetches;
+import kraftaudit.audit.rules.controllers.Replacements;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.quorum.watermark.Stall;
+import kraftaudit.replay.state.Change;
+
+/**
+ * The faults and the routine of one cluster that a period and a filter choose. Each is told whole.
+ *
+ * @param incidents  worst first, then the routine
+ * @param unrecorded the faults that are in no incident
+ * @param changes    what people changed in the period
+ * @param brokers    the ids of all the cluster's brokers
+ * @param lostMajorities for a period without a leader, sentences on the voters that the leader lacked
+ * @param truncatedChanges how many lost voter changes of the period only the text logs still show
+ * @param breaks     the restores, wipes and splits that are in no incident, each with what it undid
+ * @param stalls     the stalled voter changes that stopped the quorum
+ * @param endedBy    the restore or wipe that replaced this log
+ */
+public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
+    List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas, List<Integer> brokers,
+                              Map<Incident, List<String>> lostMajorities, long truncatedChanges,
+                              Map<Break, List<String>> breaks, List<Stall> stalls, Optional<Break> endedBy) {
+
+    /** All of them, or those of the period to which the analysis was narrowed. */
+    public static ChosenIncidents of(Analysis period) {
+        return of(period, FaultFilter.ALL);
+    }
+
+    public static ChosenIncidents of(Analysis period, FaultFilter filter) {
+        List<Incident> incidents = period.incidents().stream().filter(filter::wants)
+            .map(Histories.of(period)::completed)
+            .toList();
+        Map<Incident, List<String>> lostMajorities = new IdentityHashMap<>();
+        incidents.forEach(incident -> MissedFetches.before(incident, period.whole())
+            .ifPresent(missed -> lostMajorities.put(incident, new MajorityWords(period.whole()).why(missed))));
+        for (Incident incident : incidents) {
+            List<Absence> faults = Histories.of(period).faultsBehind(incident);
+            List<String> replaced = Replacements.ending(faults, period.whole());
+            if (!replaced.isEmpty()) {
+                Stream<String> causes = AbsenceWords.clauses(faults, Nodes.of(period)::name).stream()
+                    .map(IncidentWords::sentence);
+                lostMajorities.put(incident, Stream.concat(causes, replaced.stream()).toList());
+            }
+        }
+        List<Stall> stalls = StallOutages.of(period).stream().filter(filter::wants).toList();
+        for (Stall stall : stalls) {
+            for (Incident incident : incidents) {
+                if (StallOutages.continuesAs(stall, incident)) {
+                    Stream<String> others = lostMajorities.getOrDefault(incident, List.of()).stream();
+                    lostMajorities.put(incident, Stream.concat(others, Stream.of(StallWords.cause(stall))).toList());
+                }
+            }
+        }
+        return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents,
+            Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
+            period.journal().changes().stream().filter(filter::wants).toList(), period.replicas(),
+            Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities), truncatedChanges(period),
+            breaks(period, incidents, filter), stalls,
+            Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()));
+    }
+
+    private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents, FaultFilter filter) {
+        boolean hasSplit = incidents.stream().anyMatch(incident -> incident.type() == Incident.Type.SPLIT);
+        Map<Break, List<String>> breaks = new LinkedHashMap<>();
+        for (Break event : Generations.breaksOf(period)) {
+            boolean isThatSplit = hasSplit && !event.kind().isSuccession() && !event.during().hasEnd();
+            if (event.during().overlaps(period.times()) && !isThatSplit && filter.wants(event)) {
+                breaks.put(event, UndoneChanges.sentences(event, period));
+            }
+        }
+        return Collections.unmodifiableMap(breaks);
+    }
+
+    /** The stalls that are no part of an incident of the metadata log. */
+    List<Stall> stallsByThemselves() {
+        return stalls.stream().filter(stall -> incidents.stream().noneMatch(one -> StallOutages.continuesAs(stall, one)))
+            .toList();
+    }
+
+    /** The restarts for a restore or a wipe are the same event. A fault during a split keeps its own entry. */
+    boolean isToldAsBreak(Incident incident) {
+        return breaks.keySet().stream().filter(event -> event.cause().isSuccession())
+            .anyMatch(event -> BreakIncidents.isReturnFrom(event, incident));
+    }
+
+    /** What the incidents that are told as a break show beyond the stops for it, such as a broker that halted. */
+    List<String> faultsIn(Break event) {
+        List<Incident> own = incidents.stream()
+            .filter(incident -> isToldAsBreak(incident) && BreakIncidents.isReturnFrom(event, incident)).toList();
+        List<Absence> faults = own.stream().flatMap(incident -> incident.absences().stream())
+            .filter(absence -> !BreakIncidents.isPlanned(absence) && (absence.isStated() || absence.cause().isShown())).toList();
+        Stream<String> outages = own.stream().filter(incident -> event.kind().isSuccession() && !incident.offline().isEmpty())
+            .map(IncidentWords::outage);
+        return Stream.concat(AbsenceWords.clauses(faults).stream(), outages).toList();
+    }
+
+    private static long truncatedChanges(Analysis period) {
+        return Reconfigurations.of(period.whole()).all().stream()
+            .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
+            .filter(change -> change.source() == Reconfiguration.Source.TEXT_LOG)
+            .filter(change -> Interval.at(change.timestamp().orElse(-1)).overlaps(period.times())).count();
+    }
+
+    /** The highest severity that the audit gives these faults. Each of them is at least a note. */
+    public Optional<Severity> worst(ClusterReport audit) {
+        if (breaks.keySet().stream().anyMatch(event -> event.isCertain() && event.kind().isSuccession())) {
+            return Optional.of(Severity.VIOLATION);
+        }
+        if (unrecorded.isEmpty() && breaks.isEmpty() && stalls.isEmpty() && incidents.stream().allMatch(Incident::planned)) {
+            return Optional.empty();
+        }
+        Set<RootCause> shown = incidents.stream().map(RootCause::of).collect(Collectors.toSet());
+        Histories histories = Histories.of(audit.analysis());
+        Severity worst = stalls.stream().anyMatch(Stall::isOngoing) ? Severity.IRREGULAR : Severity.NOTE;
+        for (Finding finding : audit.findings()) {
+            boolean ofIncident = finding.assessments().stream().flatMap(one -> one.incident().stream())
+                .anyMatch(incident -> shown.contains(RootCause.of(histories.completed(incident))));
+            boolean ofUnrecorded = finding.assessments().stream()
+                .anyMatch(one -> unrecorded.stream().anyMatch(fault -> fault.isAssessedBy(one)));
+            if ((ofIncident || ofUnrecorded) && finding.severity().atLeast(worst)) {
+                worst = finding.severity();
+            }
+        }
+        return Optional.of(worst);
+    }
+
+    String clusterId() {
+        return String.join(";", cluster.clusterIds());
+    }
+}

@@ -1,0 +1,129 @@
+package kraftaudit.audit.views.incidents;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import kraftaudit.audit.facts.trouble.StatedCause;
+import kraftaudit.audit.facts.words.ChangeSentences;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.facts.words.LossWords;
+import kraftaudit.audit.facts.words.StallWords;
+import kraftaudit.audit.print.Product;
+import kraftaudit.audit.print.Times;
+import kraftaudit.audit.views.audit.AnswersDocument;
+import kraftaudit.audit.views.voters.BreakEntry;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.quorum.watermark.Stall;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Origin;
+
+/** The JSON of {@code incidents}. */
+public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> clusters) {
+    /**
+     * @param assumedMinIsr whether 1 was assumed where nothing in the capture sets min.insync.replicas
+     * @param unrecorded    the faults that are in no incident
+     */
+    public record ClusterIncidents(String clusterId, AnswersDocument.CoverageAnswer coverage, boolean assumedMinIsr,
+        List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded, Optional<List<BreakEntry>> breaks,
+        Optional<List<StallEntry>> stalls) {
+        public static ClusterIncidents of(ChosenIncidents cluster) {
+            return new ClusterIncidents(cluster.clusterId(), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
+                cluster.assumedMinIsr(), entries(cluster),
+                Optional.of(cluster.unrecorded().stream().map(UnrecordedFault::of).toList()),
+                Optional.of(cluster.breaks().keySet().stream().map(one -> BreakEntry.of(cluster.clusterId(), one)).toList()),
+                Optional.of(cluster.stalls().stream().map(StallEntry::of).toList()));
+        }
+    }
+
+    /**
+     * A voter change during which the quorum committed nothing.
+     *
+     * @param until    it lasted at least until then; null if it is ongoing
+     * @param waitsFor ids of the voters that it waited for; empty if the files do not name them
+     */
+    public record StallEntry(long offset, int epoch, Optional<String> from, Optional<String> until, List<Integer> waitsFor,
+        String summary, String evidence) {
+        static StallEntry of(Stall stall) {
+            return new StallEntry(stall.record().offset(), stall.record().epoch(), Times.iso(stall.record().timestamp()),
+                Times.iso(stall.isOngoing() ? -1 : stall.until()), stall.waitsFor(), StallWords.outage(stall),
+                StallWords.evidence(stall));
+        }
+    }
+
+    /** A fault that is in no incident, because the metadata log has no record of it. */
+    public record UnrecordedFault(String causeKind, List<Integer> causeNodes, Optional<String> began, boolean lasts,
+        String summary) {
+        static UnrecordedFault of(Unrecorded fault) {
+            return new UnrecordedFault(fault.blame().kind().name(), fault.blame().nodes(), Times.iso(fault.time()), fault.lasts(),
+                fault.clause());
+        }
+    }
+
+    /**
+     * An incident, or a piece of routine.
+     *
+     * @param until          null if it lasts when the log ends
+     * @param uncleanLeaders partitions that elected a replica that was, or may have been, out of sync
+     * @param before         what changed shortly before
+     * @param causes         what the text logs of its nodes state
+     * @param began          when its node went away, if the files show that; otherwise the same as {@code from}
+     */
+    public record IncidentEntry(int rank, Incident.Type kind, boolean planned, Optional<String> from, Optional<String> until,
+        long fromOffset,
+        OptionalLong untilOffset, Status status, List<Integer> brokers, int partitionsOffline, int partitionsBelowMinIsr,
+        int uncleanLeaders,
+        String summary, int lastLeadersReturned, Optional<String> endedBy, Optional<String> trigger, List<TopicReach> offline,
+        List<TopicReach> belowMinIsr,
+        List<TopicReach> unclean, List<EarlierChange> before, Optional<String> messages, List<LoggedCause> causes,
+        Optional<String> began) {
+    }
+
+    /** @param topic null if no copy has the name */
+    public record TopicReach(Optional<String> topic, String topicId, int partitions) {
+    }
+
+    /** A line of a text log that states why a node was away. */
+    public record LoggedCause(int node, Optional<String> timestamp, String summary, String file, long line) {
+    }
+
+    /** A change shortly before an incident. */
+    public record EarlierChange(Optional<String> timestamp, long offset, String change) {
+    }
+
+    public static IncidentsDocument of(List<ClusterIncidents> clusters) {
+        return new IncidentsDocument(Product.SCHEMA_VERSION, clusters);
+    }
+
+    static List<IncidentEntry> entries(ChosenIncidents cluster) {
+        return IntStream.range(0, cluster.incidents().size())
+            .mapToObj(i -> entry(i + 1, cluster.incidents().get(i), cluster)).toList();
+    }
+
+    private static IncidentEntry entry(int rank, Incident incident, ChosenIncidents cluster) {
+        Optional<Origin> until = incident.lasts() ? Optional.empty() : Optional.of(incident.until());
+        return new IncidentEntry(rank, incident.type(), incident.planned(), Times.iso(incident.from().timestamp()),
+            until.flatMap(at -> Times.iso(at.timestamp())), incident.from().offset(),
+            until.stream().mapToLong(Origin::offset).findFirst(), incident.status(), incident.brokers(),
+            incident.offline().partitions(), incident.belowMinIsr().partitions(), incident.unclean().partitions(),
+            IncidentWords.summary(incident), incident.reach(Episode.Type.LAST_LEADER_RETURNED).partitions(),
+            until.map(at -> IncidentWords.end(incident)), incident.planned() ? Optional.empty()
+            : Optional.of(IncidentWords.trigger(incident)),
+            topics(incident.offline()), topics(incident.belowMinIsr()), topics(incident.unclean()),
+            incident.before().stream().map(change -> new EarlierChange(Times.iso(change.at().timestamp()), change.at().offset(),
+            ChangeSentences.of(change))).toList(),
+            incident.unclean().isEmpty() ? Optional.empty() : Optional.of(LossWords.of(incident, cluster.replicas())),
+            StatedCause.of(incident).stream().map(cause -> new LoggedCause(cause.node(),
+                Times.iso(cause.time().millis()), cause.summary(), cause.line().file(), cause.line().number())).toList(),
+            Times.iso(incident.began()));
+    }
+
+    private static List<TopicReach> topics(Reach reach) {
+        return reach.topics().stream().map(one -> new TopicReach(Optional.of(one.topic()).filter(Entity::isNamed)
+            .map(Entity::name),
+            one.topic().id().orElseThrow().toString(), one.partitions())).toList();
+    }
+}

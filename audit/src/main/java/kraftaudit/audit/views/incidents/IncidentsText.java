@@ -1,0 +1,122 @@
+package kraftaudit.audit.views.incidents;
+
+import java.util.List;
+import java.util.Map;
+import kraftaudit.audit.facts.lineage.BreakWords;
+import kraftaudit.audit.facts.trouble.StatedCause;
+import kraftaudit.audit.facts.words.CourseWords;
+import kraftaudit.audit.facts.words.CoverageWords;
+import kraftaudit.audit.facts.words.IncidentFactSheet;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.facts.words.RoutineWords;
+import kraftaudit.audit.facts.words.StallWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Page;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.verdict.answers.Overview;
+import kraftaudit.audit.views.audit.Words;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.watermark.Stall;
+
+/** Incidents for people. */
+public final class IncidentsText {
+    private static final int NAMED = 3;
+    private static final int NAMED_IN_DETAIL = 20;
+    private static final int NAME_COLUMN = 16;
+
+    private IncidentsText() {
+    }
+
+    /**
+     * @param chosenBy   words for a period or a filter, to follow "No incident"; empty if there is none
+     * @param details    whether to tell the course of each incident, and to list the routine
+     */
+    public static void write(Page page, ChosenIncidents chosen, String chosenBy, boolean details) {
+        List<String> unrecorded = chosen.unrecorded().stream().map(fault -> IncidentWords.sentence(fault.clause())).toList();
+        List<Incident> incidents = chosen.incidents().stream().filter(one -> !one.planned() && !chosen.isToldAsBreak(one))
+            .toList();
+        page.line(0, 2, Words.cluster(chosen.cluster()) + Overview.period(chosen.coverage()).map(period -> ", " + period)
+            .orElse("") + chosen.endedBy().map(end -> ", before " + BreakWords.name(end)).orElse(""));
+        String none = "The metadata log records no incident, but other files do";
+        if (unrecorded.isEmpty()) {
+            none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";
+        }
+        int count = chosen.breaks().size() + chosen.stallsByThemselves().size() + incidents.size();
+        page.line(0, 2, (count == 0 ? none : English.count(count, "incident")) + chosenBy + (count > 1 ? ", worst first." : "."));
+        CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
+        int rank = 0;
+        for (Map.Entry<Break, List<String>> event : chosen.breaks().entrySet()) {
+            page.blank().line(0, 3, ++rank + "  " + BreakWords.sentence(event.getKey()));
+            if (!event.getValue().isEmpty()) {
+                fact(page, "Lost", String.join(" ", event.getValue()));
+            }
+            if (!event.getKey().holders().isEmpty()) {
+                String log = event.getKey().kind().isSuccession() ? "the earlier log" : "one of the two logs";
+                fact(page, "Ongoing", log + " is still on " + Names.nodes("node", event.getKey().holders()));
+            }
+            chosen.faultsIn(event.getKey()).forEach(fault -> fact(page, "With it", fault));
+            if (event.getKey().kind() == Break.Kind.INTERLUDE) {
+                fact(page, "Not counted", "the outages while the other log was in use");
+            }
+            fact(page, "Evidence", BreakWords.evidence(event.getKey()));
+        }
+        // Only a loss of data or offline partitions are worse than a quorum that commits nothing.
+        List<Incident> worse = incidents.stream().takeWhile(one -> one.mayLoseData() || !one.offline().isEmpty()).toList();
+        for (Incident incident : worse) {
+            incident(page, ++rank, incident, chosen, details);
+        }
+        for (Stall stall : chosen.stallsByThemselves()) {
+            stall(page, ++rank, stall);
+        }
+        for (Incident incident : incidents.subList(worse.size(), incidents.size())) {
+            incident(page, ++rank, incident, chosen, details);
+        }
+        if (!unrecorded.isEmpty()) {
+            page.heading("Not recorded in the metadata log");
+            unrecorded.forEach(line -> page.line(2, 4, line));
+        }
+        if (chosen.truncatedChanges() > 0) {
+            page.blank().line(0, 2, "The text logs also show " + English.count(chosen.truncatedChanges(), "lost voter change")
+                + ". See `kraft-audit voters --changes`.");
+        }
+        RoutineWords.line(chosen.incidents(), chosen.changes()).ifPresent(line -> page.blank().line(0, 2, "Routine: " + line));
+        chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
+            page.line(2, 4, TimeWords.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "
+            + IncidentWords.summary(routine)));
+    }
+
+    private static void stall(Page page, int rank, Stall stall) {
+        page.blank().line(0, 3, rank + "  " + StallWords.outage(stall));
+        long began = stall.record().timestamp();
+        fact(page, "Began", TimeWords.second(began) + ", metadata offset " + Names.number(stall.record().offset()));
+        if (stall.isOngoing()) {
+            fact(page, "Ongoing", StallWords.outlook(stall));
+        } else {
+            fact(page, "Lasted until", "at least " + TimeWords.second(stall.until(), began));
+        }
+        fact(page, "Why", StallWords.why(stall));
+        fact(page, "Evidence", StallWords.evidence(stall));
+    }
+
+    private static void incident(Page page, int rank, Incident incident, ChosenIncidents chosen, boolean details) {
+        page.blank().line(0, 3, rank + "  " + IncidentWords.sentence(IncidentWords.summary(incident)));
+        int named = details ? NAMED_IN_DETAIL : NAMED;
+        IncidentFactSheet.of(incident, chosen.replicas(), named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
+        StatedCause.facts(incident, named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
+        if (chosen.lostMajorities().containsKey(incident)) {
+            fact(page, "Why", String.join(" ", chosen.lostMajorities().get(incident)));
+        }
+        List<CourseWords.Step> steps = details ? CourseWords.of(incident) : List.of();
+        for (int i = 0; i < steps.size(); i++) {
+            fact(page, i == 0 ? "Timeline" : "", TimeWords.second(steps.get(i).at().timestamp(), incident.from().timestamp())
+                + "  " + steps.get(i).words());
+        }
+    }
+
+    private static void fact(Page page, String name, String value) {
+        page.line(name.isEmpty() ? 3 + NAME_COLUMN : 3, 5 + NAME_COLUMN, name.isEmpty() ? value : name
+            + " ".repeat(NAME_COLUMN - name.length()) + value);
+    }
+}

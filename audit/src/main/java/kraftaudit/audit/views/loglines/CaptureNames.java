@@ -1,0 +1,137 @@
+package kraftaudit.audit.views.loglines;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.reader.batch.Batches;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.directory.Reader;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.identity.IdentityFiles;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.record.DecodedRecord;
+import kraftaudit.reader.record.Decoder;
+import kraftaudit.reader.settings.SettingValues;
+import kraftaudit.reader.text.KnownWords;
+import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.traces.RaftMessage;
+
+/**
+ * The names and ids that the text logs of a capture may keep: those of its files, records and harmless settings, and those that
+ * Kafka's known messages give as a host, a path or the like. Reports show all of them anyway.
+ */
+public final class CaptureNames {
+    /** The records of partitions are most of a log, and have only ids that other records have too. */
+    private static final int PARTITION = 3;
+    private static final int PARTITION_CHANGE = 5;
+    private static final List<Field> FIELDS = List.of(Field.CLUSTER, Field.EXPECTED, Field.TOPIC, Field.PARTITION, Field.ADDRESS,
+        Field.PATH, Field.PRINCIPAL, Field.RESOURCE);
+
+    private final Set<String> names = new HashSet<>();
+    /** Only a text log has these, so they also have to look like a name or an id. */
+    private final Set<String> logged = new HashSet<>();
+
+    private CaptureNames() {
+    }
+
+    /** Kafka's words and all names. This reads the metadata logs again. */
+    static KnownWords wordsOf(CaptureInput input) throws IOException {
+        KnownWords words = KnownWords.ofKafka();
+        besideRecords(input).forEach(words::add);
+        Decoder decoder = new Decoder(input.schemas(), false);
+        for (CapturedFile file : filesOf(input)) {
+            if (Reader.SCANNED.contains(file.kind()) && Files.isReadable(file.path())) {
+                addRecords(Batches.open(file), decoder, words);
+            }
+        }
+        return words;
+    }
+
+    private static void addRecords(Batches batches, Decoder decoder, KnownWords words) throws IOException {
+        DecodedRecord fields = new DecodedRecord();
+        do {
+            while (batches.nextBatch()) {
+                while (batches.nextRecord()) {
+                    fields.clear();
+                    if (hasNames(batches.key()) && batches.decode(decoder, fields) == Decoder.Outcome.DECODED) {
+                        addRecord(batches.key(), fields, words);
+                    }
+                }
+            }
+        } while (batches.nextRegion().isPresent());
+    }
+
+    private static boolean hasNames(int key) {
+        return key != PARTITION && key != PARTITION_CHANGE;
+    }
+
+    /** @param fields decoded with their secrets masked */
+    public static void addRecord(int key, DecodedRecord fields, KnownWords words) {
+        for (int field = 0; hasNames(key) && field < fields.end(DecodedRecord.ROOT); field++) {
+            if (fields.isText(field)) {
+                words.add(fields.text(field));
+            }
+        }
+    }
+
+    public static Set<String> besideRecords(CaptureInput input) {
+        CaptureNames found = new CaptureNames();
+        List<CapturedFile> files = filesOf(input);
+        files.forEach(found::add);
+        IdentityFiles.settingsOfNodes(files.stream()
+                .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList(), files)
+            .forEach(reading -> reading.value().ifPresent(found::add));
+        input.textLogs().nodes().forEach(found::add);
+        found.logged.forEach(name -> found.names.add(DirectoryId.parse(name).isPresent() ? name : NameForms.wordsOf(name)));
+        return found.names;
+    }
+
+    private static List<CapturedFile> filesOf(CaptureInput input) {
+        return Stream.concat(input.capture().directories().stream().flatMap(one -> one.files().stream()),
+            input.capture().others().stream()).toList();
+    }
+
+    private void add(CapturedFile file) {
+        names.add(file.name());
+        if (file.kind() == FileKind.META_PROPERTIES) {
+            IdentityFiles.metaProperties(file).value().ifPresent(meta -> {
+                meta.clusterId().ifPresent(names::add);
+                meta.directoryId().ifPresent(id -> names.add(id.toString()));
+            });
+        }
+    }
+
+    private void add(ServerSettings settings) {
+        settings.values().forEach((key, value) -> {
+            if (!names.contains(value) && SettingValues.isHarmless(key, value)) {
+                names.add(value);
+            }
+        });
+    }
+
+    private void add(NodeLog log) {
+        log.clusterId().ifPresent(logged::add);
+        for (KafkaProcess process : log.processes()) {
+            logged.addAll(process.incarnations());
+            process.settings().ifPresent(this::add);
+        }
+        log.events().forEach(event -> FIELDS.forEach(field -> event.field(field).ifPresent(logged::add)));
+        log.raftLines().stream().map(NodeLog.RaftLine::message).distinct().forEach(this::add);
+    }
+
+    private void add(RaftMessage message) {
+        if (message instanceof RaftMessage.Voters read) {
+            read.voters().voters().forEach(voter ->
+                logged.addAll(List.of(voter.directoryId().toString(), voter.endpoints().toString())));
+        } else if (message instanceof RaftMessage.Aborted aborted) {
+            logged.add(aborted.directoryId().toString());
+        }
+    }
+}

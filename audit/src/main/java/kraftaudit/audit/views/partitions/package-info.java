@@ -1,0 +1,2 @@
+/** The output of the command {@code partitions}. */
+package kraftaudit.audit.views.partitions;

@@ -1,0 +1,51 @@
+package kraftaudit.audit.views.timeline;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.replay.cluster.LogLine;
+
+/** The value behind a bar or a mark, and what is shown of it. */
+public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, CheckFigure, IncidentFigure, BreakFigure {
+    /** A line of a tooltip. */
+    record Field(String name, String value) {
+        /** The fields of a period, in milliseconds since 1970. */
+        public static List<Field> period(long from, long until, boolean ongoing) {
+            if (from == until) {
+                return List.of(new Field("Time", TimeWords.second(from)));
+            }
+            return List.of(new Field("From", TimeWords.second(from)),
+                new Field("Until", TimeWords.second(until) + (ongoing ? ", when the files end" : "")),
+                new Field("Duration", (ongoing ? "at least " : "") + TimeWords.lasted(until - from)));
+        }
+    }
+
+    /** Its kind in CSV and JSON. No other row of a timeline has one of these. */
+    enum RowKind {
+        LEADER, CONTROLLER_STATE, VOTER_CHANGE, INCIDENT, CHECK_PASSED, CHECK_FAILED, CHECK_NOT_APPLICABLE, CHECK_UNDECIDED,
+        BREAK
+    }
+
+    RowKind kind();
+
+    Symbol symbol();
+
+    /** The first one that fits is drawn. */
+    List<String> captions();
+
+    /** Its label in CSV and JSON, and the first line of its tooltip. */
+    String title();
+
+    List<Field> fields();
+
+    /** The line of a text log that shows it. */
+    default Optional<LogLine> line() {
+        return Optional.empty();
+    }
+
+    default String tooltip() {
+        return title() + fields().stream().map(field -> "; " + field.name() + ": " + field.value())
+            .collect(Collectors.joining());
+    }
+}

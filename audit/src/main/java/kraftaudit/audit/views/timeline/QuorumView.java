@@ -1,0 +1,84 @@
+package kraftaudit.audit.views.timeline;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rows on top of every picture, and its legend. The window and the SVG share them. */
+public final class QuorumView {
+    /** The looks that have no symbol, and no words beside them. */
+    private static final List<Look> EXPLAINED = List.of(Look.UNPROVEN, Look.GAP, Look.DAMAGE, Look.SEGMENT, Look.CHECKPOINT,
+        Look.BOOTSTRAP, Look.RECORD);
+    /** More items of one lane show no new look. */
+    private static final int ENOUGH = 10_000;
+    /** The window asks again after each filter, and most of its lanes stay the same. */
+    private static final Map<Lane, Set<Look>> LOOKS = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private QuorumView() {
+    }
+
+    /** The committed voters, the cluster id check, the leader and the controllers of each side, and the chart. */
+    public static List<Row> top(List<Row> rows) {
+        List<Row> leaders = rows.stream().filter(row -> row.shows(LeaderFigure.class)).toList();
+        List<Row> top = new ArrayList<>(votersOf(Optional.empty(), rows));
+        // Both sides of a split that lasts have rows of their own.
+        rows.stream().filter(row -> row.shows(BreakFigure.class) && leaders.size() == 1).forEach(top::add);
+        rows.stream().filter(row -> row.shows(CheckFigure.class)).forEach(top::add);
+        for (Row leader : leaders) {
+            top.addAll(votersOf(leader.onlyOn(), rows));
+            top.add(leader);
+            rows.stream().filter(row -> row.isOfController() && row.detail().equals(leader.detail())).forEach(top::add);
+        }
+        rows.stream().filter(Row::isOfController).forEach(top::add);
+        rows.stream().filter(Row::hasCurve).forEach(top::add);
+        return top.stream().distinct().toList();
+    }
+
+    private static List<Row> votersOf(Optional<List<String>> branch, List<Row> rows) {
+        return rows.stream().filter(row -> row.has(Subject.Type.VOTER_SETS) && row.onlyOn().equals(branch)).toList();
+    }
+
+    /** The symbols for the legend of a layout. */
+    public static List<Symbol> symbols(Timeline timeline, Layout layout) {
+        Stream<Symbol> ofFigures = Stream
+            .concat(lanes(layout), timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class)))
+            .filter(Lane::hasFigures).flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
+            .map(Figure::symbol);
+        Stream<Symbol> ofOthers = used(layout, Planned.of(timeline, timeline.mainEnd())).flatMap(look -> Signs.of(look).stream());
+        return Stream.concat(ofFigures, ofOthers).distinct().filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
+    }
+
+    /** The looks that follow the symbols in the legend, each with its meaning. */
+    public static Map<Look, String> looks(Timeline timeline, Layout layout, Planned planned) {
+        Set<Look> used = used(layout, planned).collect(Collectors.toCollection(HashSet::new));
+        if (used.contains(Look.PENDING) || timeline.items(Subject.Type.PROVEN).anyMatch(item -> item.kind() == Kind.UNPROVEN)) {
+            used.add(Look.UNPROVEN);
+        }
+        Map<Look, String> looks = new LinkedHashMap<>();
+        EXPLAINED.stream().filter(used::contains).forEach(look -> looks.put(look, look.words));
+        return looks;
+    }
+
+    private static Stream<Look> used(Layout layout, Planned planned) {
+        return lanes(layout).filter(lane -> !lane.hasFigures())
+            .flatMap(lane -> LOOKS.computeIfAbsent(lane, any -> looks(lane, planned)).stream());
+    }
+
+    private static Set<Look> looks(Lane lane, Planned planned) {
+        return lane.items().stream().limit(ENOUGH).filter(item -> !item.fact().fromZeroCheckpoint())
+            .map(item -> lane.look(planned, item, 0)).collect(Collectors.toSet());
+    }
+
+    private static Stream<Lane> lanes(Layout layout) {
+        return layout.lines().stream().flatMap(line -> line.row().stream()).filter(row -> !row.hasCurve())
+            .flatMap(row -> row.lanes().stream());
+    }
+}

@@ -1,0 +1,37 @@
+package kraftaudit.audit.views.timeline;
+
+import java.util.List;
+import kraftaudit.audit.facts.voters.Standing;
+
+/** Colours the lane of the committed voters where a voter change stalled, as the chart below it does. */
+final class StallBars {
+    private static final double LEAST_WIDTH = 4;
+    private static final double MARGIN = 2;
+
+    private StallBars() {
+    }
+
+    private static List<LogChart.Stalled> of(Timeline timeline) {
+        return timeline.lanes().stream().flatMap(lane -> lane.chart().stream()).findFirst().map(LogChart::stalls)
+            .orElse(List.of());
+    }
+
+    static void draw(Ink ink, Timeline timeline, Viewport viewport, double gutter, double y, double height) {
+        double end = timeline.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS))
+            .flatMapToDouble(lane -> lane.items().stream().mapToDouble(bar -> lane.to(bar, viewport.axis()))).max().orElse(0);
+        for (LogChart.Stalled stall : of(timeline)) {
+            double left = Math.max(0, viewport.x(stall.from().on(viewport.axis())));
+            // The lane of a stall that has not ended goes on after the last record.
+            double right = Math.min(viewport.width(), viewport.x(stall.isOngoing() ? end : stall.until().on(viewport.axis())));
+            if (right >= left) {
+                Symbol.STALL.draw(ink, gutter + left, y + MARGIN, Math.max(LEAST_WIDTH, right - left), height - 2 * MARGIN);
+            }
+            // The bar of a stall that has not ended has its own label. The voters' label is at the left of theirs.
+            double words = Widths.of(Standing.STALLED.word(), Picture.LABEL_SIZE);
+            if (!stall.isOngoing() && right - left > 3 * words) {
+                Symbol.STALL.caption(ink, gutter + right - words - 2 * LEAST_WIDTH, y + height / 2 + 4,
+                    Standing.STALLED.word(), words);
+            }
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package kraftaudit.audit.views.timeline;
+
+import java.util.List;
+
+/**
+ * The signs of the lanes that are open at first. Those with an entry in the legend differ in shape, pattern or brightness, and
+ * not only in hue.
+ */
+public enum Symbol {
+    LEADER("leader", "#0b5cad #ffffff", "#79b8ff #06182c"),
+    VOTER("voter or online", "#b9d8f5 #12304d", "#1f4468 #dcebfa"),
+    OBSERVER("observer", "#8b949e #434b54", "#79828c #bcc5cd"),
+    DOWN("down", "#f9c9c5 #a4132a", "#5f1f1f #ffaaa2"),
+    WENT_DOWN("went down", "#e88f88 #a4132a", "#a8463f #ffaaa2"),
+    /** A controller that does not follow, a fenced broker, or partitions below min ISR. */
+    DEGRADED("degraded", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
+    RESTARTED("restarted", "#e6f1fb #12304d", "#35658f #dcebfa"),
+    /** Downtime that somebody wanted. */
+    ROUTINE("routine", "#f1ead6 #6b5b2c", "#2b2820 #b5a67c"),
+    UNKNOWN("unknown", "#8f99a4 #434b54", "#7d8895 #bcc5cd"),
+    /** A failed check, or a break in the log. */
+    FAILED("failure", "#b3202c #ffffff", "#ff8a80 #2b0605"),
+    ADDED("added", "#1a7f37 #1a7f37", "#56d364 #56d364"),
+    REMOVED("removed", "#1a7f37 #1a7f37", "#56d364 #56d364"),
+    /** Any other committed change. */
+    COMMITTED("changed", "#1a7f37 #1a7f37", "#56d364 #56d364"),
+    LOST("lost", "#cf222e #b3202c", "#ff7b72 #ff9a92"),
+    ABORTED("aborted", "#9a6700 #855900", "#e3b341 #e3b341"),
+    UNDECIDED("undecided", "#6e40c9 #6e40c9", "#c39bff #c39bff"),
+    /** The mark of a voter change that waits for a majority. Its caption and the chart name it. */
+    STALLED("", "#bc5a10 #7a3d00", "#f0883e #ffd9a0"),
+    /** A finding that needs attention, an error in a text log, or an unclean leader. */
+    PROBLEM("problem", "#cf222e #b3202c", "#ff7b72 #ff9a92"),
+    /** A note, a change of the metadata, or the start or end of a process. */
+    EVENT("event", "#57606a #434b54", "#a9bccd #bcc5cd"),
+    INCIDENT("incident", "#fef6ee #d9772b", "#1e1915 #f0883e"),
+    /** The following symbols always have a caption that explains them, and so no entry in the legend. */
+    STALL("", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
+    PASSED("", "#c9e9cf #14461f", "#1c4a2a #d2f4da"),
+    SPLIT("", "#b3202c #ffffff", "#ff8a80 #2b0605"),
+    PLAIN("", "#e9edf1 #1f2328", "#272f39 #e6edf3"),
+    /** Too many states to draw each of them. */
+    CROWDED("", "#6ea6dc #12304d", "#3f76ad #dcebfa");
+
+    /** The diameter of a mark, in pixels. */
+    public static final double MARK = 14;
+    /** The height of a bar. */
+    public static final double BAR = 18;
+
+    private final String words;
+    private final List<String> light;
+    private final List<String> dark;
+
+    /** Each theme has the colour of the shape, and then that of its text. */
+    Symbol(String words, String light, String dark) {
+        this.words = words;
+        this.light = List.of(light.split(" "));
+        this.dark = List.of(dark.split(" "));
+    }
+
+    /** Its entry in the legend; empty if it needs none. */
+    public String words() {
+        return words;
+    }
+
+    public boolean isMark() {
+        return compareTo(ADDED) >= 0 && compareTo(EVENT) <= 0;
+    }
+
+    /** Whether it stands for an event that is only known to have happened by the end of its bar. */
+    public boolean isDatedByItsEnd() {
+        return this == WENT_DOWN || this == RESTARTED;
+    }
+
+    /** Whether it has to stay visible at every zoom level. */
+    public boolean isAlarm() {
+        return this == DOWN || this == DEGRADED || this == FAILED || this == SPLIT || this == LOST;
+    }
+
+    public String colour(Ink ink) {
+        return colour(ink.isDark());
+    }
+
+    public String colour(boolean isDark) {
+        return (isDark ? dark : light).get(0);
+    }
+
+    public String textColour(Ink ink) {
+        return (ink.isDark() ? dark : light).get(1);
+    }
+
+    public static String paper(Ink ink) {
+        return ink.isDark() ? "#0d1117" : "#ffffff";
+    }
+
+    /** A mark is centred in the box, and a bar fills it. */
+    public void draw(Ink ink, double x, double y, double width, double height) {
+        switch (this) {
+            case ADDED, REMOVED, COMMITTED, LOST, ABORTED, UNDECIDED, STALLED -> mark(ink, x + width / 2, y + height / 2);
+            case PROBLEM -> triangle(ink, x + width / 2, y + height / 2);
+            case EVENT -> {
+                ink.disc(x + width / 2, y + height / 2, 3.5, colour(ink));
+                ink.disc(x + width / 2, y + height / 2, 2, paper(ink));
+            }
+            case OBSERVER -> {
+                ink.fill(x, y, width, height, colour(ink));
+                if (width > 2) {
+                    ink.fill(x + 1, y + 1, width - 2, height - 2, paper(ink));
+                }
+            }
+            case UNKNOWN, WENT_DOWN -> {
+                ink.fill(x, y, width, height, paper(ink));
+                ink.hatch(x, y, width, height, colour(ink));
+            }
+            case RESTARTED -> {
+                ink.fill(x, y, width, height, VOTER.colour(ink));
+                ink.hatch(x, y, width, height, colour(ink));
+                ink.fill(x + Math.max(0, width - 2), y, Math.min(2, width), height, textColour(ink));
+            }
+            case CROWDED -> {
+                ink.fill(x, y, width, height, VOTER.colour(ink));
+                for (double stripe = 0; stripe < width - 1; stripe += 4) {
+                    ink.fill(x + stripe, y, 2, height, colour(ink));
+                }
+            }
+            default -> ink.fill(x, y, width, height, colour(ink));
+        }
+        edges(ink, x, y, width, height);
+    }
+
+    /** These tell the bars apart without their colours. A narrow bar in trouble has the strong colour all over. */
+    private void edges(Ink ink, double x, double y, double width, double height) {
+        boolean isNarrow = width < MARK / 2;
+        switch (this) {
+            case DOWN -> {
+                double edge = isNarrow ? height : 3;
+                ink.fill(x, y + height - edge, width, edge, LOST.colour(ink));
+            }
+            case WENT_DOWN -> ink.fill(x, y + height - 2, width, 2, LOST.colour(ink));
+            case DEGRADED -> {
+                ink.fill(x, y, width, isNarrow ? height : 2, INCIDENT.textColour(ink));
+                ink.fill(x, y + height - 2, width, 2, INCIDENT.textColour(ink));
+            }
+            case ROUTINE -> {
+                ink.fill(x, y, 2, height, textColour(ink));
+                ink.fill(x + Math.max(0, width - 2), y, 2, height, textColour(ink));
+            }
+            case INCIDENT -> ink.fill(x, y, width, 3, textColour(ink));
+            case FAILED -> {
+                ink.fill(x, y + 1, width, 1, paper(ink));
+                ink.fill(x, y + height - 2, width, 1, paper(ink));
+            }
+            default -> { }
+        }
+    }
+
+    /** Writes on a bar. A pattern is cleared behind the text. */
+    public void caption(Ink ink, double x, double baseline, String text, double width) {
+        if (this == UNKNOWN || this == CROWDED || isDatedByItsEnd()) {
+            ink.fill(x - 3, baseline - 10, width + 6, 13, paper(ink));
+        }
+        ink.caption(x, baseline, text, textColour(ink));
+    }
+
+    private void triangle(Ink ink, double x, double y) {
+        ink.polygon(paper(ink), x, y - 7.5, x + 7.5, y + 6, x - 7.5, y + 6);
+        ink.polygon(colour(ink), x, y - 5.5, x + 6, y + 5, x - 6, y + 5);
+    }
+
+    private void mark(Ink ink, double x, double y) {
+        String paper = paper(ink);
+        ink.disc(x, y, MARK / 2 + 1, paper);
+        ink.disc(x, y, MARK / 2, colour(ink));
+        switch (this) {
+            case ADDED -> {
+                ink.stroke(paper, x - 3.5, y, x + 3.5, y);
+                ink.stroke(paper, x, y - 3.5, x, y + 3.5);
+            }
+            case REMOVED -> ink.stroke(paper, x - 3.5, y, x + 3.5, y);
+            case COMMITTED -> ink.stroke(paper, x - 3.2, y + 0.2, x - 1, y + 2.6, x + 3.2, y - 2.6);
+            case LOST -> {
+                ink.stroke(paper, x - 2.7, y - 2.7, x + 2.7, y + 2.7);
+                ink.stroke(paper, x - 2.7, y + 2.7, x + 2.7, y - 2.7);
+            }
+            case STALLED -> {
+                ink.stroke(paper, x - 2, y - 3, x - 2, y + 3);
+                ink.stroke(paper, x + 2, y - 3, x + 2, y + 3);
+            }
+            case ABORTED -> {
+                ink.stroke(paper, x, y - 3.8, x, y + 0.6);
+                ink.disc(x, y + 3.6, 1.1, paper);
+            }
+            default -> {
+                ink.stroke(paper, x - 2.2, y - 2.6, x - 1, y - 4, x + 1.2, y - 4, x + 2.2, y - 2.2, x, y - 0.2, x, y + 0.8);
+                ink.disc(x, y + 3.8, 1.1, paper);
+            }
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package kraftaudit.audit.verdict.compliance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.facts.lineage.Views;
+import kraftaudit.audit.views.logs.WrittenServerLog;
+import kraftaudit.replay.WrittenCopies;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A PASS needs a witness for each election and each blackout. The written logs begin at 22:13:20, with a record a second. */
+class WitnessesTest {
+    private static final String STATIC = "static 1 2 3; lead 1; mv 21; controller 2; broker 4 epoch 3; noop 6; ";
+    /** The next record has offset 10, and the time 22:13:30. */
+    private static final String DYNAMIC = "static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6; ";
+    private static final String STATEMENT = "unwitnessed=ticket 812";
+
+    @TempDir
+    private Path folder;
+
+    /** The ids of the moments that keep the copies from passing. */
+    private static String unwitnessed(Path copies, String options) throws Exception {
+        JsonNode check = new Views(List.of(copies)).json(("check " + options).strip());
+        String ids = Pattern.compile("(election|blackout)-at-\\d+").matcher(check.findValuesAsText("evidence").toString())
+            .results().map(MatchResult::group).collect(Collectors.joining(" "));
+        assertEquals(ids.isEmpty() ? "PASS" : "INCOMPLETE", check.path("verdict").asText(),
+            () -> check.findValuesAsText("summary").get(0));
+        return ids;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        wait 600; lead 2; controller 2 process 2; noop 40 | 123  | ''               | blackout-at-10
+        wait 600; lead 2; controller 2 process 2; noop 40 | 123  | --since 22:23:35 | ''
+        wait 600; lead 2; controller 2 process 2; noop 40 | 123  | --until 22:13:27 | ''
+        wait 600; lead 2; controller 2 process 2; noop 3; wait 60; lead 3; noop 3 | 123 | '' | blackout-at-10 blackout-at-15
+        wait 600; lead 2; noop 40                         | 123  | ''               | ''
+        wait 8; lead 2; controller 2 process 2; noop 40   | 123  | ''               | ''
+        wait 9; lead 2; controller 2 process 2; noop 40   | 123  | ''               | blackout-at-10
+        wait 600; lead 2; controller 2 process 2; noop 40 | 1234 | ''               | ''
+        wait 600; lead 2; controller 2 process 2; broker 4 epoch 12; noop 40 | 1234 | '' | blackout-at-10
+        """)
+    void aPauseIsABlackoutUnlessANodeKeptItsRegistration(String log, String copies, String options, String ids) throws Exception {
+        assertEquals(ids, unwitnessed(WrittenCopies.write(folder, STATIC + log, copies), options));
+    }
+
+    /** Broker 11 has a line before the pause, and another one after it. */
+    @ParameterizedTest
+    @CsvSource({"follows, ''", "halts, blackout-at-10", "idles, blackout-at-10"})
+    void aTextLogIsOnlyAWitnessIfItsNodeWentOnWithTheNextLeader(String then, String ids) throws Exception {
+        WrittenCopies.write(folder, STATIC + "wait 600; lead 2; controller 2 process 2; noop 60", "123");
+        WrittenServerLog log = new WrittenServerLog(11).follows("22:13:25", 1, 1);
+        switch (then) {
+            case "follows" -> log.follows("22:23:31", 2, 2);
+            case "halts" -> log.follows("22:23:31", 2, 2).line("22:23:32", "ERROR", "Encountered fatal fault: Unexpected error "
+                + "in raft IO thread", "org.apache.kafka.server.fault.ProcessTerminatingFaultHandler");
+            default -> log.routine("22:24:20");
+        }
+        log.write(folder.resolve("node11"));
+
+        assertEquals(ids, unwitnessed(folder, ""));
+    }
+
+    /** The pause lasts from second 9 to second 610. A copy from its beginning can be the backup that was restored. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        123 notes=unknown:660 followed=5                | blackout-at-10
+        123; 1 0-10 notes=free:605 in=before            | blackout-at-10
+        123; 12 0-10 notes=free:605 in=before           | ''
+        123; 123 0-10 notes=free:20 in=before           | blackout-at-10
+        """)
+    void aMajorityHasToBeWatchedUntilThePauseEnds(String copies, String ids) throws Exception {
+        WrittenCopies.write(folder, STATIC + "wait 600; lead 2; controller 2 process 2; noop 40", copies);
+
+        assertEquals(ids, unwitnessed(folder, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        lead 2 epoch 2 by 2 3; noop 5  | 123                          | ''        | election-at-10
+        lead 2 epoch 2 by 1 2; noop 5  | 123                          | ''        | ''
+        lead 2 epoch 3 by 1 2; noop 5  | 123                          | ''        | election-at-10
+        lead 2 epoch 2 by 2 3; noop 5  | 23                           | --stopped | election-at-10
+        lead 2 epoch 2 by 2 3; noop 5  | 23; 1 0-10                   | ''        | election-at-10
+        lead 2 epoch 2 by 2 3; noop 5  | 23; 1 0-10                   | --stopped | ''
+        lead 2 epoch 2 by 2 3; noop 5  | 23; 1 0-10 notes=free:20     | ''        | ''
+        lead 2 epoch 2 by 2 3; noop 70 | 23; 1 0-10 notes=held:9      | ''        | election-at-10
+        lead 2 epoch 2 by 2 3; noop 70 | 23; 1 0-10                   | ''        | ''
+        lead 2 epoch 2 by 2 3; noop 70 | 123; 1 0-10 notes=free:20 in=before | '' | ''
+        lead 2 epoch 2 by 2 3; noop 70 | 123; 1 0-10 notes=held:20 in=before | '' | election-at-10
+        lead 2 epoch 2 by 2 3; noop 70 | 23; 1 0-9                    | ''        | election-at-10
+        lead 2 epoch 2 by 2 3; noop 5  | 23; 1 0-10 state=2:2         | --stopped | election-at-10
+        lead 2 epoch 2 by 2 3; noop 5  | 23; 1 0-10 state=-1:2        | ''        | ''
+        """)
+    void anElectionNeedsTheVoteOrTheTailOfTheOldLeader(String log, String copies, String options, String ids) throws Exception {
+        assertEquals(ids, unwitnessed(WrittenCopies.write(folder, DYNAMIC + log, copies), options));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 22:13:40, ''", "1, 22:13:28, election-at-10", "3, 22:13:40, election-at-10"})
+    void onlyTheOldLeadersTextLogCoversAnElection(int node, String lastLine, String ids) throws Exception {
+        WrittenCopies.write(folder, DYNAMIC + "lead 2 epoch 2 by 2 3; noop 12", "123");
+        WrittenServerLog log = new WrittenServerLog(node);
+        (node == 1 ? log.leads("22:13:20", 1) : log.follows("22:13:20", 1, 1)).readsVoters("22:13:20", 2, 1, 2, 3);
+        (lastLine.equals("22:13:40") ? log.follows("22:13:31", 2, 2) : log).routine(lastLine)
+            .write(folder.resolve("node" + node));
+
+        assertEquals(ids, unwitnessed(folder, ""));
+    }
+
+    @Test
+    void neitherAStaticQuorumNorAnOnlyVoterCanLoseAChange() throws Exception {
+        assertEquals("", unwitnessed(WrittenCopies.write(folder.resolve("static"), STATIC + "lead 2 epoch 5 by 2 3; noop 5",
+            "123"), ""));
+        assertEquals("", unwitnessed(WrittenCopies.write(folder.resolve("alone"),
+            "lead 1 + kraft 1 + voters 1; mv 21; noop 6; lead 1 epoch 3 by 1; noop 5", "1"), ""));
+    }
+
+    @Test
+    void theNextStepNamesTheMissingFile() {
+        WrittenCopies.write(folder, DYNAMIC + "lead 2 epoch 2 by 2 3; noop 5", "123");
+
+        SeriesChecks.assertVerdict("INCOMPLETE", "Add server.log.2023-11-14-22 (the hour in UTC) of controller 1",
+            Ran.run("check", folder.toString()));
+    }
+
+    @Test
+    void everyFormatShowsTheStatementWithItsMoments() throws Exception {
+        Path copies = WrittenCopies.write(folder.resolve("copies"), DYNAMIC + "wait 60; lead 2 epoch 2 by 2 3; noop 5", "123");
+        Path report = folder.resolve("report");
+        List<String> views = new ArrayList<>();
+        for (String options : List.of("", "--history", "--format csv", "--history --format csv", "--format json",
+            "--output " + report)) {
+            Ran ran = Ran.run(Stream.concat(Stream.of(("check " + copies + " " + options).strip().split(" ")),
+                Stream.of("--accept", STATEMENT)).toArray(String[]::new));
+            assertEquals(0, ran.code(), ran.out() + ran.err());
+            views.add(options.startsWith("--output") ? Files.readString(report.resolve("report.html")) : ran.flat());
+        }
+        for (String view : views) {
+            assertTrue(view.contains("stated that no voter change was lost in the election at 2023-11-14 22:14:30Z"), view);
+            assertTrue(view.contains("stated that nothing was restored from 2023-11-14 22:13:29Z to 22:14:30Z"), view);
+            assertTrue(view.contains("ticket 812"), view);
+        }
+    }
+
+    @Test
+    void aStrictCheckOnlyTakesAStatementThatNamesTheMoment() {
+        String copies = WrittenCopies.write(folder, DYNAMIC + "lead 2 epoch 2 by 2 3; noop 5", "123").toString();
+
+        SeriesChecks.assertVerdict("INCOMPLETE", "--accept election-at-10=REASON",
+            Ran.run("check", copies, "--strict", "--accept", STATEMENT));
+        SeriesChecks.assertVerdict("PASS", "1 statement", Ran.run("check", copies, "--strict", "--accept", "election-at-10=812"));
+        assertEquals(2, Ran.run("check", copies, "--accept", "election-at-11=812").code());
+    }
+
+    @Test
+    void theStatementDoesNotCoverAFaultThatTheFilesShow() {
+        SeriesChecks.assertVerdict("FAIL", "was lost",
+            Ran.run("check", Samples.folder("lost-voter-change").toString(), "--accept", STATEMENT));
+    }
+
+    /** Kafka's Raft client never committed this removal. Both followers got it, and the records after it, in their last fetch. */
+    @Test
+    void aChangeInTheLeadersLastSecondsDoesNotPass() throws Exception {
+        TrialCopies all = new TrialCopies(Captures.unpacked(Path.of("src/test/verdicts/one-last-fetch.tar.xz")), folder);
+
+        SeriesChecks.assertVerdict("INCOMPLETE", "Nothing proves that the voters 1, 3 have been committed", Ran.run("check",
+            all.without(all.textLogs()).toString(), "--stopped", "--expect-voters", "1,3", "--accept", STATEMENT));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, INCOMPLETE", "60, PASS"})
+    void aHealthyChangePassesAMinuteLater(int seconds, String verdict) {
+        WrittenCopies.write(folder, DYNAMIC + "voters 1 2; noop " + seconds, "123");
+
+        SeriesChecks.assertVerdict(verdict, "1, 2", Ran.run("check", folder.toString(), "--expect-voters", "1,2"));
+    }
+
+    /** The checkpoint that shows the level is the first one after 17 minutes without records. */
+    @Test
+    void theVerdictSaysHowLittleOfTheLogItJudged() {
+        Path copies = Captures.unpacked(Path.of("src/test/histories/clone-stops-production.tar.xz")).resolve("drill");
+
+        SeriesChecks.assertVerdict("PASS", "PASS Every control that applies passed, but only for the last 1 min 25 s of the ",
+            Ran.run("check", copies.toString(), "--accept", STATEMENT));
+    }
+}

@@ -1,0 +1,160 @@
+package kraftaudit.replay.quorum;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.Analyses;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.WrittenCapture;
+import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.describe.Describe;
+import kraftaudit.audit.views.describe.DescribeText;
+import kraftaudit.audit.views.describe.Description;
+import kraftaudit.audit.views.describe.NodeState;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.quorum.watermark.Certainty;
+import kraftaudit.replay.quorum.watermark.Rivalry;
+import kraftaudit.replay.quorum.watermark.VoterAnswer;
+import kraftaudit.replay.quorum.watermark.Watermarks;
+import kraftaudit.replay.traces.StaticList;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Checkpoints;
+import kraftaudit.written.DataValues;
+import kraftaudit.written.NodeDirectory;
+import kraftaudit.written.Samples;
+import kraftaudit.written.WrittenLog;
+import kraftaudit.written.WrittenVoter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The edges of the one answer. Times, voters and high watermarks are those of the live quorum, in each capture's notes. */
+class QuorumHistoryTest {
+    private static ClusterReport report(Path capture) throws Exception {
+        return Rules.checkQuorum(CaptureLoader.load(List.of(capture), Pipe.Settings.defaults())).get(0);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PROVEN", "UNPROVEN"})
+    void assumedVotersKeepTheirCaveatBeyondTheProof(Status below) throws Exception {
+        ClusterReport report = report(Samples.folder("static-resized"));
+        VoterAnswer known = Watermarks.at(report.analysis().quorum(), 40).get(0);
+        VoterAnswer assumed = new VoterAnswer(known.branch(), known.span(), below, false, Rivalry.NONE, false,
+            Optional.of(StaticList.Basis.LAST_START), Optional.empty(), known.verdict(), true, false);
+        assertEquals(Certainty.BY_THE_SETTINGS, new BranchHistory(report.analysis().quorum(), known.branch())
+            .sinceTheirChange(assumed).certainty());
+    }
+
+    /** A record of the lost tail proves the addition of controller 3, also after the next election. */
+    @Test
+    void whatWasProvenStaysProven() throws Exception {
+        QuorumHistory history = QuorumHistory.of(report(Captures.unpacked(Path.of("src/test/voters/queued-change-real.tar.xz")))
+            .analysis().quorum());
+        long first = Instant.parse("2026-12-30T07:55:56Z").toEpochMilli();
+        long proven = 0;
+        for (long time = first; time < first + 17_000; time += 100) {
+            QuorumAnswer answer = history.atTime(time).get(0);
+            assertEquals(Optional.of(List.of(1, 2, 3)), answer.committed().voters(), "at " + time);
+            assertTrue(answer.highWatermark().proven() >= proven, "at " + time);
+            proven = answer.highWatermark().proven();
+        }
+    }
+
+    /** The histories have a slow follower, two stalls, and a leader whose clock is a minute ahead. */
+    @ParameterizedTest
+    @ValueSource(strings = {"slow-follower", "stalls", "wrong-clock"})
+    void noAnswerDiffersFromTheLiveQuorum(String history) throws Exception {
+        Path folder = Captures.unpacked(Path.of("src/test/resources/polled-histories.tar.xz")).resolve(history);
+        TimeJudge judge = new TimeJudge();
+        judge.judge(folder, true);
+        judge.judge(folder, false);
+        assertEquals(List.of(), judge.faults);
+        assertTrue(judge.counts.get("definite with text logs") > 100, judge.counts::toString);
+        assertEquals(judge.counts.get("prompt changes"), judge.counts.get("intervals under 1 s"));
+    }
+
+    /** Its changes were written at 18:31:38.1 and 18:31:43.2. The second took a while, and the fetch timeout is 10 s. */
+    @ParameterizedTest
+    @CsvSource({"data logs server.properties, 18:31:46", "data server.properties, 18:33:00"})
+    void everyPollOfAReplacementHasTheLiveVoters(String files, String settled) throws Exception {
+        Path capture = Captures.unpacked(Path.of("src/test/voters/asked-by-time.tar.xz")).resolve("asked-by-time");
+        List<Path> paths = Stream.of(1, 2, 4, 11, 12)
+            .flatMap(node -> Stream.of(files.split(" ")).map(name -> capture.resolve("copies/node" + node).resolve(name)))
+            .toList();
+        QuorumHistory history = QuorumHistory.of(Rules.checkQuorum(CaptureLoader.load(paths, Pipe.Settings.defaults())).get(0)
+            .analysis().quorum());
+        for (String line : Files.readAllLines(capture.resolve("truth.csv")).stream().skip(1).toList()) {
+            String[] poll = line.split(",");
+            QuorumAnswer first = history.atTime(Instant.parse(poll[0]).toEpochMilli()).get(0);
+            QuorumAnswer last = history.atTime(Instant.parse(poll[1]).toEpochMilli()).get(0);
+            long highWatermark = Long.parseLong(poll[2]);
+            List<Integer> live = Stream.of(poll[4].split(" ")).map(Integer::valueOf).toList();
+            assertTrue(first.highWatermark().atLeast() <= highWatermark && highWatermark <= last.highWatermark().atMost(), line);
+            assertTrue(Stream.of(first, last).anyMatch(answer -> answer.committed().candidates().contains(live)), line);
+            String time = poll[0].substring("2027-01-02T".length());
+            boolean isAroundChanges = time.compareTo("18:31:38.1") > 0 && time.compareTo(settled) < 0;
+            assertTrue(isAroundChanges || first.committed().voters().isPresent(), line);
+        }
+    }
+
+    @Test
+    void eachSideOfACloneUsesOnlyItsOwnCopies() throws Exception {
+        Path capture = Captures.unpacked(Path.of("src/test/histories/clone-borrows-watermark.tar.xz"));
+        Description drill = Describe.now(report(capture).analysis()).stream()
+            .filter(side -> side.leader().orElseThrow().id() == 3).findFirst().orElseThrow();
+        assertTrue(drill.bounds().durableEnd() <= 41 && drill.highWatermark() <= 41, drill.bounds()::toString);
+        assertEquals(List.of(List.of("node1@drill"), List.of("node2@drill"), List.of("node3@drill")),
+            drill.nodes().stream().map(NodeState::copies).toList());
+    }
+
+    @Test
+    void aNodeIsNoObserverBeforeItCanHaveFetched(@TempDir Path folder) throws Exception {
+        WrittenLog log = WrittenLog.of("lead 1 + kraft 1 + voters 1; noop 3");
+        NodeDirectory neverStarted = WrittenLog.of("").directory().identity(WrittenCapture.ID, 3, WrittenVoter.directory(3, 1));
+        CaptureHistory cluster = WrittenCapture.of(log.node(WrittenCapture.ID, 1, 1), log.node(WrittenCapture.ID, 2, 1),
+            neverStarted)
+            .audit(folder).clusters().get(0).cluster();
+        assertEquals(List.of(2), Describe.now(Analyses.of(cluster)).get(0).observers().stream().map(NodeState::id).toList());
+        assertEquals(List.of(), Describe.at(report(Samples.folder("lost-voter-change")).analysis(), 0).get(0).observers());
+    }
+
+    @Test
+    void aTextLogNamesTheLeaderWhoseElectionHasExpired(@TempDir Path folder) throws Exception {
+        WrittenLog log = WrittenLog.of("at 100 epoch 3; noop 3; static 1 2 3; lead 1; noop");
+        ServerLog lines = new ServerLog(2);
+        lines.leads(WrittenLog.START, 3);
+        for (boolean hasTextLog : List.of(true, false)) {
+            NodeDirectory node = log.node(WrittenCapture.ID, 2, 1).checkpoint(100, 3,
+                Checkpoints.dynamic(3, WrittenLog.START, WrittenLog.START, WrittenVoter.upTo(3), DataValues.metadataVersion(21)));
+            ClusterReport report = WrittenCapture.of(Map.of("node2", hasTextLog ? lines.addTo(node) : node)).audit(folder)
+                .clusters()
+                .get(0);
+            String text = DescribeText.at(report, 102);
+            assertEquals(hasTextLog ? List.of("Follower", "Leader", "Follower") : List.of("-", "-", "-"),
+                text.lines().filter(line -> line.matches("[123] .*")).map(line -> line.split(" +")[2]).toList(), text);
+        }
+    }
+
+    /** Another leader can replace the tail, and have a voter change among its own records. */
+    @Test
+    void aTailThatChangesNoVoterHasTheSameVotersIfItWasReached() throws Exception {
+        QuorumAnswer end = QuorumHistory.of(report(Samples.folder("night-of-trouble")).analysis().quorum()).atHighWatermark(480)
+            .get(0);
+        assertEquals(Certainty.UNDECIDED, end.certainty());
+        assertEquals(Optional.of(List.of(1, 2, 3)), end.committed().voters());
+        assertTrue(end.highWatermark().proven() < 480, end.highWatermark()::toString);
+    }
+}

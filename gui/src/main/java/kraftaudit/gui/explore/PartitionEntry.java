@@ -1,0 +1,147 @@
+package kraftaudit.gui.explore;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import kraftaudit.audit.Urgency;
+import kraftaudit.audit.facts.replicas.MessageLoss;
+import kraftaudit.audit.facts.replicas.Outlook;
+import kraftaudit.audit.facts.replicas.Replica;
+import kraftaudit.audit.facts.replicas.Why;
+import kraftaudit.audit.facts.words.LossWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.TimeWords;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.state.Origin;
+
+/**
+ * A partition that had trouble, or that a diagnosis names.
+ *
+ * @param urgency  of the first diagnosis that tells of it; empty if none does
+ * @param routine  whether all its episodes are routine
+ * @param episodes in the order in which they began
+ * @param folders  empty if no partition folders were examined
+ * @param losses   what each of its unclean elections cost
+ * @param end      the end of the log, for episodes that last
+ */
+public record PartitionEntry(String name, Optional<Urgency> urgency, boolean routine, List<Episode> episodes,
+                             Optional<Outlook> folders, List<MessageLoss> losses, Origin end) {
+    /** By topic, and then by number. */
+    public static final Comparator<PartitionEntry> BY_NAME = (one, other) -> compare(one.name, other.name);
+
+    private static int compare(String one, String other) {
+        int dash = one.lastIndexOf('-');
+        boolean sameTopic = dash == other.lastIndexOf('-') && one.regionMatches(0, other, 0, dash);
+        if (!sameTopic) {
+            return Scope.topicOf(one).compareTo(Scope.topicOf(other));
+        }
+        return one.length() != other.length() ? one.length() - other.length() : one.compareTo(other);
+    }
+
+    public String topic() {
+        return Scope.topicOf(name);
+    }
+
+    /** The first record of its trouble. */
+    public Optional<Origin> since() {
+        return episodes.stream().findFirst().map(Episode::from);
+    }
+
+    /** How long its episodes of one type lasted together. */
+    public long milliseconds(Episode.Type type) {
+        long sum = 0;
+        for (Episode episode : episodes) {
+            sum += episode.type() == type ? episode.milliseconds(end) : 0;
+        }
+        return sum;
+    }
+
+    /** Such as {@code offline 11 min, below min ISR 20 s (ongoing)}. */
+    public String trouble() {
+        return types(episodes).stream().map(type -> words(type) + duration(type)).collect(Collectors.joining(", "));
+    }
+
+    private String duration(Episode.Type type) {
+        if (type == Episode.Type.UNCLEAN_ELECTION || type == Episode.Type.LAST_LEADER_RETURNED) {
+            return "";
+        }
+        List<Episode> all = Episode.only(type, episodes);
+        Optional<Episode> ongoing = all.stream().filter(Episode::lasts).findFirst();
+        String total = TimeWords.lasted(milliseconds(type));
+        if (all.size() == 1) {
+            return " " + total + (ongoing.isPresent() ? " (ongoing)" : "");
+        }
+        return " " + all.size() + " times for a total of " + total
+            + ongoing.map(last -> " (ongoing for " + TimeWords.lasted(last.milliseconds(end)) + ")").orElse("");
+    }
+
+    /** Their kinds of trouble. That the last leader returned is only how an outage ended. */
+    static List<Episode.Type> types(List<Episode> episodes) {
+        List<Episode.Type> types = episodes.stream().map(Episode::type).distinct().sorted().toList();
+        return types.stream().filter(type -> type != Episode.Type.LAST_LEADER_RETURNED || types.size() == 1).toList();
+    }
+
+    /** The name of a kind of trouble. */
+    public static String words(Episode.Type type) {
+        return type == Episode.Type.BELOW_MIN_ISR ? "below min ISR" : type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    /** Its brokers, each with the end of its log if its folder was read: {@code 1 (736), 3 (578)}. */
+    public String replicas() {
+        if (folders.isEmpty()) {
+            // A reassignment may have moved it since its first problem.
+            return episodes.stream().reduce((earlier, later) -> later)
+                .map(last -> English.list(last.state().replicas().stream().boxed().toList())).orElse("");
+        }
+        return folders.get().replicas().stream().filter(replica -> replica.why() != Why.MARKED_DELETED)
+            .map(PartitionEntry::replica).collect(Collectors.joining(", "));
+    }
+
+    private static String replica(Replica replica) {
+        String broker = replica.broker() < 0 ? "?" : Integer.toString(replica.broker());
+        if (replica.folder().isEmpty() || replica.why() == Why.UNREAD) {
+            return broker;
+        }
+        return broker + " (" + (replica.log().exact() ? "" : "≥ ") + replica.log().end() + ")";
+    }
+
+    /** What was lost or is at stake, as far as the folders show it; empty if they show nothing. */
+    public String messages() {
+        List<String> clauses = new ArrayList<>();
+        if (!losses.isEmpty()) {
+            clauses.add(LossWords.of(losses));
+        }
+        List<Integer> lacking = replicas(replica -> replica.why() == Why.LEADS_SHORT || replica.why() == Why.ORDER_DECIDES
+            || replica.why() == Why.LEADS_WITHOUT_FOLDER).map(Replica::broker).toList();
+        if (!lacking.isEmpty()) {
+            clauses.add(Names.nodes("broker", lacking) + (lacking.size() == 1 ? " lacks" : " lack") + " committed offsets");
+        }
+        if (losses.isEmpty()) {
+            discards().forEach(replica -> clauses.add("the leader lacks " + LossWords.count(
+                replica.discard().orElseThrow().messages().committed(), replica.discard().orElseThrow().messages().all())
+                + " of broker " + replica.broker()));
+        }
+        return String.join("; ", clauses);
+    }
+
+    /** The most committed messages that one election or one replica is known to lose. */
+    public long messagesAtLeast() {
+        return LongStream.concat(losses.stream().mapToLong(MessageLoss::atLeast),
+            discards().mapToLong(replica -> replica.discard().orElseThrow().messages().committed())).max().orElse(0);
+    }
+
+    private Stream<Replica> discards() {
+        return replicas(replica -> replica.discard().filter(Replica.Discard::losesCommitted).isPresent());
+    }
+
+    private Stream<Replica> replicas(Predicate<Replica> wanted) {
+        return folders.stream().flatMap(outlook -> outlook.replicas().stream()).filter(wanted);
+    }
+}

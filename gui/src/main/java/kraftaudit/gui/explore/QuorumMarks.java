@@ -1,0 +1,137 @@
+package kraftaudit.gui.explore;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
+import kraftaudit.audit.Urgency;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.facts.lineage.BreakWords;
+import kraftaudit.audit.rules.Family;
+import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.rules.Subject;
+import kraftaudit.audit.rules.controllers.ControllerState;
+import kraftaudit.audit.rules.controllers.Outage;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.views.timeline.BreakFigure;
+import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.audit.views.timeline.IncidentFigure;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.LeaderFigure;
+import kraftaudit.audit.views.timeline.StateFigure;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.replay.health.Episode;
+
+/** Connects the marks and bars of the controllers' lanes with voter changes, diagnoses and incidents. */
+public final class QuorumMarks {
+    private final Map<Item, Figure> figures = new HashMap<>();
+    private final Map<Reconfiguration, Item> changes = new LinkedHashMap<>();
+    private final Map<Item, ControllerState> outages = new LinkedHashMap<>();
+
+    QuorumMarks(Timeline timeline) {
+        timeline.lanes().stream().filter(Lane::hasFigures)
+            .forEach(lane -> lane.items().forEach(item -> add(item, lane.figure(item).orElseThrow())));
+    }
+
+    private void add(Item item, Figure figure) {
+        figures.put(item, figure);
+        if (figure instanceof ChangeFigure mark) {
+            changes.put(mark.change(), item);
+        } else if (figure instanceof StateFigure bar && bar.state().outage().isPresent()) {
+            outages.put(item, bar.state());
+        }
+    }
+
+    public Optional<Figure> figure(Item item) {
+        return Optional.ofNullable(figures.get(item));
+    }
+
+    public Optional<Reconfiguration> change(Item item) {
+        return figures.get(item) instanceof ChangeFigure mark ? Optional.of(mark.change()) : Optional.empty();
+    }
+
+    public Optional<Item> markOf(Reconfiguration change) {
+        return Optional.ofNullable(changes.get(change));
+    }
+
+    public Optional<Item> markAt(long offset, int epoch) {
+        return changes.keySet().stream().filter(change -> change.offset().equals(OptionalLong.of(offset)))
+            .filter(change -> change.epoch().equals(OptionalInt.of(epoch))).findFirst().map(changes::get);
+    }
+
+    /** The mark of the failed or undecided change that a diagnosis reports. */
+    public Optional<Item> changeOf(Diagnosis diagnosis) {
+        return changes.keySet().stream().filter(change -> reports(diagnosis, change)).findFirst().map(changes::get);
+    }
+
+    /** The bar of the restore or wipe that a diagnosis reports. */
+    public Optional<Item> breakOf(Story story) {
+        return figures.keySet().stream().filter(item -> figures.get(item) instanceof BreakFigure mark
+            && mark.event().cause().isSuccession() && isPartOf(story, item)).min(Comparator.comparingLong(Item::timestampFrom));
+    }
+
+    /** The first bar that shows one of its controllers down. */
+    public Optional<Item> outageOf(Story story) {
+        return outages.keySet().stream().filter(bar -> isPartOf(story, bar))
+            .min(Comparator.comparing((Item bar) -> !figures.get(bar).symbol().isAlarm()).thenComparingLong(Item::timestampFrom));
+    }
+
+    /** The last bar of the leader's lane, if the quorum ends without a leader and the diagnosis reports that. */
+    public Optional<Item> lostQuorumOf(Diagnosis diagnosis) {
+        return figures.keySet().stream().filter(item -> figures.get(item) instanceof LeaderFigure bar && reports(diagnosis, bar))
+            .min(Comparator.comparingLong(Item::timestampFrom));
+    }
+
+    public boolean isPartOf(Story story, Item item) {
+        Optional<Reconfiguration> change = change(item);
+        if (change.isPresent()) {
+            return story.diagnosis().filter(diagnosis -> reports(diagnosis, change.get())).isPresent();
+        }
+        if (figures.get(item) instanceof BreakFigure mark) {
+            return story.diagnosis().filter(one -> one.summary().equals(BreakWords.sentence(mark.event()))).isPresent();
+        }
+        if (figures.get(item) instanceof IncidentFigure band) {
+            return story.incident().filter(incident -> incident == band.incident()).isPresent();
+        }
+        if (figures.get(item) instanceof LeaderFigure bar) {
+            boolean isReported = story.diagnosis().filter(diagnosis -> reports(diagnosis, bar)).isPresent();
+            return isReported || bar.period().stalled() && story.incident().stream()
+                .flatMap(incident -> incident.of(Episode.Type.NO_QUORUM_LEADER).stream())
+                .anyMatch(episode -> episode.from().timestamp() == bar.period().from());
+        }
+        ControllerState state = outages.get(item);
+        if (state == null) {
+            return false;
+        }
+        Outage outage = state.outage().orElseThrow();
+        LongPredicate during = time -> outage.from() <= time && time <= outage.until();
+        boolean inIncident = story.incident().stream().flatMap(incident -> incident.absences().stream())
+            .anyMatch(absence -> absence.node() == state.node() && during.test(absence.from()));
+        return inIncident || story.diagnosis().filter(diagnosis -> diagnosis.causeNodes().contains(state.node()))
+            .filter(diagnosis -> diagnosis.time().stream().anyMatch(during)).isPresent();
+    }
+
+    private static boolean reports(Diagnosis diagnosis, LeaderFigure bar) {
+        return bar.isLast() && bar.period().stalled() && diagnosis.urgency() == Urgency.DOWN
+            && diagnosis.rules().stream().anyMatch(Subject.WORKING_QUORUM::includes);
+    }
+
+    private static boolean reports(Diagnosis diagnosis, Reconfiguration change) {
+        if (change.outcome() == Reconfiguration.Outcome.COMMITTED) {
+            return false;
+        }
+        if (diagnosis.findings().isEmpty()) {
+            return diagnosis.incident().isEmpty() && change.timestamp().isPresent()
+                && diagnosis.time().equals(change.timestamp());
+        }
+        return diagnosis.findings().stream().filter(finding -> finding.rule().family() == Family.V).map(Finding::where)
+            .filter(where -> where.epoch().equals(change.epoch())).anyMatch(where -> where.offset().isPresent()
+                ? where.offset().equals(change.offset()) : where.timestamp().equals(change.timestamp()));
+    }
+}

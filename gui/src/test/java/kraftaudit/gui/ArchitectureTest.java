@@ -1,0 +1,70 @@
+package kraftaudit.gui;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** The layers of {@code docs/architecture.md}. There are no exceptions. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Slow
+class ArchitectureTest {
+    /** The highest first. */
+    private static final List<DescribedPredicate<JavaClass>> LAYERS = List.of(
+        in("kraftaudit.gui.."),
+        in("kraftaudit", "kraftaudit.audit.cli.."),
+        in("kraftaudit.audit.output.."),
+        in("kraftaudit.audit.views.."),
+        in("kraftaudit.audit.verdict.."),
+        in("kraftaudit.audit.rules.."),
+        in("kraftaudit.audit.remedy.."),
+        in("kraftaudit.audit.facts.."),
+        in("kraftaudit.audit.print"),
+        in("kraftaudit.audit", "kraftaudit.audit.answers"),
+        in("kraftaudit.replay.quorum.."),
+        in("kraftaudit.replay..").and(DescribedPredicate.not(in("kraftaudit.replay.quorum.."))),
+        in("kraftaudit.reader.."));
+
+    private final JavaClasses product = new ClassFileImporter()
+        .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
+        .importPackages("kraftaudit");
+
+    private static DescribedPredicate<JavaClass> in(String... packages) {
+        return JavaClass.Predicates.resideInAnyPackage(packages);
+    }
+
+    @Test
+    void everyClassIsInALayerAndUsesOnlyThoseBelow() {
+        LayeredArchitecture rule = layeredArchitecture().consideringAllDependencies()
+            .ensureAllClassesAreContainedInArchitecture();
+        List<String> above = new ArrayList<>();
+        for (DescribedPredicate<JavaClass> layer : LAYERS) {
+            String name = layer.getDescription();
+            above.add(name);
+            rule = rule.layer(name).definedBy(layer).whereLayer(name).mayOnlyBeAccessedByLayers(above.toArray(String[]::new));
+        }
+        rule.check(product);
+    }
+
+    @Test
+    void noPackagesFormACircle() {
+        slices().matching("kraftaudit.(**)").should().beFreeOfCycles().check(product);
+    }
+
+    /** The history of nodes and the model of a restart work on plain values, so that a simulation can drive them. */
+    @Test
+    void theModelsReadNoFile() {
+        noClasses().that(in("kraftaudit.replay.crash..", "kraftaudit.replay.nodes..", "kraftaudit.replay.members.."))
+            .should().dependOnClassesThat(in("java.io..", "java.nio..", "kraftaudit.reader.capture..")).check(product);
+    }
+}

@@ -1,0 +1,38 @@
+package kraftaudit.gui.explore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.verdict.diagnosis.Triage;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+
+class LogReferencesTest {
+    /** The numbers are those of "Latest set of voters ... at offset 29" and "Truncated to offset 27" in the files. */
+    @Test
+    void aLostChangeWhoseEvidenceCitesNoLineStillHasItsLines() throws Exception {
+        CaptureInput capture = CaptureLoader.load(List.of(Captures.unpacked(Samples.all().resolve("voter-changes.tar.xz"))),
+            Pipe.Settings.defaults());
+        AuditReport report = Rules.check(capture);
+        Explorer explorer = new Explorer(capture, report, report.clusters().get(0), Triage.NONE, ComplianceRequest.DEFAULT);
+        Reconfiguration lost = Reconfigurations.of(explorer.analysis()).all().stream()
+            .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST).findFirst().orElseThrow();
+        Reconfiguration fromCopy = new Reconfiguration(lost.timestamp(), lost.offset(), lost.epoch(), lost.kind(), lost.voterId(),
+            lost.directoryId(), lost.before(), lost.after(), lost.outcome(), Reconfiguration.Source.METADATA_LOG, lost.summary(),
+            lost.reason(), "", Optional.empty());
+
+        assertEquals(List.of("controller 2:574", "controller 2:636", "controller 4:1125", "controller 4:1206"),
+            explorer.references().showing(fromCopy).stream().map(entry -> entry.nodeName() + ":" + entry.row().line().number())
+                .toList());
+    }
+}

@@ -1,0 +1,162 @@
+package kraftaudit.reader.archive;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A folder that is deleted on {@link #close} and when Java exits, even after Ctrl-C.
+ *
+ * <p>After Ctrl-C, another thread may still be writing while the folder is deleted. Files are therefore created with
+ * {@link #make}, which refuses once the deletion has begun, so that the deletion misses nothing.
+ */
+public final class TemporaryFolder implements AutoCloseable {
+    private static final int MOST_NAMES = 1000;
+    private static final int MOST_RETRIES = 6;
+    /** How long the first retry waits for the thread that unmaps files. Each further one waits twice as long. */
+    private static final Duration UNMAPPING_TIME = Duration.ofMillis(20);
+
+    private final Thread atExit = new Thread(this::delete, "kraft-audit-temporary");
+    private Optional<Path> path = Optional.empty();
+    private boolean closed;
+
+    private TemporaryFolder() {
+    }
+
+    /** Creates a file or folder. */
+    public interface Making<T> {
+        T make() throws IOException;
+    }
+
+    /** Creates a folder that only its owner can access, if the file system knows owners. */
+    public static TemporaryFolder ofOwner(Path parent, String prefix) throws IOException {
+        return open(() -> Files.createTempDirectory(parent, prefix, Access.OWNER_ONLY.ofFolder(parent)));
+    }
+
+    /** Creates a folder whose name has the id of the process. */
+    public static TemporaryFolder of(Path parent, String prefix, Access access) throws IOException {
+        return open(() -> {
+            for (int i = 0; i < MOST_NAMES; i++) {
+                try {
+                    return Files.createDirectory(parent.resolve(prefix + ProcessHandle.current().pid() + "-" + i),
+                        access.ofFolder(parent));
+                } catch (FileAlreadyExistsException taken) {
+                    // try the next number
+                }
+            }
+            throw new FileAlreadyExistsException(parent.resolve(prefix).toString());
+        });
+    }
+
+    private static TemporaryFolder open(Making<Path> making) throws IOException {
+        TemporaryFolder folder = new TemporaryFolder();
+        try {
+            Runtime.getRuntime().addShutdownHook(folder.atExit);
+        } catch (IllegalStateException ending) {
+            throw ended();
+        }
+        try {
+            folder.path = Optional.of(folder.make(making));
+        } finally {
+            if (folder.path.isEmpty()) {
+                folder.close();
+            }
+        }
+        return folder;
+    }
+
+    private static IOException ended() {
+        return new IOException("the run has ended");
+    }
+
+    /** Its path. */
+    public Path path() {
+        return path.orElseThrow();
+    }
+
+    /** Creates a file or folder in it. */
+    public synchronized <T> T make(Making<T> making) throws IOException {
+        if (closed) {
+            throw ended();
+        }
+        return making.make();
+    }
+
+    /** Gives the folder its final name, under which it is kept. */
+    public synchronized void moveTo(Path name) throws IOException {
+        make(() -> Files.move(path(), name));
+        path = Optional.empty();
+    }
+
+    /** Deletes the folder with everything in it. */
+    @Override
+    public void close() {
+        delete();
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException alreadyEnding) {
+            // Then the hook has run already or is about to run.
+        }
+    }
+
+    private synchronized void delete() {
+        closed = true;
+        path.ifPresent(TemporaryFolder::deleteTree);
+    }
+
+    /**
+     * Deletes whatever can be deleted. Failures are ignored, as there is nobody to report them to.
+     *
+     * <p>Windows cannot delete a file that is mapped into memory, and Java unmaps a file only when it collects the buffer. So
+     * if anything is left, this asks for a garbage collection and tries again.
+     */
+    public static void deleteTree(Path root) {
+        deleteOnce(root);
+        for (int retry = 0; retry < MOST_RETRIES && Files.exists(root, LinkOption.NOFOLLOW_LINKS); retry++) {
+            System.gc();
+            LockSupport.parkNanos(UNMAPPING_TIME.toNanos() << retry);
+            deleteOnce(root);
+        }
+    }
+
+    private static void deleteOnce(Path root) {
+        try {
+            Files.walkFileTree(root, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    return deleteAndGoOn(file);
+                }
+
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException failure) {
+                    return deleteAndGoOn(file);
+                }
+
+                @Override
+                public FileVisitResult postVisitDirectory(Path visited, IOException failure) {
+                    return deleteAndGoOn(visited);
+                }
+            });
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private static FileVisitResult deleteAndGoOn(Path path) {
+        try {
+            Files.deleteIfExists(path);
+        } catch (IOException left) {
+            // One file that stays must not keep the others.
+        }
+        return FileVisitResult.CONTINUE;
+    }
+}

@@ -1,0 +1,81 @@
+package kraftaudit.reader.archive;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The private folder into which a run unpacks archives. The run holds a lock on a file in it, and the system releases that lock
+ * however the run ends. So a later run can tell what a killed one has left, also across containers.
+ */
+record UnpackingFolder(TemporaryFolder folder, FileChannel lock) implements AutoCloseable {
+    private static final String PREFIX = "kraft-audit-";
+    private static final String LOCK = "in-use.lock";
+    /** The names of this process's folders. It must not try their locks, because closing any channel to a file releases them. */
+    private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
+
+    static UnpackingFolder createIn(Path parent) throws IOException {
+        TemporaryFolder folder = TemporaryFolder.ofOwner(parent, PREFIX);
+        OWN.add(folder.path().getFileName());
+        FileChannel lock = folder.make(() -> FileChannel.open(folder.path().resolve(LOCK), StandardOpenOption.CREATE_NEW,
+            StandardOpenOption.WRITE));
+        try {
+            lock.lock();
+            lock.write(ByteBuffer.allocate(1));
+        } catch (IOException noLocks) {
+            // An empty file says that its lock means nothing, so no other run removes the folder.
+        }
+        return new UnpackingFolder(folder, lock);
+    }
+
+    /** Removes what killed runs of this user have left. It never fails, because the run itself does not depend on it. */
+    static void removeAbandoned(Path parent) {
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, PREFIX + "[0-9]*")) {
+            for (Path folder : folders) {
+                if (!OWN.contains(folder.getFileName()) && isAbandoned(folder)) {
+                    TemporaryFolder.deleteTree(folder);
+                }
+            }
+        } catch (IOException | DirectoryIteratorException unreadable) {
+            // A run that has to unpack something reports that.
+        }
+    }
+
+    private static synchronized boolean isAbandoned(Path folder) {
+        Path file = folder.resolve(LOCK);
+        if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS) || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        // The user of a container can lack a name, so a new folder shows who it is.
+        try (TemporaryFolder own = TemporaryFolder.ofOwner(folder.getParent(), PREFIX)) {
+            return Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(own.path())) && isFree(file);
+        } catch (IOException notOurs) {
+            return false;
+        }
+    }
+
+    private static boolean isFree(Path file) throws IOException {
+        try (FileChannel lock = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            return lock.size() > 0 && lock.tryLock() != null;
+        }
+    }
+
+    /** The lock goes first, because Windows cannot delete a folder with an open file. */
+    @Override
+    public void close() {
+        try {
+            lock.close();
+        } catch (IOException stillHeld) {
+            // It ends with the process.
+        }
+        folder.close();
+    }
+}

@@ -1,0 +1,82 @@
+package kraftaudit.replay.quorum.timing;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import kraftaudit.replay.quorum.watermark.Bounds;
+
+/** When the new voters got the record of a change, as far as their text logs show it. */
+final class Arrivals {
+    private final WrittenChange change;
+    private final long written;
+    private final int followersNeeded;
+    private final int followers;
+    /** At most one for each follower. */
+    private final List<Witness.Arrival> logged = new ArrayList<>();
+
+    /** @param change one whose time is known */
+    Arrivals(WrittenChange change, OptionalInt leader, List<Witness> witnesses) {
+        this.change = change;
+        written = change.time().orElseThrow();
+        List<Integer> others = change.voters().stream().filter(id -> !leader.equals(OptionalInt.of(id))).toList();
+        followers = others.size();
+        followersNeeded = change.majority() - (change.voters().size() - followers);
+        for (int follower : others) {
+            witnesses.stream().filter(witness -> witness.node() == follower)
+                .flatMap(witness -> witness.arrivalOf(change).stream()).min(Comparator.comparingLong(Witness.Arrival::latest))
+                .ifPresent(logged::add);
+        }
+    }
+
+    /** No majority had the record before this time. A follower without a text log can have had it from the beginning. */
+    long noMajorityBefore() {
+        List<Long> lateFirst = logged.stream().filter(Witness.Arrival::isFirst).map(Witness.Arrival::earliest)
+            .sorted(Comparator.reverseOrder()).toList();
+        int dispensable = followers - followersNeeded;
+        return dispensable >= 0 && lateFirst.size() > dispensable ? Math.max(written, lateFirst.get(dispensable)) : written;
+    }
+
+    /** The followers that lacked the record until a time, as their first lines about it show. */
+    List<Witness.Arrival> notBefore(long time) {
+        return logged.stream().filter(arrival -> arrival.isFirst() && arrival.earliest() >= time)
+            .sorted(Comparator.comparingLong(Witness.Arrival::earliest)).toList();
+    }
+
+    /** The first followers that got the record from its own leader and may have fetched again, if they make a majority. */
+    private Optional<List<Witness.Arrival>> majority() {
+        List<Witness.Arrival> first = logged.stream()
+            .filter(arrival -> isFromItsLeader(arrival) && arrival.next() != NextFetch.MISSING)
+            .sorted(Comparator.comparingLong(Witness.Arrival::latest)).limit(followersNeeded).toList();
+        return first.size() == followersNeeded ? Optional.of(first) : Optional.empty();
+    }
+
+    private boolean isFromItsLeader(Witness.Arrival arrival) {
+        return change.epoch().equals(OptionalInt.of(arrival.epoch()));
+    }
+
+    /** Whether all of that majority are seen to have fetched again. */
+    boolean majorityFetchedAgain() {
+        return majority().stream().flatMap(List::stream).allMatch(arrival -> arrival.next() == NextFetch.SEEN);
+    }
+
+    /** The earliest time for the last line of that majority; the time of the record if there is none. */
+    long majorityLoggedAfter() {
+        return majority().stream().flatMap(List::stream).mapToLong(Witness.Arrival::earliest).reduce(written, Math::max);
+    }
+
+    /** The latest time for that line; empty if no majority logged the record. */
+    OptionalLong majorityLoggedBy() {
+        return majority().stream().flatMap(List::stream).mapToLong(arrival -> Math.max(written, arrival.latest())).max();
+    }
+
+    /** The commit by the next fetches of that majority, which must exist. A fetch gets as long as the record took. */
+    Commit nextFetches() {
+        long complete = majorityLoggedBy().orElseThrow();
+        long report = Math.min(Bounds.SLOWEST_FETCH_MS, Math.max(Bounds.NEXT_FETCH_MS, complete - written));
+        return new Commit.ByMajority(change.offset() + 1, complete + report,
+            majority().orElseThrow().stream().map(Witness.Arrival::line).toList());
+    }
+}

@@ -1,0 +1,111 @@
+package kraftaudit.replay.quorum.timing;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import kraftaudit.replay.quorum.watermark.Bounds;
+import kraftaudit.replay.quorum.watermark.Stall;
+
+/**
+ * Finds the bounds that belong to one voter change. For example, a leader adds voter 4 to 1, 2 and 3, so it needs two followers:
+ *
+ * <pre>
+ * 10.000 s  the leader writes the record
+ * 10.020 s  a follower logs it
+ * 14.000 s  a second, slow follower logs it: the high watermark was below the record until now
+ * 16.000 s  their next fetches have committed it
+ * </pre>
+ */
+final class ChangeBounds {
+    private final CommitTimes evidence;
+    private final WrittenChange change;
+    private final long written;
+    private final int epoch;
+    private final Arrivals arrivals;
+    /** When its leader wrote for the last time. */
+    private final long leadersLastRecord;
+
+    /** @param change one whose time is known */
+    ChangeBounds(CommitTimes evidence, WrittenChange change) {
+        this.evidence = evidence;
+        this.change = change;
+        written = change.time().orElseThrow();
+        epoch = change.epoch().orElse(-1);
+        arrivals = evidence.arrivalsOf(change);
+        leadersLastRecord = evidence.lastRecordOf(epoch);
+    }
+
+    /** A change waits until a majority of the new voters has it. Its leader can have logged a longer wait. */
+    List<Bounds.AtMost> upper() {
+        long late = arrivals.noMajorityBefore();
+        Stream<Bounds.AtMost> byFollowers = Stream.of(new Bounds.AtMost(change.offset(), late, Stall.Sign.LATE_VOTERS,
+            arrivals.notBefore(late).stream().map(arrival -> arrival.line().toString()).findFirst()));
+        Stream<Bounds.AtMost> byLeader = evidence.stallOf(change).stream()
+            .map(stall -> new Bounds.AtMost(stall.highWatermark(), stall.until(), stall.sign(), stall.line()));
+        return Stream.concat(byLeader, byFollowers).filter(bound -> bound.until() > written).toList();
+    }
+
+    /**
+     * These hold if the change was committed.
+     *
+     * @param seen the bounds that assume nothing
+     */
+    List<Commit> lower(Bounds seen) {
+        long begins = Math.max(written, seen.lastBelow(change.offset()).map(Bounds.AtMost::until).orElse(written));
+        boolean wasSeenFromLeader = seen.firstAbove(change.offset()).filter(commit -> commit.time() <= leadersLastRecord)
+            .isPresent();
+        return Stream.of(byMajority(), byAcknowledgements(), byTimeout(begins, wasSeenFromLeader)).flatMap(Optional::stream)
+            .filter(commit -> commit.time() >= begins).toList();
+    }
+
+    /** Once a majority has logged the record, their next fetches commit it. If those are not seen, the leader must show them. */
+    private Optional<Commit> byMajority() {
+        OptionalLong logged = arrivals.majorityLoggedBy();
+        boolean isAcknowledged = logged.isPresent() && (arrivals.majorityFetchedAgain() || stillLedAfter(logged.getAsLong()));
+        return isAcknowledged ? Optional.of(arrivals.nextFetches()) : Optional.empty();
+    }
+
+    /** A follower can fail between its line and its next fetch, and the leader then goes on for one more timeout. */
+    private boolean stillLedAfter(long time) {
+        boolean outlastedTimeout = canResign()
+            && leadersLastRecord > time + evidence.timeoutOf(evidence.leaderOf(change.epoch())).patience();
+        return outlastedTimeout || evidence.wasSeenCommitted(change.offset(), epoch);
+    }
+
+    /** With one voter, a leader never resigns, even if it is not that voter (LeaderState.timeUntilCheckQuorumExpires). */
+    private boolean canResign() {
+        return change.voters().size() > 1;
+    }
+
+    /** The last batch that a follower holds came with a later fetch. The only voter commits with its own flush. */
+    private Optional<Commit> byAcknowledgements() {
+        return evidence.acknowledgementsOf(change).map(sign -> {
+            long time = sign.followers().isEmpty() ? flushed() : sign.by() + Bounds.NEXT_FETCH_MS;
+            return new Commit.ByAcknowledgements(change.offset() + 1, time, sign);
+        });
+    }
+
+    private long flushed() {
+        return Math.min(written + Bounds.SLOWEST_FETCH_MS, evidence.nextRecordAfter(change).orElse(Long.MAX_VALUE));
+    }
+
+    /**
+     * A leader resigns if no majority of the new voters fetches for 1.5 fetch timeouts, which is its patience. If it wrote for
+     * longer, they were fetching. That is counted from their lines, if those show that they got the record later.
+     *
+     * <p>The fetch that gets the record also restarts that time. So unless something else shows that this leader committed
+     * the change, it must have written for twice as long.
+     */
+    private Optional<Commit> byTimeout(long begins, boolean wasSeenFromLeader) {
+        FetchTimeout timeout = evidence.timeoutOf(evidence.leaderOf(change.epoch()));
+        long wouldResign = Math.max(begins, arrivals.majorityLoggedAfter()) + timeout.patience();
+        boolean isOwnCommit = evidence.acknowledgementsOf(change).isPresent() || wasSeenFromLeader;
+        long secondFetch = isOwnCommit ? 0 : timeout.patience();
+        // A fetch that was already waiting can extend the leader's time once more.
+        if (!canResign() || leadersLastRecord <= wouldResign + secondFetch + Bounds.LONGEST_HEALTHY_WAIT_MS) {
+            return Optional.empty();
+        }
+        return Optional.of(new Commit.ByTimeout(change.offset() + 1, wouldResign, timeout));
+    }
+}

@@ -1,0 +1,84 @@
+package kraftaudit.replay.quorum.timing;
+
+import java.util.List;
+import kraftaudit.replay.Proof;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.quorum.watermark.Bounds;
+import kraftaudit.replay.quorum.watermark.CommitSign;
+
+/** Evidence that the high watermark had reached a value by a time on the leader's clock. */
+public sealed interface Commit extends Bounds.AtLeast {
+    @Override
+    long highWatermark();
+
+    @Override
+    long time();
+
+    TimeBasis basis();
+
+    @Override
+    default Bounds.Basis restsOn() {
+        return switch (basis()) {
+            case LATER_RECORD -> Bounds.Basis.PROOF;
+            case TEXT_LOGS -> Bounds.Basis.TEXT_LOG;
+            case ACKNOWLEDGEMENTS -> Bounds.Basis.ACKNOWLEDGEMENTS;
+            case FETCH_TIMEOUT -> Bounds.Basis.FETCH_TIMEOUT;
+        };
+    }
+
+    /** A later record proves it. */
+    record ByRecord(Proof proof) implements Commit {
+        @Override
+        public long highWatermark() {
+            return proof.endOffset();
+        }
+
+        @Override
+        public long time() {
+            return proof.timestamp();
+        }
+
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.LATER_RECORD;
+        }
+    }
+
+    /** A node logged that high watermark. */
+    record Logged(long highWatermark, long time, LogLine line) implements Commit {
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.TEXT_LOGS;
+        }
+    }
+
+    /** A majority of the new voters logged a voters record, and their next fetches committed it. */
+    record ByMajority(long highWatermark, long time, List<LogLine> lines) implements Commit {
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.TEXT_LOGS;
+        }
+
+        /** No line shows when those fetches came. */
+        @Override
+        public Bounds.Basis restsOn() {
+            return Bounds.Basis.ACKNOWLEDGEMENTS;
+        }
+    }
+
+    /** The segments show that a majority had acknowledged a voters record. */
+    record ByAcknowledgements(long highWatermark, long time, CommitSign.Acknowledged sign) implements Commit {
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.ACKNOWLEDGEMENTS;
+        }
+    }
+
+    /** The leader went on writing after a voters record for longer than it leads without a majority. */
+    record ByTimeout(long highWatermark, long time, FetchTimeout timeout) implements Commit {
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.FETCH_TIMEOUT;
+        }
+    }
+}

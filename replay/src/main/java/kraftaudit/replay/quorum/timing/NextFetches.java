@@ -1,0 +1,56 @@
+package kraftaudit.replay.quorum.timing;
+
+import java.util.List;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.quorum.sightings.Sighting;
+import kraftaudit.replay.quorum.watermark.Bounds;
+import kraftaudit.replay.traces.RaftMessage;
+
+/**
+ * Decides whether one follower fetched again after a voters record. The first later line that says how far the node got decides,
+ * or else the end of its copy.
+ *
+ * @param lines  those of the node, in their order
+ * @param copies those of the node
+ */
+record NextFetches(List<RaftLine> lines, List<CopyHistory> copies, Branch branch, RecordTimes records) {
+    /** @param logged by when it logged the record, on the leader's clock */
+    NextFetch after(Sighting sighting, long logged) {
+        long offset = sighting.record().offset();
+        long loaded = -1;
+        for (RaftLine line : lines.subList(lines.indexOf(sighting.line()) + 1, lines.size())) {
+            RaftMessage message = line.message();
+            if (message instanceof RaftMessage.Committed commit && commit.endOffset() > offset) {
+                return NextFetch.SEEN;
+            } else if (message instanceof RaftMessage.Left left) {
+                return left.highWatermark() > offset ? NextFetch.SEEN : NextFetch.MISSING;
+            } else if (message instanceof RaftMessage.Voters later && isWrittenAfter(later.offset(), logged)) {
+                return NextFetch.SEEN;
+            } else if (message instanceof RaftMessage.Loads loads) {
+                loaded = Math.max(loaded, loads.endOffset());
+            } else if (message == RaftMessage.Break.START && loaded >= 0) {
+                return byEndOfLog(loaded, offset, logged);
+            } else if (message instanceof RaftMessage.Break || message instanceof RaftMessage.Entered) {
+                return NextFetch.UNKNOWN;
+            }
+        }
+        long end = copies.stream().mapToLong(copy -> copy.held().sharedEnd(branch.held())).max().orElse(0);
+        boolean isCopiedLater = end > offset && copies.stream().allMatch(copy -> copy.held().lastEpoch().orElse(-1)
+            <= sighting.epoch());
+        return isCopiedLater ? byEndOfLog(end, offset, logged) : NextFetch.UNKNOWN;
+    }
+
+    private NextFetch byEndOfLog(long end, long offset, long logged) {
+        if (branch.held().epochAt(offset).isEmpty()) {
+            return NextFetch.UNKNOWN;
+        }
+        long last = Math.min(end, branch.held().atOrAbove(offset).endOffset()) - 1;
+        return last > offset && isWrittenAfter(last, logged) ? NextFetch.SEEN : NextFetch.MISSING;
+    }
+
+    private boolean isWrittenAfter(long offset, long time) {
+        return Bounds.neededAnotherFetch(records.at(offset).orElse(-1), time);
+    }
+}

@@ -1,0 +1,53 @@
+package kraftaudit.replay.quorum.timing;
+
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.traces.RaftMessage;
+
+/**
+ * Tells a clock that is ahead from lines that are simply late. A node logs old records and its old epoch again when it starts or
+ * gets back in touch, and the delay of such a line is only the age of the record.
+ */
+final class PromptLines {
+    private PromptLines() {
+    }
+
+    /**
+     * @param mayHaveVoted false if the leader was elected without this node, which can then have heard of it much later
+     * @param echoes       those of the node's lines that follow a record of the epoch
+     * @param recorded     the time of that record
+     */
+    static boolean areIn(List<RaftLine> lines, int epoch, boolean mayHaveVoted, List<RaftLine> echoes,
+        Function<RaftLine, OptionalLong> recorded) {
+        return mayHaveVoted && sawElection(lines, epoch) || haveConstantDelay(echoes, recorded);
+    }
+
+    /** Whether a process that was in an earlier epoch went on to this one. */
+    private static boolean sawElection(List<RaftLine> lines, int epoch) {
+        boolean wasEarlier = false;
+        for (RaftLine line : lines) {
+            if (line.message() instanceof RaftMessage.Entered entered && entered.epoch() == epoch) {
+                return wasEarlier;
+            } else if (line.message() instanceof RaftMessage.Left left) {
+                wasEarlier = left.epoch() < epoch;
+            } else if (line.message() instanceof RaftMessage.Break) {
+                wasEarlier = false;
+            }
+        }
+        return false;
+    }
+
+    /** Whether lines that are well apart have the same delay. Old records are all logged at about one time. */
+    private static boolean haveConstantDelay(List<RaftLine> echoes, Function<RaftLine, OptionalLong> recorded) {
+        List<RaftLine> dated = echoes.stream().filter(line -> recorded.apply(line).isPresent()).toList();
+        ToLongFunction<RaftLine> delay = line -> line.time().millis() - recorded.apply(line).getAsLong();
+        long shortest = dated.stream().mapToLong(delay).min().orElse(0);
+        LongSummaryStatistics times = dated.stream().filter(line -> delay.applyAsLong(line) - shortest <= Witness.TOLERANCE_MS)
+            .mapToLong(line -> line.time().millis()).summaryStatistics();
+        return times.getCount() > 1 && times.getMax() - times.getMin() > 2 * Witness.TOLERANCE_MS;
+    }
+}

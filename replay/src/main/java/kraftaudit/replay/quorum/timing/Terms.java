@@ -1,0 +1,165 @@
+package kraftaudit.replay.quorum.timing;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.settings.Release;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
+import kraftaudit.replay.quorum.watermark.Bounds;
+import kraftaudit.replay.quorum.watermark.Bounds.Term;
+import kraftaudit.replay.quorum.watermark.Watermarks;
+import kraftaudit.replay.traces.ControllerRegistration;
+
+/** Finds the bounds that need no voter change and no text log: those of leaders that kept writing, and of their followers. */
+final class Terms {
+    /** The line of releases whose leaders resign without a majority. */
+    private static final Release FIRST_THAT_RESIGNS = Release.parse("3.7").orElseThrow();
+
+    private final QuorumEvidence quorum;
+    private final Branch branch;
+    private final CommitTimes evidence;
+    private final RecordTimes records;
+    private final Watermarks watermarks;
+    /** Every term asks for these, and each takes a pass over all epochs. */
+    private final Map<CopyHistory, Long> heldEnds = new IdentityHashMap<>();
+
+    Terms(QuorumEvidence quorum, Branch branch, CommitTimes evidence, RecordTimes records) {
+        this.quorum = quorum;
+        this.branch = branch;
+        this.evidence = evidence;
+        this.records = records;
+        watermarks = Watermarks.of(quorum, branch);
+    }
+
+    /** One for each stretch of the log that has the same leader and the same voters. */
+    List<Term> all() {
+        List<Term> terms = new ArrayList<>();
+        for (EpochRange range : branch.held().ranges()) {
+            long first = Math.max(range.baseOffset(), branch.forkOffset().orElse(0));
+            if (first < range.endOffset()) {
+                addTerms(range, first, terms);
+            }
+        }
+        return terms;
+    }
+
+    /** Goes back from the last voters of an epoch. The leader's timer keeps running through a change to several voters. */
+    private void addTerms(EpochRange range, long first, List<Term> terms) {
+        OptionalInt leader = evidence.leaderOf(OptionalInt.of(range.epoch()));
+        FetchTimeout timeout = evidence.timeoutOf(leader);
+        boolean resigns = resigns(leader, range.endOffset() - 1);
+        long lastWatched = range.endOffset() - 1;
+        for (long end = range.endOffset(); end > first;) {
+            long from = Math.max(first, branch.state().voters().at(end - 1).offset());
+            Optional<VoterSet> voters = votersAt(end);
+            boolean isAlone = voters.filter(set -> set.voters().size() == 1).isPresent();
+            if (isAlone && leader.stream().allMatch(voters.get()::hasId)) {
+                // What the only voter writes together with a second one waits for that one.
+                term(voters.get(), from, Math.min(end, lastWatched), 0, 0).ifPresent(terms::add);
+            } else if (!isAlone && voters.isPresent() && resigns) {
+                term(voters.get(), from, lastWatched, timeout.likely(), timeout.millis()).ifPresent(terms::add);
+            } else {
+                // The leader of a single voter never resigns, even if it has removed itself.
+                lastWatched = from;
+            }
+            end = from;
+        }
+    }
+
+    /** Empty if no copy has the times of these two records. */
+    private Optional<Term> term(VoterSet voters, long first, long last, long timeout, long longest) {
+        OptionalLong began = records.at(first);
+        OptionalLong lastWrite = records.at(last);
+        if (began.isEmpty() || lastWrite.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Term(first, heldByMajority(voters), began.getAsLong(), lastWrite.getAsLong(), timeout, longest));
+    }
+
+    private Optional<VoterSet> votersAt(long highWatermark) {
+        return watermarks.spanAt(highWatermark).flatMap(VoterSpan::voters).filter(set -> !set.voters().isEmpty());
+    }
+
+    /** The metadata.version shows the oldest release that a leader can have had, and its text log the actual one. */
+    private boolean resigns(OptionalInt leader, long offset) {
+        int level = Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION))
+            .flatMap(steps -> steps.at(offset).value()).orElse(0);
+        if (level >= ControllerRegistration.FIRST_LEVEL || branch.state().voters().at(offset).value().isPresent()) {
+            return true;
+        }
+        long time = records.at(offset).orElse(-1);
+        return leader.stream().mapToObj(quorum.textLogs()::ofNode).flatMap(Collection::stream)
+            .flatMap(log -> log.processes().stream()).filter(process -> process.first().millis() <= time)
+            .max(Comparator.comparing(KafkaProcess::first)).flatMap(KafkaProcess::release).flatMap(Release::parse)
+            .filter(release -> release.isAtLeast(FIRST_THAT_RESIGNS)).isPresent();
+    }
+
+    /** A voter that was not copied can have everything. */
+    private long heldByMajority(VoterSet voters) {
+        return voters.reachedByMajority(voter -> copiesOf(voter).mapToLong(copy -> heldEnds.computeIfAbsent(copy, this::heldEnd))
+            .max().orElse(Long.MAX_VALUE)).orElse(0);
+    }
+
+    /** Retention can have left a copy with nothing but later records. */
+    private long heldEnd(CopyHistory copy) {
+        return copy.held().isEmpty() ? Long.MAX_VALUE : copy.held().divergence(branch.held()).orElse(copy.held().endOffset());
+    }
+
+    /**
+     * What a majority had acknowledged to the last leader when it was copied. That leader counts its own log, and a follower has
+     * reported what it got before its last fetch.
+     */
+    Optional<Bounds.AtLeast> acknowledgedAtEnd() {
+        long logEnd = branch.held().endOffset();
+        long openChange = watermarks.verdicts().firstUncommitted();
+        return acknowledgedUpTo(logEnd).filter(bound -> bound.highWatermark() <= openChange)
+            .or(() -> openChange < logEnd ? acknowledgedUpTo(openChange) : Optional.empty());
+    }
+
+    /**
+     * @param end that of the log, or the offset of a change that is not committed. A follower that has this change does not
+     *            count, because it may have fetched only under the new voters
+     */
+    private Optional<Bounds.AtLeast> acknowledgedUpTo(long end) {
+        OptionalInt epoch = branch.held().lastEpoch();
+        Optional<VoterSet> voters = votersAt(end);
+        if (epoch.isEmpty() || voters.isEmpty() || !branch.held().epochAt(end - 1).equals(epoch)) {
+            return Optional.empty();
+        }
+        OptionalInt leader = evidence.leaderOf(epoch);
+        boolean isOnlyVoter = voters.get().voters().size() == 1 && leader.isEmpty();
+        long acknowledged = voters.get().reachedByMajority(voter -> isOnlyVoter || leader.equals(OptionalInt.of(voter.id())) ? end
+            : copiesOf(voter).filter(copy -> copy.held().sharedEnd(branch.held()) <= end)
+                .mapToLong(copy -> beforeLastFetch(copy, epoch.getAsInt())).max().orElse(0)).orElse(0);
+        // An earlier acknowledgement was counted among other voters, or for another leader.
+        long first = Math.max(branch.held().atOrAbove(end - 1).baseOffset(), branch.state().voters().at(end - 1).offset());
+        return acknowledged > first ? Optional.of(new Bounds.Reached(acknowledged, Bounds.END, Bounds.Basis.ACKNOWLEDGEMENTS))
+            : Optional.empty();
+    }
+
+    private long beforeLastFetch(CopyHistory follower, int epoch) {
+        long held = follower.held().sharedEnd(branch.held());
+        return records.at(held - 1, epoch).stream()
+            .map(lastBatch -> Math.min(held - 1, watermarks.logEnds().orZero(lastBatch - Bounds.LONGEST_HEALTHY_WAIT_MS)))
+            .findFirst().orElse(0);
+    }
+
+    private Stream<CopyHistory> copiesOf(Voter voter) {
+        return quorum.cluster().series().copiesOf(voter).stream();
+    }
+}

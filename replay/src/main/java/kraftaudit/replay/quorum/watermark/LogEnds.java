@@ -1,0 +1,60 @@
+package kraftaudit.replay.quorum.watermark;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
+
+/** Where the log of one branch ended at a time. Times are in milliseconds since 1970. */
+public final class LogEnds {
+    private final CaptureHistory cluster;
+    private final Branch branch;
+    private final Map<Long, OptionalLong> searched = new ConcurrentHashMap<>();
+
+    public LogEnds(CaptureHistory cluster, Branch branch) {
+        this.cluster = cluster;
+        this.branch = branch;
+    }
+
+    /** Exclusive end of the records of a time. The high watermark was no higher then. */
+    public long at(long time) throws IOException {
+        return firstAfter(time).orElse(branch.held().endOffset());
+    }
+
+    /** The same for a lower bound, which is 0 if a file is gone. The rules about files report that. */
+    public long orZero(long time) {
+        try {
+            return at(time);
+        } catch (IOException gone) {
+            return 0;
+        }
+    }
+
+    /** Empty if the branch has the records of a time. */
+    public Optional<Outside> outside(long time) throws IOException {
+        LogClock clock = new LogClock(cluster, branch);
+        if (clock.start().isEmpty()) {
+            return Optional.of(Outside.GAP);
+        }
+        OptionalLong next = firstAfter(time);
+        if (next.isEmpty()) {
+            return time > clock.end().orElse(time) ? Optional.of(Outside.AFTER) : Optional.empty();
+        }
+        if (branch.held().epochAt(next.getAsLong() - 1).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(next.getAsLong() == branch.held().startOffset() ? Outside.BEFORE : Outside.GAP);
+    }
+
+    /** One answer for a time asks this several times, and each search reads the log. */
+    private OptionalLong firstAfter(long time) throws IOException {
+        if (!searched.containsKey(time)) {
+            searched.put(time, new LogClock(cluster, branch).firstAfter(time));
+        }
+        return searched.get(time);
+    }
+}

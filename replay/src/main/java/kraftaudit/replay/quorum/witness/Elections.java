@@ -1,0 +1,143 @@
+package kraftaudit.replay.quorum.witness;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.VoterKey;
+import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.QuorumState;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
+import kraftaudit.replay.quorum.sightings.BlindSpot;
+import kraftaudit.replay.quorum.watermark.Bounds;
+import kraftaudit.replay.quorum.watermark.Leader;
+import kraftaudit.replay.quorum.watermark.Leaders;
+import kraftaudit.replay.traces.VoterDisks;
+
+/**
+ * Finds a {@link Witness} for each election of a dynamic quorum. Only the leader of the last epoch before it can have lost a
+ * voter change there: Kafka refuses a change until the leader has committed a record of its own epoch, so a leader that has left
+ * no record in the log has not written one.
+ */
+public final class Elections {
+    /** A leader that loses power can lose a record that it has not flushed. It cannot be back to vote within this time. */
+    private static final long SHORTEST_REBOOT_MS = 10_000;
+    /** Running nodes are copied one after another. A log that ends this much before the others is of a node that is down. */
+    private static final long COPIED_TOGETHER_MS = 60_000;
+
+    private final QuorumEvidence quorum;
+    private final Branch main;
+    private final Map<Integer, Leader> leaders;
+    private final LoggedTerms logged;
+    private final Collected collected = new Collected();
+    private final long lastRecord;
+
+    private Elections(QuorumEvidence quorum, Branch main, List<BlindSpot> blindSpots) {
+        this.quorum = quorum;
+        this.main = main;
+        leaders = Leaders.all(quorum.cluster(), main);
+        logged = new LoggedTerms(quorum.textLogs(), blindSpots);
+        lastRecord = quorum.cluster().copies().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max()
+            .orElse(-1);
+    }
+
+    /**
+     * The oldest first.
+     *
+     * @param blindSpots the times that the voters' text logs do not cover
+     */
+    public static List<RiskyMoment.Election> of(QuorumEvidence quorum, List<BlindSpot> blindSpots) {
+        return quorum.cluster().main().map(main -> new Elections(quorum, main, blindSpots).all()).orElse(List.of());
+    }
+
+    private List<RiskyMoment.Election> all() {
+        return Handover.all(quorum.cluster(), main).stream().filter(handover -> handover.election().isPresent())
+            .filter(handover -> main.state().kraftVersion().at(handover.offset() - 1).value().orElse(0) > 0)
+            .map(this::examine).toList();
+    }
+
+    private RiskyMoment.Election examine(Handover handover) {
+        List<Integer> writers = possibleLeaders(handover);
+        List<BlindSpot> missing = writers.stream().flatMap(node -> logged.blindSpotAt(handover, node).stream()).toList();
+        Optional<Witness> witness = missing.isEmpty() ? Optional.of(Witness.TEXT_LOG) : inLogDirectories(handover, writers);
+        return new RiskyMoment.Election(handover, witness, witness.isPresent() ? List.of() : missing);
+    }
+
+    /** Retention may have deleted the record of the old leader's election. Any voter can then have been that leader. */
+    private List<Integer> possibleLeaders(Handover handover) {
+        return Optional.ofNullable(leaders.get(handover.oldEpoch())).map(Leader::id)
+            .or(() -> logged.leaderOf(handover.oldEpoch())).map(List::of)
+            .orElseGet(() -> ids(handover.election().orElseThrow().voters()));
+    }
+
+    private Optional<Witness> inLogDirectories(Handover handover, List<Integer> writers) {
+        Event.LeaderChange election = handover.election().orElseThrow();
+        if (ids(election.voters()).equals(writers) && writers.size() == 1) {
+            return Optional.of(Witness.ONLY_VOTER);
+        }
+        // The leader of an epoch in between could have made the old leader truncate its log before it voted.
+        if (handover.newEpoch() == handover.oldEpoch() + 1 && handover.isShorterThan(SHORTEST_REBOOT_MS)
+            && ids(election.grantingVoters()).containsAll(writers)) {
+            return Optional.of(Witness.OWN_VOTE);
+        }
+        if (writers.stream().anyMatch(node -> collected.hasWholeTerm(copiesOf(node, handover).toList(), handover))) {
+            return Optional.of(Witness.COLLECTED_TERM);
+        }
+        return Optional.of(Witness.TAIL).filter(tail -> writers.size() == 1
+            && copiesOf(writers.get(0), handover).anyMatch(copy -> hasWholeTail(copy, handover)));
+    }
+
+    /** A leader that has removed itself is no longer among the voters, so any disk of that node counts. */
+    private Stream<CopyHistory> copiesOf(int leader, Handover handover) {
+        Optional<VoterSet> voters = main.state().voters().at(handover.offset() - 1).value();
+        return quorum.cluster().series().of(leader).stream().filter(copy -> voters.stream()
+            .flatMap(set -> set.voters().stream()).allMatch(voter -> voter.id() != leader || VoterDisks.isOf(voter, copy.id())));
+    }
+
+    private boolean hasWholeTail(CopyHistory copy, Handover handover) {
+        Optional<QuorumState> state = copy.scan().quorumState().flatMap(FileReading::value);
+        boolean endsInTerm = copy.held().lastEpoch().equals(OptionalInt.of(handover.oldEpoch()))
+            && copy.held().endOffset() >= handover.offset() && copy.held().firstBreak().isEmpty();
+        if (!endsInTerm || state.isEmpty()) {
+            return false;
+        }
+        int epoch = state.get().leaderEpoch();
+        if (epoch == handover.oldEpoch()) {
+            return wasTakenAfter(copy, handover) && !mayHaveWokenUp(copy, handover);
+        }
+        return state.get().hasFollowedNobodyAfter(handover.oldEpoch())
+            || epoch > handover.oldEpoch() && copy.held().endOffset() > handover.offset();
+    }
+
+    /** A silent leader may only be frozen. It can then write again after the copy, before it hears of its successor. */
+    private boolean mayHaveWokenUp(CopyHistory copy, Handover handover) {
+        int node = copy.id().nodeId().orElseThrow();
+        boolean wasStopped = CopyDates.isDisk(copy) && quorum.cluster().options().wasStopped(node)
+            || CopyDates.of(copy).notes().filter(notes -> notes.kafka() == CopyNotes.Kafka.STOPPED).isPresent();
+        return !wasStopped
+            && copiesOf(node, handover).anyMatch(later -> later.held().lastEpoch().orElse(-1) > handover.oldEpoch());
+    }
+
+    /** A copy from the leader's last seconds would lack what it wrote next. */
+    private boolean wasTakenAfter(CopyHistory copy, Handover handover) {
+        Optional<Instant> taken = CopyDates.of(copy).noted();
+        if (taken.isPresent()) {
+            long quietFrom = Math.max(handover.began(), CopyDates.lastWritten(copy).orElse(0)) + Bounds.SLOWEST_FETCH_MS;
+            return taken.get().toEpochMilli() > quietFrom;
+        }
+        int node = copy.id().nodeId().orElseThrow();
+        return quorum.cluster().options().wasStopped(node) || lastRecord - handover.began() >= COPIED_TOGETHER_MS;
+    }
+
+    private static List<Integer> ids(List<VoterKey> voters) {
+        return voters.stream().map(VoterKey::id).sorted().toList();
+    }
+}
