@@ -63,7 +63,7 @@ class FindsTest {
         Finding ahead = Auditing.finding(audit("finds/controllers-copied-earlier"), "R07");
         assertEquals(Severity.NOTE, ahead.severity());
         assertTrue(ahead.found().endsWith("they were copied long before it, or lost the rest"), ahead.found());
-        assertTrue(run(0, "audit", Samples.folder("finds/controllers-copied-earlier")).replaceAll("\\s+", " ")
+        assertTrue(run(1, "audit", Samples.folder("finds/controllers-copied-earlier")).replaceAll("\\s+", " ")
             .matches(".*UNCERTAIN The metadata log of \\w+ \\d+ goes much further than those of the controllers.*"));
     }
 
@@ -73,7 +73,7 @@ class FindsTest {
         WrittenLog shared = WrittenLog.of("static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; begin + mv 33 + end");
         shared.then("noop 4").node("kRaftAuditSampleClust0", 1, 1).write(capture.resolve("node1"));
         shared.then("lead 2 by 2 3; voters 1 2 3 4; noop").node("kRaftAuditSampleClust0", 2, 2).write(capture.resolve("node2"));
-        String report = run(0, "audit", capture);
+        String report = run(1, "audit", capture);
         assertTrue(report.startsWith("ACT NOW  Restart node1 once it has caught up") && report.contains("Let it catch up"),
             report);
     }

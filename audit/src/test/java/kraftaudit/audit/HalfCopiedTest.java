@@ -275,7 +275,7 @@ class HalfCopiedTest {
         copy("lost-voter-change", "node1");
         tar("node2");
         tar("node3");
-        assertTrue(run(0, "audit", folder).startsWith("LOST The change that added controller 4 as a voter was lost"));
+        assertTrue(run(1, "audit", folder).startsWith("LOST The change that added controller 4 as a voter was lost"));
     }
 
     @Test

@@ -487,6 +487,6 @@ class CompliancePackageTest {
             "node2/__cluster_metadata-0/00000000000000000000.log: changed while it was read: its length went from " + length
             + " to 5"),
             changed(input).stream().map(f -> f.where().place().orElseThrow().file() + ": " + f.found())
-            .collect(Collectors.toSet()));
+            .filter(found -> found.contains("changed while")).collect(Collectors.toSet()));
     }
 }

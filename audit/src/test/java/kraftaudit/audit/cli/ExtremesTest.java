@@ -146,8 +146,8 @@ class ExtremesTest {
         Files.write(copy.resolve("orders-0/00000000000000000000.log"), new byte[100]);
         Files.createSymbolicLink(copy.resolve("loop"), copy);
         Files.createSymbolicLink(copy.resolve("link"), copy.resolve("meta.properties"));
-        Ran ran = run(List.of("audit", "--details"), folder);
-        assertEquals(0, ran.code());
+        Ran ran = run(List.of("audit", "--details", "--fail-on", "irregular"), folder);
+        assertEquals(0, ran.code(), ran.out());
         for (String name : List.of("lost+found", ".DS_Store", "loop", "link")) {
             assertEquals(1, Stream.of(ran.flat().split(" ")).filter(word -> word.equals("node1/" + name)).count(),
                 name + "\n" + ran.out());

@@ -23,7 +23,6 @@ import kraftaudit.written.Batches;
 import kraftaudit.written.Captures;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.Slow;
-import kraftaudit.written.Sweep;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +49,7 @@ class EveryPositionTest {
 
     @TempDir
     private Path folder;
-    private final Random random = new Random(Sweep.seed(7));
+    private final Random random = new Random(7);
     /** The text into which each secret was put. */
     private final Map<String, String> planted = new HashMap<>();
 

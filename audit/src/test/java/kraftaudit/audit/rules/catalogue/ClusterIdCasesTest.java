@@ -99,7 +99,8 @@ class ClusterIdCasesTest {
         AuditReport c = audit(folder.resolve("c"), DEFAULT, log(data(60, FITS_BOTH)));
         assertEquals(61, endOffset(c));
         assertEquals(List.of("M18"), c.findings().stream().map(Finding::ruleId).toList());
-        assertTrue(message(finding(c, "M18")).contains("the bytes fit both ClusterIdRecord abc and UnregisterControllerRecord "
+        assertTrue(message(finding(c, "M18"))
+                .contains("the bytes fit both ClusterIdRecord (redacted) and UnregisterControllerRecord "
             + "73491043"),
             message(finding(c, "M18")));
         assertEquals(1, state(c).events().stream()

@@ -112,7 +112,7 @@ class MissingFilesTest {
             .without(LOG + "/partition.metadata")
             .write(folder.resolve("node1"));
         assertEquals(List.of(), Auditing.findings(audit(), "F14"));
-        assertEquals(0, exitCode("audit"));
+        assertEquals(1, exitCode("audit"), "no record was examined");
     }
 
     // ---- a log that ends too early ----

@@ -77,7 +77,7 @@ class CheckOutputTest {
 
     @Test
     void anAuditPrintsTheVerdictAndKeepsItsExitCode() {
-        Ran ran = write("audit");
+        Ran ran = write("audit", "--fail-on", "irregular");
         assertEquals(0, ran.code());
         assertTrue(ran.flat().contains("Compliance verdict: FAIL."), ran.out());
     }

@@ -38,7 +38,7 @@ class NightlyAuditTest {
         static-3.9 | --fail-on uncertain --strict --since -1s --max-age 9999w | 0 | ''
         static-3.9 | --fail-on uncertain --since 2030-01-01 | 1 | This period was not examined
         static-3.9 | --fail-on uncertain --until 2020-01-01 | 1 | This period was not examined
-        static-3.9 | --since 2030-01-01 | 0 | This period was not examined
+        static-3.9 | --since 2030-01-01 | 1 | This period was not examined
         static-3.9 | --strict --since 2030-01-01 | 1 | no record of the period
         static-3.9 | --max-age yesterday | 2 | expected a duration
         mv-4.5-without-cluster-id | --fail-on never --strict | 1 | the cluster id is undecided

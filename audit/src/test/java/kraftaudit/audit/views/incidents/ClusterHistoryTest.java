@@ -52,7 +52,7 @@ class ClusterHistoryTest {
         settings-and-acls        | changes --kind config --name orders | 0 | log.retention.ms set to 60000 | reporter
         cluster-id-not-persisted | audit | 1 | has no cluster.id | recover
         deleted-segments         | audit | 0 | UNCERTAIN The audit needs files from a majority | iolation
-        migrated-quota           | audit | 0 | Migration dual write | C11
+        migrated-quota           | audit | 1 | Migration dual write | C11
         foreign-record-at-key-30 | audit --details | 0 | NOTE F08 | F07 BROKEN
         """)
     void saysWhatHappened(String find, String command, int code, String said, String notSaid) {
