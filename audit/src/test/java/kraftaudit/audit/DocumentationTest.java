@@ -15,9 +15,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.output.casefile.Columns;
+import kraftaudit.audit.output.evidence.VerificationText;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.Rule;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.audit.CapturesReport;
+import kraftaudit.audit.views.audit.RulesReport;
+import kraftaudit.audit.views.changes.OutageRow;
+import kraftaudit.audit.views.compare.CompareCsv;
+import kraftaudit.audit.views.describe.DescribeCsv;
+import kraftaudit.audit.views.disk.DiskDocument;
+import kraftaudit.audit.views.partitions.PartitionsDocument;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 
@@ -59,7 +68,7 @@ class DocumentationTest {
         StringBuilder page = new StringBuilder("""
             # Columns of the case folder
 
-            <!-- DocumentationTest writes this page from the resource casefile/columns.txt. -->
+            <!-- DocumentationTest writes this page from the definitions of the tables. -->
 
             With `--format csv`, most commands print the table that is named after them. `audit` prints `outcomes.csv`,
             `check` prints `controls.csv` (`quorum-history.csv` with `--history`), `voters --table` prints `quorum.csv`, and
@@ -70,7 +79,7 @@ class DocumentationTest {
             [Common columns](#common-columns) are explained once, at the end.
             """);
         Collection<List<String>> common = commonColumns();
-        for (Columns.Table table : Columns.all()) {
+        for (Columns.Section table : Columns.all()) {
             page.append("\n## ").append(String.join(", ", table.files())).append(COLUMNS);
             boolean ofCluster = table.columns().get(0).get(0).equals("cluster_id");
             assertEquals(!table.files().contains("evidence.csv"), ofCluster, table.files()::toString);
@@ -83,6 +92,20 @@ class DocumentationTest {
         page.append("\n## Common columns").append(COLUMNS);
         common.forEach(column -> page.append(row(column)));
         GeneratedPage.check("columns.md", page.toString());
+    }
+
+    @Test
+    void thePageOfFormatsHasTheHeadersOfTheOtherTables() throws IOException {
+        Map<String, Table<?>> tables = Map.of("audit --each", CapturesReport.TABLE, "describe", DescribeCsv.TABLE,
+            "compare", CompareCsv.TABLE, "changes --outages", OutageRow.TABLE, "verify", VerificationText.TABLE,
+            "partitions", PartitionsDocument.TABLE, "disk", DiskDocument.TABLE, "rules", RulesReport.TABLE);
+        String page = Files.readString(ROOT.resolve("docs/formats.md"));
+        for (Map.Entry<String, Table<?>> table : tables.entrySet()) {
+            String start = "`" + table.getKey() + "`: `";
+            assertTrue(page.contains(start), start);
+            page = page.replaceFirst(start + "[^`]*", start + String.join(",", table.getValue().header()));
+        }
+        GeneratedPage.check("formats.md", page);
     }
 
     /** For each name of a column, its most frequent meaning, if several tables share it. */
@@ -98,7 +121,7 @@ class DocumentationTest {
         return common.values();
     }
 
-    private static Stream<List<String>> columns(Columns.Table table) {
+    private static Stream<List<String>> columns(Columns.Section table) {
         return table.columns().stream().filter(column -> !column.get(0).equals("cluster_id"));
     }
 

@@ -53,7 +53,7 @@ class NewTroubleTest {
         String incidents = html.substring(html.indexOf("<dt>Incidents"), html.indexOf("</header>"));
         assertTrue(html.contains(STEP) && incidents.contains(SUMMARY), html);
         assertTrue(incidents.indexOf(SUMMARY) < incidents.indexOf("was lost"), incidents);
-        assertTrue(TriageTables.diagnosesCsv(answers.triage(), false).lines().toList().get(1).contains(SUMMARY));
+        assertTrue(TriageTables.diagnosesCsv(answers.triage(), CsvForm.of(false)).lines().toList().get(1).contains(SUMMARY));
         assertTrue(TriageTables.planCsv(answers.triage(), new CsvForm(false, false)).lines().toList().get(1).contains(STEP));
         assertTrue(Sarif.render(report, List.of()).contains(SUMMARY));
     }

@@ -4,35 +4,34 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 
 /**
  * A column of a {@link RowTable}.
  *
  * @param text  of a cell
   * @param order null for the order of the texts
- * @param csv   writes the value of a cell for programs
+ * @param csv   the value of a cell for programs
  * @param words whether its cells have words, and not only a number or a time
  */
-record Column<T>(String title, Function<T, String> text, Comparator<T> order, BiConsumer<Cells, T> csv, boolean words) {
+record Column<T>(String title, Function<T, String> text, Comparator<T> order, Function<T, ?> csv, boolean words) {
     static <T> Column<T> text(String title, Function<T, String> text) {
-        return new Column<>(title, text, null, (cells, row) -> cells.text(text.apply(row)), true);
+        return new Column<>(title, text, null, text, true);
     }
 
     static <T> Column<T> number(String title, ToLongFunction<T> number) {
         return new Column<>(title, row -> Names.number(number.applyAsLong(row)), Comparator.comparingLong(number),
-            (cells, row) -> cells.number(number.applyAsLong(row)), false);
+            number::applyAsLong, false);
     }
 
     /** @param time in milliseconds since 1970; negative if there is none */
     static <T> Column<T> time(String title, ToLongFunction<T> time) {
         return new Column<>(title,  row -> time.applyAsLong(row) < 0 ? "" : TimeWords.second(time.applyAsLong(row)),
-            Comparator.comparingLong(time), (cells, row) -> cells.time(time.applyAsLong(row)), false);
+            Comparator.comparingLong(time), row -> Times.iso(time.applyAsLong(row)), false);
     }
 
     Column<T> orderedBy(Comparator<T> other) {

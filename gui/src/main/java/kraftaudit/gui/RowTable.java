@@ -32,9 +32,9 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Table;
 import kraftaudit.gui.text.AnyCase;
 import kraftaudit.reader.capture.SystemReason;
 import org.kordamp.ikonli.feather.Feather;
@@ -400,11 +400,7 @@ final class RowTable<T> extends VBox implements Drawer.Barred {
     }
 
     String csv(List<T> rows) {
-        Cells cells = new Cells(form, columns.stream().map(Column::csvName).toList());
-        for (T row : rows) {
-            columns.forEach(column -> column.csv().accept(cells, row));
-            cells.end();
-        }
-        return cells.toString();
+        return new Table<>(columns.stream().map(column -> new Table.Column<>(column.csvName(), column.csv(), "")).toList(), false)
+            .csv(form, rows.stream());
     }
 }

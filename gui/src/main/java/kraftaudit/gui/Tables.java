@@ -177,7 +177,7 @@ final class Tables {
     private static List<Column<LogEntry>> logColumns() {
         return List.of(
             new Column<>("Time", LogEntry::time, Comparator.comparing(entry -> entry.row().first()),
-                (cells, entry) -> cells.text(Times.iso(entry.row().first().utc()).orElseGet(entry::time)), false),
+                entry -> Times.iso(entry.row().first().utc()).orElseGet(entry::time), false),
             Column.text("Node", LogEntry::nodeName)
                 .orderedBy(Comparator.comparingInt(entry -> entry.node().nodeId().orElse(Integer.MAX_VALUE))),
             Column.<LogEntry>text("Level", entry -> entry.row().level().name())

@@ -101,7 +101,7 @@ final class AccessCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(AccessRow.HEADER, Map.of("access", AccessRow.class));
+        return new Formats(AccessRow.TABLE.header(), Map.of("access", AccessRow.class));
     }
 
     @Override
@@ -139,7 +139,7 @@ final class AccessCommand extends CaptureCommand {
 
     @Override
     int answer(CaptureInput capture) throws IOException, WrongUsage {
-        Rows rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), AccessRow.HEADER)
+        Rows<AccessRow> rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), AccessRow.TABLE)
             : Rows.json(this::print, isOfRedactedCopy());
         List<String> notes = new ArrayList<>();
         ChosenGenerations chosen = ChosenGenerations.at(at.orElse(Moment.END), capture);

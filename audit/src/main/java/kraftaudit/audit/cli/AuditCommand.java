@@ -136,7 +136,7 @@ final class AuditCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(AuditCsv.HEADER,
+        return new Formats(AuditCsv.TABLE.header(),
             Map.of("audit", Documents.AuditDocument.class, "captures", CapturesReport.CapturesDocument.class,
                 "manifest", Manifest.class, "settings", SettingsDocument.class), List.of(
             "SARIF 2.1.0: a result for each finding with the bytes it is about, every rule, every file with its SHA-256.",

@@ -15,6 +15,7 @@ import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.MigrationWords;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.verdict.table.GenerationPeriod;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.audit.views.changes.ChangeRow;
@@ -61,7 +62,7 @@ final class ChangesCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(ChangeRow.HEADER, Map.of("changes", ChangeRow.class, "outages", OutageRow.class));
+        return new Formats(ChangeRow.TABLE.header(), Map.of("changes", ChangeRow.class, "outages", OutageRow.class));
     }
 
     @Override
@@ -84,9 +85,8 @@ final class ChangesCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws IOException {
         PrintWriter out = spec().commandLine().getOut();
-        Rows rows = format.format() == FormatOption.Format.CSV
-            ? Rows.csv(this::print, csvForm(), outages ? OutageRow.HEADER : ChangeRow.HEADER)
-            : Rows.json(this::print, isOfRedactedCopy());
+        Rows<OutageRow> outageRows = rows(OutageRow.TABLE);
+        Rows<ChangeRow> changeRows = rows(ChangeRow.TABLE);
         for (GenerationPeriod share : period.shares(capture)) {
             CaptureHistory cluster = share.generation().cluster();
             Period part = share.period().withGap(cluster);
@@ -102,16 +102,22 @@ final class ChangesCommand extends CaptureCommand {
                 text(changes, out, capture.analysis(cluster), part, missing);
             } else {
                 tellOfMissing(missing);
-                rows(cluster, changes, rows);
+                write(cluster, changes, outageRows, changeRows);
             }
         }
-        rows.flush();
+        (outages ? outageRows : changeRows).flush();
         return ExitCode.NOTHING;
     }
 
-    private void rows(CaptureHistory cluster, ClusterChanges changes, Rows rows) throws IOException {
+    private <R> Rows<R> rows(Table<R> table) {
+        return format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), table)
+            : Rows.json(this::print, isOfRedactedCopy());
+    }
+
+    private void write(CaptureHistory cluster, ClusterChanges changes, Rows<OutageRow> outageRows, Rows<ChangeRow> rows)
+        throws IOException {
         if (outages) {
-            changes.outages(outage -> rows.addAll(Stream.of(OutageRow.of(cluster, outage))));
+            changes.outages(outage -> outageRows.addAll(Stream.of(OutageRow.of(cluster, outage))));
         } else if (net) {
             changes.net().forEach(change -> rows.addAll(ChangeRow.of(cluster, change)));
         } else {

@@ -84,8 +84,8 @@ final class CheckCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(CheckDocument.CONTROLS, Map.of("check", CheckDocument.class),
-            List.of("With --history the columns are " + String.join(", ", CheckDocument.HISTORY) + ".",
+        return new Formats(CheckDocument.CONTROLS.header(), Map.of("check", CheckDocument.class),
+            List.of("With --history the columns are " + String.join(", ", CheckDocument.HISTORY.header()) + ".",
                 "With --each both tables end with a column capture.",
                 "--output DIR: report.html, controls.csv and quorum-history.csv, and for verify evidence.csv, evidence.sha256, "
                     + "manifest.json and manifest.sha256. With --each, captures/NAME/ has these for each capture."));

@@ -28,7 +28,7 @@ final class CompareCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(CompareCsv.HEADER, Map.of("compare", CompareDocuments.CompareDocument.class));
+        return new Formats(CompareCsv.TABLE.header(), Map.of("compare", CompareDocuments.CompareDocument.class));
     }
 
     @Override

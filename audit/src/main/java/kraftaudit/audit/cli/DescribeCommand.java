@@ -46,7 +46,7 @@ final class DescribeCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(DescribeCsv.HEADER, Map.of("describe", DescribeDocuments.DescribeDocument.class));
+        return new Formats(DescribeCsv.TABLE.header(), Map.of("describe", DescribeDocuments.DescribeDocument.class));
     }
 
     @Override

@@ -60,7 +60,7 @@ final class DiskCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(DiskDocument.HEADER, Map.of("disk", DiskDocument.class));
+        return new Formats(DiskDocument.TABLE.header(), Map.of("disk", DiskDocument.class));
     }
 
     @Override

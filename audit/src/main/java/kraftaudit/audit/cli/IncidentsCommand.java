@@ -55,7 +55,7 @@ final class IncidentsCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(IncidentsCsv.HEADER, Map.of("incidents", IncidentsDocument.class));
+        return new Formats(IncidentsCsv.TABLE.header(), Map.of("incidents", IncidentsDocument.class));
     }
 
     @Override

@@ -77,7 +77,7 @@ final class LogsCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(LogsDocument.COLUMNS, Map.of("logs", LogsDocument.class));
+        return new Formats(LogsDocument.TABLE.header(), Map.of("logs", LogsDocument.class));
     }
 
     @Override

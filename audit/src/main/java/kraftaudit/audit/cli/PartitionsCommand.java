@@ -61,7 +61,7 @@ final class PartitionsCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(PartitionsDocument.HEADER, Map.of("partitions", PartitionsDocument.class));
+        return new Formats(PartitionsDocument.TABLE.header(), Map.of("partitions", PartitionsDocument.class));
     }
 
     @Override

@@ -74,7 +74,7 @@ final class PlanCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(TriageTables.PLAN_COLUMNS, Map.of("plan", PlanSteps.class));
+        return new Formats(TriageTables.PLAN.header(), Map.of("plan", PlanSteps.class));
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.output.OutputFolder;
 import kraftaudit.audit.output.OutputRefused;
+import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.remedy.Attachment;
 import kraftaudit.audit.remedy.Script;
 import kraftaudit.audit.remedy.repair.RepairActions;
@@ -43,7 +44,7 @@ final class PlanFolder {
         }
         try (OutputFolder writing = OutputFolder.openNew(folder, Access.USUAL, inputs)) {
             writing.write("PLAN.md", TriageText.markdown(answers, paths));
-            writing.write("diagnoses.csv", TriageTables.diagnosesCsv(answers.triage(), false));
+            writing.write("diagnoses.csv", TriageTables.diagnosesCsv(answers.triage(), CsvForm.of(false)));
             writing.write("offsets.csv", offsets(report, answers.triage()));
             if (answers.triage().script().isPresent()) {
                 writing.write(Script.NAME, answers.triage().script().get());

@@ -27,7 +27,7 @@ final class RulesCommand extends PrintingCommand implements Formats.Has {
 
     @Override
     public Formats formats() {
-        return new Formats(RulesReport.HEADER, Map.of("rules", Documents.RulesDocument.class));
+        return new Formats(RulesReport.TABLE.header(), Map.of("rules", Documents.RulesDocument.class));
     }
 
     @Override

@@ -53,7 +53,7 @@ final class StateCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(StateRow.HEADER, Map.of("state", StateRow.class));
+        return new Formats(StateRow.TABLE.header(), Map.of("state", StateRow.class));
     }
 
     @Override
@@ -63,7 +63,7 @@ final class StateCommand extends CaptureCommand {
         at = chosen.moment();
         tellOfMissing(chosen.notes());
         PrintWriter out = spec().commandLine().getOut();
-        Rows rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), StateRow.HEADER)
+        Rows<StateRow> rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), StateRow.TABLE)
             : Rows.json(this::print, isOfRedactedCopy());
         for (CaptureHistory cluster : capture.clusters()) {
             for (Branch main : cluster.main().stream().toList()) {
@@ -78,7 +78,7 @@ final class StateCommand extends CaptureCommand {
         return ExitCode.NOTHING;
     }
 
-    private void write(Analysis analysis, StateFold fold, KnownMoment moment, PrintWriter out, Rows rows) {
+    private void write(Analysis analysis, StateFold fold, KnownMoment moment, PrintWriter out, Rows<StateRow> rows) {
         CaptureHistory cluster = analysis.cluster();
         boolean inZooKeeper = Migration.of(fold.state(), analysis.nodes()).filter(Migration::isBeforeImport).isPresent();
         OptionalLong time = moment.time();

@@ -88,7 +88,7 @@ final class TimelineCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(TimelineCsv.HEADER, Map.of("timeline", TimelineDocuments.TimelineDocument.class),
+        return new Formats(TimelineCsv.TABLE.header(), Map.of("timeline", TimelineDocuments.TimelineDocument.class),
             List.of("SVG: one picture without script, with titles for screen readers."));
     }
 

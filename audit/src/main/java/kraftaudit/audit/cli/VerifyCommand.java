@@ -48,7 +48,7 @@ final class VerifyCommand extends PrintingCommand implements Formats.Has {
 
     @Override
     public Formats formats() {
-        return new Formats(VerificationText.HEADER, Map.of("verify", Verification.class));
+        return new Formats(VerificationText.TABLE.header(), Map.of("verify", Verification.class));
     }
 
     @Override

@@ -68,11 +68,12 @@ final class VotersCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(VotersCsv.HEADER, Map.of("voters", Documents.VotersDocument.class, "quorum", QuorumDocument.class,
+        return new Formats(VotersCsv.TABLE.header(), Map.of("voters", Documents.VotersDocument.class, "quorum",
+                QuorumDocument.class,
             "voter-changes", ChangesDocument.class),
-            List.of("With --table the columns are " + String.join(", ", QuorumDocument.HEADER)
+            List.of("With --table the columns are " + String.join(", ", QuorumDocument.TABLE.header())
             + ", and the schema is `kraft-audit schema quorum`.",
-                "With --changes they are " + String.join(", ", ChangesDocument.HEADER)
+                "With --changes they are " + String.join(", ", ChangesDocument.TABLE.header())
                     + ", and the schema is `kraft-audit schema voter-changes`."));
     }
 
@@ -153,7 +154,7 @@ final class VotersCommand extends CaptureCommand {
         if (branches || highWatermark.isPresent()) {
             rows.addAll(document.otherBranches());
         }
-        return QuorumDocument.csv(rows, csvForm());
+        return QuorumDocument.TABLE.csv(csvForm(), rows.stream());
     }
 
     private List<QuorumTable> tables(AuditReport report) throws IOException {

@@ -10,6 +10,11 @@ import kraftaudit.reader.collect.RedactedCopy;
  * @param isOfRedactedCopy whether the table gets a last column that says so
  */
 public record CsvForm(boolean isRaw, boolean isOfRedactedCopy) {
+    /** For a table that is not about one capture. */
+    public static CsvForm of(boolean isRaw) {
+        return new CsvForm(isRaw, false);
+    }
+
     public static CsvForm of(boolean isRaw, Capture capture) {
         return new CsvForm(isRaw, RedactedCopy.is(capture));
     }

@@ -8,19 +8,12 @@ import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
-import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.PropertyName;
-import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
-import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -73,31 +66,6 @@ public final class Json {
         }
     }
 
-    /** Writes a renamed field a second time, see {@link OldNames}. */
-    private static final class WithOldNames extends BeanSerializerModifier {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public List<BeanPropertyWriter> changeProperties(SerializationConfig config, BeanDescription bean,
-            List<BeanPropertyWriter> fields) {
-            List<BeanPropertyWriter> all = new ArrayList<>();
-            for (BeanPropertyWriter field : fields) {
-                all.add(field);
-                OldNames.field(bean.getBeanClass()).filter(renamed -> renamed.name().equals(field.getName()))
-                    .ifPresent(renamed -> all.add(new OldField(field, renamed.old())));
-            }
-            return all;
-        }
-    }
-
-    private static final class OldField extends BeanPropertyWriter {
-        private static final long serialVersionUID = 1L;
-
-        OldField(BeanPropertyWriter field, String name) {
-            super(field, PropertyName.construct(name));
-        }
-    }
-
     private interface Write<T> {
         void write(T value, JsonGenerator out) throws IOException;
     }
@@ -112,7 +80,7 @@ public final class Json {
     }
 
     private static ObjectWriter writer() {
-        SimpleModule module = new SimpleModule().setSerializerModifier(new WithOldNames());
+        SimpleModule module = new SimpleModule();
         module.addSerializer(Long.class, with((value, out) -> number(value, out)));
         module.addSerializer(Long.TYPE, with((value, out) -> number(value, out)));
         module.addSerializer(OptionalLong.class, with((value, out) -> {

@@ -166,7 +166,7 @@ class CommandLineHelpersTest {
             String command = table.get(0);
             List<String> args = new ArrayList<>(table);
             args.addAll(command.equals("rules") ? List.of() : List.of(SAMPLE));
-            String header = Ran.run(args.toArray(String[]::new)).lines().get(0).replaceFirst(",replicas?$", "");
+            String header = Ran.run(args.toArray(String[]::new)).lines().get(0);
             assertTrue(Ran.run(command, "--help").flat().contains("Its columns: " + header.replace(",", ", ")), header);
             // The tables of a case folder are on a generated page.
             String file = Map.of("audit", "outcomes", "check", "controls").getOrDefault(command, command) + ".csv";

@@ -14,7 +14,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.audit.print.OldNames;
 import kraftaudit.audit.print.Product;
 
 /** Derives the JSON Schema from the components of a record. The published schemas have to be the same. */
@@ -64,9 +63,6 @@ final class JsonSchemas {
             String name = printed == null ? component.getName() : printed.value();
             properties.set(name, type(component.getGenericType()));
             required.add(name);
-            OldNames.field(record).filter(renamed -> renamed.name().equals(component.getName()))
-                .ifPresent(renamed -> properties.set(renamed.old(), type(component.getGenericType()).put("deprecated", true)
-                    .put("description", "the old name of " + renamed.name())));
         }
         return object;
     }

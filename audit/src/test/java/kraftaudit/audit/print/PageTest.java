@@ -1,7 +1,6 @@
 package kraftaudit.audit.print;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
@@ -91,16 +90,16 @@ class PageTest {
 
     @Test
     void cellsAreNotFormulas() {
-        Cells cells = new Cells(false, List.of("a", "b", "c", "d", "e", "f", "g", "h"));
-        cells.text("=1").text("+1").text("-bC3").text("@x").text("\ty").text("\rz").text("a=b").number(-1).end();
-        cells.text("").text(Optional.empty()).number(OptionalLong.empty()).number(OptionalInt.empty()).time(-1).time(0)
-            .text("q\"u,o\nt").number(9_007_199_254_740_993L).end();
-        assertEquals("a,b,c,d,e,f,g,h\r\n'=1,'+1,'-bC3,'@x,'\\ty,'\\rz,a=b,-1\r\n"
-            + "\"\",,,,,1970-01-01T00:00:00.000Z,\"q\"\"u,o\\nt\",9007199254740993\r\n", cells.toString());
-        Cells raw = new Cells(true, List.of("a"));
-        raw.text("-bC3").end();
-        assertEquals("a\r\n-bC3\r\n", raw.toString());
-        assertThrows(IllegalStateException.class, () -> new Cells(true, List.of("a", "b")).text("x").end());
+        assertEquals("'=1,'+1,'-bC3,'@x,'\\ty,'\\rz,a=b,-1\r\n", line(false, "=1", "+1", "-bC3", "@x", "\ty", "\rz", "a=b", -1));
+        assertEquals("\"\",,,,,1970-01-01T00:00:00.000Z,\"q\"\"u,o\\nt\",9007199254740993\r\n", line(false, "", Optional.empty(),
+            OptionalLong.empty(), OptionalInt.empty(), Times.iso(-1), Times.iso(0), "q\"u,o\nt", 9_007_199_254_740_993L));
+        assertEquals("-bC3\r\n", line(true, "-bC3"));
+    }
+
+    private static String line(boolean raw, Object... values) {
+        StringBuilder line = new StringBuilder();
+        Cells.line(List.of(values), raw, !raw, line);
+        return line.toString();
     }
 
     /** Beyond 2^53 a reader that keeps numbers as doubles would round. */

@@ -55,17 +55,6 @@ class ReleasedContractTest {
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
     }
 
-    /** That release said replica where later ones say copy. Its columns are found by name. */
-    @Test
-    void theFieldsOfTheFirstReleaseAreWrittenToo() throws Exception {
-        for (CSVRecord row : Ran.run("timeline", "--format", "csv", SAMPLE.toString()).csv()) {
-            assertEquals(row.get("copy"), row.get("replica"));
-        }
-        JsonNode answer = Ran.run("describe", "--format", "json", SAMPLE.toString()).json().at("/clusters/0/answers/0");
-        assertFalse(answer.get("nodes").isEmpty());
-        assertEquals(answer.get("nodes"), answer.get("replicas"));
-    }
-
     @Test
     void aProfileOpens() throws Exception {
         JsonNode profile = Ran.run("audit", "--format", "json", "--profile", stored("profile-1.json"), SAMPLE.toString()).json()

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -38,7 +39,7 @@ final class KeptValues {
             return List.of();
         }
         if (sameType && earlier.isObject()) {
-            return earlier.properties().stream()
+            return earlier.properties().stream().filter(old -> !isOlderName(old.getKey(), earlier))
                 .flatMap(old -> missed(path + "." + old.getKey(), old.getValue(), today.path(old.getKey())).stream()).toList();
         }
         if (sameType && earlier.isArray() && STEPS.contains(field)) {
@@ -84,5 +85,12 @@ final class KeptValues {
             paths.add(path + " as " + node.getNodeType());
         }
         return paths;
+    }
+
+    /** 0.8.0 dropped these repetitions of another field, with a step in the changelog. */
+    private static boolean isOlderName(String field, JsonNode object) {
+        List<String> names = Map.of("replica", List.of("copy"), "replicas", List.of("copies", "nodes")).getOrDefault(field,
+                List.of());
+        return names.stream().anyMatch(name -> object.path(name).equals(object.get(field)));
     }
 }

@@ -3,7 +3,6 @@ package kraftaudit.audit.cli.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import kraftaudit.audit.print.OldNames;
 import kraftaudit.audit.print.Style;
 
 /**
@@ -32,7 +31,6 @@ public record Formats(List<String> columns, Map<String, Class<?>> documents, Lis
                 + "are only added at the end. Text that begins with = + - @, tab or CR gets a leading ', numbers never; "
                 + "--csv-raw turns that off.");
             paragraphs.add("Its columns: " + String.join(", ", columns()));
-            OldNames.column(columns()).ifPresent(it -> paragraphs.add("Deprecated: " + it.old() + " repeats " + it.name() + "."));
         }
         paragraphs.add("JSON: numbers beyond 2^53 are strings, unknown values are null; `kraft-audit schema " + command
             + "` prints its JSON Schema.");

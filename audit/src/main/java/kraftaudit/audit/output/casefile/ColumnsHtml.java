@@ -20,7 +20,7 @@ final class ColumnsHtml {
             + "does not apply. Several values in one cell are separated by semicolons. Text that a spreadsheet would take for a "
             + "formula begins with an added apostrophe. If the files were a redacted copy, the last column is redaction_notice.");
         int contents = page.mark();
-        for (Columns.Table table : Columns.all()) {
+        for (Columns.Section table : Columns.all()) {
             if (written.contains(table.files().get(0))) {
                 page.section(table.files().get(0), English.and(table.files()));
                 CaseFiles.ALL.stream().filter(file -> table.files().contains(file.name()))

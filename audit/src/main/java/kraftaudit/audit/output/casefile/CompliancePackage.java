@@ -154,9 +154,9 @@ public final class CompliancePackage {
         outputs.put("controls.csv", check.controlsCsv(form));
         outputs.put("quorum-history.csv", check.historyCsv(form));
         QuorumDocument quorum = QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList(), AskedFor.ALL);
-        outputs.put("quorum.csv", QuorumDocument.csv(quorum.rows(), form));
+        outputs.put("quorum.csv", QuorumDocument.TABLE.csv(form, quorum.rows().stream()));
         if (!quorum.otherBranches().isEmpty()) {
-            outputs.put("quorum-branches.csv", QuorumDocument.csv(quorum.otherBranches(), form));
+            outputs.put("quorum-branches.csv", QuorumDocument.TABLE.csv(form, quorum.otherBranches().stream()));
         }
         outputs.put("voter-changes.csv", ChangesDocument.of(clusters.stream().map(ClusterCase::table).toList()).csv(form));
         outputs.put("access-changes.csv", AccessChangesCsv.render(clusters, form));

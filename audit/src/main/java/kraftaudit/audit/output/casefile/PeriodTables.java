@@ -5,39 +5,27 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.period.Period;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Rows;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.table.GenerationPeriod;
 import kraftaudit.audit.views.access.AccessRow;
 import kraftaudit.audit.views.access.ClusterAccess;
-import kraftaudit.audit.views.audit.Words;
-import kraftaudit.audit.views.changes.ChangeRow;
 import kraftaudit.audit.views.changes.StateAt;
 import kraftaudit.audit.views.changes.StateRow;
 import kraftaudit.audit.views.changes.Tables;
 import kraftaudit.audit.views.logs.ChosenLogs;
 import kraftaudit.audit.views.logs.LogsDocument;
 import kraftaudit.audit.views.voters.VotersCsv;
-import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.access.AccessQuery;
 import kraftaudit.replay.access.Authorizer;
-import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.copy.Steps;
-import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.state.ClusterState;
 
 /**
@@ -47,11 +35,6 @@ import kraftaudit.replay.state.ClusterState;
  * @param authorizer settings that take precedence over those in the capture
  */
 public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, Authorizer authorizer, boolean csvRaw) {
-    public static final List<String> COVERAGE = List.of("cluster_id", "covered", "from", "until", "from_offset", "until_offset",
-        "coverage", "unproven_records", "net_changes", "note", "voters", "metadata_versions", "cluster_id_record_due",
-        "recorded_cluster_id");
-    public static final List<String> GAPS = List.of("cluster_id", "from", "until", "from_offset", "until_offset", "kind", "name",
-        "action", "attribute", "before", "after");
 
     public PeriodTables {
         accounts = List.copyOf(accounts);
@@ -82,57 +65,12 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
     }
 
     public String coverage() {
-        Cells cells = new Cells(form(), COVERAGE);
-        for (PeriodAccount account : accounts) {
-            for (Stretch stretch : account.stretches()) {
-                cells.text(Words.clusterId(account.analysis().cluster()))
-                    .text(Boolean.toString(stretch.extent() == Stretch.Extent.COVERED));
-                bounds(cells, stretch).text(stretch.extent().name())
-                    .number(stretch.isHeld() ? OptionalLong.of(stretch.unproven()) : OptionalLong.empty())
-                    .number(stretch.net().stream().mapToLong(List::size).findFirst()).text(PeriodWords.note(stretch));
-                (stretch.isHeld() ? inForce(cells, account, stretch) : cells.empty(4)).end();
-            }
-        }
-        return cells.toString();
-    }
-
-    /** What the rules about voters and KIP-1262 looked at in a stretch. Their outcomes are for all of the log. */
-    private Cells inForce(Cells cells, PeriodAccount account, Stretch stretch) {
-        Branch main = account.analysis().cluster().main().orElseThrow();
-        long from = stretch.fromOffset().orElseThrow();
-        long to = stretch.untilOffset().orElseThrow();
-        List<Integer> levels = values(main.state().features().get(LogState.METADATA_VERSION), from, to);
-        ClusterIdRequirement requirement = ClusterIdRequirement.of(account.analysis().profile(), account.analysis().cluster());
-        return cells.text(main.spans().stream().filter(span -> span.to() >= Math.max(1, from) && span.from() <= to)
-                .filter(span -> span.status().orElse(Status.PROVEN) == Status.PROVEN).flatMap(span -> span.voters().stream())
-                .map(Words::ids).distinct().collect(Collectors.joining(";")))
-            .text(levels.stream().map(String::valueOf).collect(Collectors.joining(";")))
-            .text(levels.stream().max(Integer::compare).flatMap(requirement::isRequiredAt).map(String::valueOf))
-            .text(String.join(";", values(main.state().clusterId(), from, to)));
-    }
-
-    private static <T> List<T> values(Steps<T> steps, long from, long to) {
-        return Stream.concat(Stream.of(steps.at(from)),
-                steps.steps().stream().filter(step -> step.offset() > from && step.offset() < to))
-            .flatMap(step -> step.value().stream()).distinct().toList();
-    }
-
-    private static Cells bounds(Cells cells, Stretch stretch) {
-        return cells.time(stretch.from()).time(stretch.until()).number(stretch.fromOffset()).number(stretch.untilOffset());
+        return CoverageCsv.coverage(accounts, form());
     }
 
     /** The net difference across each gap. */
     public void gaps(Consumer<String> out) {
-        Cells cells = new Cells(form(), GAPS);
-        for (PeriodAccount account : accounts) {
-            CaptureHistory cluster = account.analysis().cluster();
-            for (Stretch gap : account.stretches()) {
-                gap.net().orElse(List.of()).stream().flatMap(change -> ChangeRow.of(cluster, new LoggedChange(change, cluster)))
-                    .forEach(row -> bounds(cells.text(row.clusterId()), gap).text(row.kind()).text(row.name()).text(row.action())
-                        .text(row.attribute()).text(row.before()).text(row.after()).end());
-                out.accept(cells.take());
-            }
-        }
+        CoverageCsv.gaps(accounts, form(), out);
     }
 
     /** The starts, ends and errors in the text logs; only those of the period if it is given as times. */
@@ -150,7 +88,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
 
     /** The state at the last moment of the period that the copies cover. */
     public void state(Consumer<String> out) throws IOException {
-        Rows rows = Rows.csv(out, form(), StateRow.HEADER);
+        Rows<StateRow> rows = Rows.csv(out, form(), StateRow.TABLE);
         for (PeriodAccount account : accounts) {
             CaptureHistory cluster = account.analysis().cluster();
             try (StateAt fold = new StateAt(capture, cluster)) {
@@ -174,7 +112,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
     }
 
     public void access(Consumer<String> out) throws IOException {
-        Rows rows = Rows.csv(out, form(), AccessRow.HEADER);
+        Rows<AccessRow> rows = Rows.csv(out, form(), AccessRow.TABLE);
         for (PeriodAccount account : acrossGenerations().accounts) {
             ClusterAccess.during(account.analysis(), AccessQuery.ALL, authorizer, account.period()).write(rows);
         }

@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import kraftaudit.audit.facts.Witnessed;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Quote;
+import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.print.Table;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileState;
@@ -24,13 +24,21 @@ import kraftaudit.reader.capture.FileState;
 public final class Evidence {
     public static final String TABLE = "evidence.csv";
     public static final String CHECKSUMS = "evidence.sha256";
-    public static final List<String> HEADER = List.of("name", "kind", "read", "length", "sha256", "hashed_from");
+    public static final Table<Entry> COLUMNS = Table.<Entry>empty()
+        .with("name", entry -> entry.file().name(), "The path of the file, below the folder that was audited.")
+        .with("kind", Entry::kind, "The type of file, such as SEGMENT.")
+        .with("read", Entry::reading, "How much of it the audit reads, such as WHOLE or NOTHING. After a crash, BATCH_HEADERS "
+            + "includes the checksums of the last batches.")
+        .with("length", entry -> entry.file().length(), "Its size in bytes.")
+        .with("sha256", entry -> entry.file().sha256(), "Its SHA-256 hash.")
+        .with("hashed_from", entry -> entry.file().sha256().map(any -> entry.file().hashedFrom()),
+            "The first byte that the hash covers. Only the end of a partition's newest segment is hashed.");
     /** The {@code kind} of a file in a partition folder. */
     static final String PARTITION_FILE = "PARTITION_FILE";
 
     private final List<Entry> entries = new ArrayList<>();
 
-    private record Entry(EvidenceFile file, String kind, Reading reading, Path path) {
+    public record Entry(EvidenceFile file, String kind, Reading reading, Path path) {
     }
 
     /** @param witnessed the files of a capture that was read with hashes */
@@ -48,14 +56,9 @@ public final class Evidence {
 
     /** Writes {@link #TABLE}, in parts. */
     public void table(CsvForm form, Consumer<String> out) {
-        Cells cells = new Cells(form, HEADER);
-        for (Entry entry : entries) {
-            EvidenceFile file = entry.file();
-            cells.text(file.name()).text(entry.kind()).text(entry.reading().name()).number(file.length()).text(file.sha256())
-                .number(file.sha256().isPresent() ? OptionalLong.of(file.hashedFrom()) : OptionalLong.empty()).end();
-            out.accept(cells.take());
-        }
-        out.accept(cells.take());
+        Rows<Entry> rows = Rows.csv(out, form, COLUMNS);
+        rows.addAll(entries.stream());
+        rows.flush();
     }
 
     /**

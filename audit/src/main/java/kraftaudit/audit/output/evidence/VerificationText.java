@@ -3,24 +3,22 @@ package kraftaudit.audit.output.evidence;
 import java.util.List;
 import java.util.Locale;
 import kraftaudit.audit.output.evidence.Difference.Part;
-import kraftaudit.audit.print.Cells;
+import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
+import kraftaudit.audit.print.Table;
 
 /** The result of {@code verify} as text and as CSV. */
 public final class VerificationText {
-    public static final List<String> HEADER = List.of("part", "change", "name", "detail");
+    public static final Table<Difference> TABLE = Table.of(Difference.class);
 
     private VerificationText() {
     }
 
     /** A row for each difference. */
     public static String csv(Verification result, boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
-        result.differences().forEach(difference -> cells.text(difference.part().name()).text(difference.change().name())
-            .text(difference.name()).text(difference.detail()).end());
-        return cells.toString();
+        return TABLE.csv(CsvForm.of(raw), result.differences().stream());
     }
 
     public static String text(Verification result, Style style) {

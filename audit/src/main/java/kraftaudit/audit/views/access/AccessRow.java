@@ -3,10 +3,9 @@ package kraftaudit.audit.views.access;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
-import kraftaudit.audit.print.Cells;
+import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Product;
-import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.access.AccessRequest;
@@ -22,13 +21,24 @@ import kraftaudit.replay.access.Ruling;
  * @param status commit status of the record that began it
  * @param acls   the ACLs that decide
  */
-public record AccessRow(int schemaVersion, String clusterId, String principal, String host, String resourceType, String resource,
-    Operation operation, Ruling.Decision decision, Optional<String> from, Optional<String> until, String because,
-    Resource.Match patternType, long fromHighWatermark, OptionalLong untilHighWatermark, Optional<Status> status,
-    Ruling.Reason reason, List<Ruling.Condition> conditions, List<DecidingAcl> acls) implements Rows.Row {
-    public static final List<String> HEADER = List.of("cluster_id", "principal", "host", "resource_type", "resource", "operation",
-        "decision", "from", "until", "because", "pattern_type", "from_high_watermark", "until_high_watermark", "status", "reason",
-        "conditions", "acl_ids");
+public record AccessRow(
+    int schemaVersion, String clusterId, String principal, String host, String resourceType, String resource,
+    Operation operation,
+    @Means("ALLOWED, DENIED, or UNDECIDED if it depends on something that the copies do not show.") Ruling.Decision decision,
+    Optional<String> from,
+    @Means("When it ended; empty if it still holds at the end of the log.") Optional<String> until,
+    @Means("What decides it, in words.") String because,
+    Resource.Match patternType,
+    @Means("The high watermark at which it began.") long fromHighWatermark,
+    @Means("The high watermark at which it ended.") OptionalLong untilHighWatermark,
+    Optional<Status> status,
+    @Means("What decides it, as a code such as SUPER_USER.") Ruling.Reason reason,
+    @Means("What else the answer depends on. The command `explain conditions` describes each code.")
+    List<Ruling.Condition> conditions,
+    List<DecidingAcl> acls) {
+    public static final Table<AccessRow> TABLE = Table.of(AccessRow.class).without("acls")
+        .with("acl_ids", row -> row.acls().stream().map(DecidingAcl::id).toList(),
+            "The ids of the access rules that decide it.");
 
     /** @param offset of its record; null if only a checkpoint shows it */
     public record DecidingAcl(String id, OptionalLong offset) {
@@ -44,14 +54,5 @@ public record AccessRow(int schemaVersion, String clusterId, String principal, S
             span.until().stream().mapToLong(AccessSpan.Point::highWatermark).findFirst(), span.status(), ruling.reason(),
             ruling.conditions(), ruling.acls().stream().map(acl -> new DecidingAcl(acl.id().toString(),
                 acl.created().checkpoint() ? OptionalLong.empty() : OptionalLong.of(acl.created().offset()))).toList());
-    }
-
-    @Override
-    public void write(Cells cells) {
-        cells.text(clusterId).text(principal).text(host).text(resourceType).text(resource).text(operation.name())
-            .text(decision.name()).text(from).text(until).text(because).text(patternType.name()).number(fromHighWatermark)
-            .number(untilHighWatermark).text(status.map(Enum::name)).text(reason.name())
-            .text(conditions.stream().map(Enum::name).collect(Collectors.joining(";")))
-            .text(acls.stream().map(DecidingAcl::id).collect(Collectors.joining(";"))).end();
     }
 }

@@ -71,7 +71,7 @@ public record ClusterAccess(Analysis analysis, AccessQuery query, Authorizer aut
         return spans;
     }
 
-    public void write(Rows rows) {
+    public void write(Rows<AccessRow> rows) {
         String clusterId = Words.clusterId(analysis.cluster());
         table.each(span -> rows.addAll(Stream.of(AccessRow.of(clusterId, span))));
     }

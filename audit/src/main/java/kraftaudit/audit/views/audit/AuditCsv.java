@@ -4,89 +4,92 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.AuditReport;
-import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Finding;
-import kraftaudit.audit.rules.Outcome;
 import kraftaudit.audit.rules.Rule;
 import kraftaudit.audit.rules.RuleOutcome;
 import kraftaudit.reader.event.Place;
 
 /** {@code audit} as CSV: a row for each finding, and a row for each rule without findings. */
 public final class AuditCsv {
-    public static final List<String> HEADER = List.of("cluster_id", "rule_id", "title", "severity", "outcome", "examined", "copy",
-        "offset", "epoch", "timestamp", "file", "position", "length", "subject", "expected", "found", "message");
-
-    static final List<String> FINDINGS = Stream.concat(HEADER.stream(), Stream.of("locator")).toList();
+    private static final Table<Where> WHERE = Table.<Where>empty()
+        .with("copy", Where::copy, "The copy that shows the finding.")
+        .with("offset", Where::offset)
+        .with("epoch", Where::epoch)
+        .with("timestamp", where -> Times.iso(where.timestamp()))
+        .with("file", where -> where.place().map(Place::file), "The file that shows the finding.")
+        .with("position", where -> where.place().map(Place::position), "The first byte of the place in that file.")
+        .with("length", where -> where.place().map(Place::length), "How many bytes the place has.");
+    public static final Table<Row> TABLE = Table.<Row>empty()
+        .with("cluster_id", Row::clusterId)
+        .with("rule_id", row -> row.rule().map(Rule::id), "The rule. The command `explain` describes it.")
+        .with("title", row -> row.rule().map(Rule::title), "What should be true.")
+        .with("severity", row -> row.finding().map(Finding::severity).or(() -> row.rule().map(Rule::severity)),
+            "VIOLATION if safety is at stake, IRREGULAR if something needs attention, or NOTE.")
+        .with("outcome", row -> row.outcome().map(known -> known.outcome().word()).orElse("not audited"),
+            "held, broken, not applicable or undecided.")
+        .with("examined", row -> row.outcome().map(known -> Words.examined(known.outcome())),
+            "How many things the rule checked.")
+        .withOptional(WHERE, row -> row.finding().map(Finding::where))
+        .with("subject", row -> row.finding().map(Finding::subject), "What was judged.")
+        .with("expected", row -> row.finding().map(Finding::expected), "What the rule expects.")
+        .with("found", row -> row.finding().map(Finding::found), "What is there.")
+        .with("message", Row::message, "The finding as a sentence, or why the rule is undecided or does not apply.");
+    public static final Table<Row> FINDINGS = TABLE
+        .with("locator", row -> row.finding().map(Words::locator),
+            "Only in findings.csv: the place, as `kraft-audit dump` accepts it.");
 
     private AuditCsv() {
     }
 
+    /** @param outcome empty for a capture that could not be audited */
+    public record Row(String clusterId, Optional<RuleOutcome> outcome, Optional<Finding> finding, String message) {
+        static Row of(String clusterId, RuleOutcome outcome, Optional<Finding> finding) {
+            return new Row(clusterId, Optional.of(outcome), finding,
+                finding.map(outcome.rule()::message).or(() -> Words.why(outcome.outcome())).orElse(""));
+        }
+
+        Optional<Rule> rule() {
+            return outcome.map(RuleOutcome::rule);
+        }
+    }
+
     /** The table. If the capture holds several clusters, findings about the whole capture have no cluster id. */
     public static String render(AuditReport report, boolean raw) {
-        return render(report, raw, Optional.empty());
-    }
-
-    /** As {@link #render(AuditReport, boolean)}, with the name of the capture in the last column. */
-    static String render(AuditReport report, boolean raw, Optional<String> capture) {
-        Cells cells = new Cells(form(report, raw, capture), HEADER, capture);
-        for (ClusterReport cluster : report.clusters()) {
-            cluster.outcomes().forEach(outcome -> rows(cells, cluster.clusterId(), outcome));
-        }
-        report.shared().forEach(outcome -> rows(cells, report.sharedClusterId(), outcome));
-        return cells.toString();
-    }
-
-    /** The tables of several captures are joined, so they all need the same columns. */
-    private static CsvForm form(AuditReport report, boolean raw, Optional<String> capture) {
-        return capture.isEmpty() ? CsvForm.of(raw, report.capture()) : new CsvForm(raw, false);
+        return TABLE.csv(CsvForm.of(raw, report.capture()), outcomeRows(report));
     }
 
     /** Only the findings, root cause first. A last column holds their locators. */
     public static String findings(AuditReport report, boolean raw) {
-        return findings(report, raw, Optional.empty());
+        return FINDINGS.csv(CsvForm.of(raw, report.capture()), findingRows(report));
     }
 
-    static String findings(AuditReport report, boolean raw, Optional<String> capture) {
-        Cells cells = new Cells(form(report, raw, capture), FINDINGS, capture);
-        for (ClusterReport cluster : report.clusters()) {
-            findings(cells, cluster.clusterId(), cluster.outcomes(), cluster.findings());
-        }
-        findings(cells, report.sharedClusterId(), report.shared(), report.sharedFindings());
-        return cells.toString();
+    /** A table with the name of its capture. The tables of several captures are joined, so they all need the same columns. */
+    static String ofCapture(Table<Row> table, String capture, boolean raw, Stream<Row> rows) {
+        return table.with("capture", row -> capture).csv(CsvForm.of(raw), rows);
     }
 
-    private static void findings(Cells cells, String clusterId, List<RuleOutcome> outcomes, List<Finding> findings) {
-        for (Finding finding : findings) {
-            RuleOutcome outcome = outcomes.stream().filter(o -> o.rule().id().equals(finding.ruleId())).findFirst().orElseThrow();
-            finding(cells, clusterId, outcome, finding).text(Words.locator(finding)).end();
-        }
+    static Stream<Row> outcomeRows(AuditReport report) {
+        return Stream.concat(report.clusters().stream().flatMap(cluster -> rows(cluster.clusterId(), cluster.outcomes())),
+            rows(report.sharedClusterId(), report.shared()));
     }
 
-    private static void rows(Cells cells, String clusterId, RuleOutcome outcome) {
-        Rule rule = outcome.rule();
-        Outcome what = outcome.outcome();
-        if (outcome.findings().isEmpty()) {
-            head(cells, clusterId, rule, rule.severity().name(), what).empty(10).text(Words.why(what)).end();
-        }
-        outcome.findings().forEach(finding -> finding(cells, clusterId, outcome, finding).end());
+    static Stream<Row> findingRows(AuditReport report) {
+        return Stream.concat(
+            report.clusters().stream().flatMap(cluster -> rows(cluster.clusterId(), cluster.outcomes(), cluster.findings())),
+            rows(report.sharedClusterId(), report.shared(), report.sharedFindings()));
     }
 
-    private static Cells finding(Cells cells, String clusterId, RuleOutcome outcome, Finding finding) {
-        Where where = finding.where();
-        head(cells, clusterId, outcome.rule(), finding.severity().name(), outcome.outcome()).text(where.copy())
-            .number(where.offset())
-            .number(where.epoch()).text(Times.iso(where.timestamp())).text(where.place().map(Place::file));
-        where.place().ifPresentOrElse(place -> cells.number(place.position()).number(place.length()), () -> cells.empty(2));
-        return cells.text(finding.subject()).text(finding.expected()).text(finding.found())
-            .text(outcome.rule().message(finding));
+    private static Stream<Row> rows(String clusterId, List<RuleOutcome> outcomes) {
+        return outcomes.stream().flatMap(outcome -> Table.orNone(outcome.findings()).map(one -> Row.of(clusterId, outcome, one)));
     }
 
-    private static Cells head(Cells cells, String clusterId, Rule rule, String severity, Outcome what) {
-        return cells.text(clusterId).text(rule.id()).text(rule.title()).text(severity).text(what.word())
-            .number(Words.examined(what));
+    private static Stream<Row> rows(String clusterId, List<RuleOutcome> outcomes, List<Finding> findings) {
+        return findings.stream().map(finding -> Row.of(clusterId,
+            outcomes.stream().filter(o -> o.rule().id().equals(finding.ruleId())).findFirst().orElseThrow(),
+                    Optional.of(finding)));
     }
 }

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Finding;
@@ -62,16 +62,17 @@ public record CaptureSummary(String capture, String problem, int exitCode, List<
         Answers answers = Answers.of(report);
         return new CaptureSummary(capture, "", exitCode,
             IntStream.range(0, report.clusters().size()).mapToObj(index -> cluster(report, answers, index)).toList(),
-            report.findings().stream().map(Documents::finding).toList(), AuditCsv.render(report, csvRaw, Optional.of(capture)),
-            AuditCsv.findings(report, csvRaw, Optional.of(capture)));
+            report.findings().stream().map(Documents::finding).toList(),
+            AuditCsv.ofCapture(AuditCsv.TABLE, capture, csvRaw, AuditCsv.outcomeRows(report)),
+            AuditCsv.ofCapture(AuditCsv.FINDINGS, capture, csvRaw, AuditCsv.findingRows(report)));
     }
 
     /** The summary of a capture that could not be audited. */
     public static CaptureSummary failed(String capture, String problem, int exitCode, boolean csvRaw) {
-        Cells row = new Cells(csvRaw, AuditCsv.HEADER, Optional.of(capture));
-        row.empty(4).text("not audited").empty(11).text(problem).end();
-        return new CaptureSummary(capture, problem, exitCode, List.of(), List.of(), row.toString(),
-            new Cells(csvRaw, AuditCsv.FINDINGS, Optional.of(capture)).toString());
+        AuditCsv.Row row = new AuditCsv.Row("", Optional.empty(), Optional.empty(), problem);
+        return new CaptureSummary(capture, problem, exitCode, List.of(), List.of(),
+            AuditCsv.ofCapture(AuditCsv.TABLE, capture, csvRaw, Stream.of(row)),
+            AuditCsv.ofCapture(AuditCsv.FINDINGS, capture, csvRaw, Stream.empty()));
     }
 
     private static Cluster cluster(AuditReport report, Answers all, int index) {

@@ -6,18 +6,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import kraftaudit.audit.Urgency;
-import kraftaudit.audit.print.Cells;
+import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Style;
+import kraftaudit.audit.print.Table;
+import kraftaudit.audit.print.Table.Within;
+import kraftaudit.audit.views.audit.CaptureSummary.Cluster;
 
 /** Reports over many captures: a summary with a row for each cluster, and one CSV with the outcomes or findings of all. */
 public final class CapturesReport {
-    static final List<String> HEADER = List.of("capture", "cluster_id", "verdict", "violations", "irregular", "notes",
-        "undecided", "copies", "end_offset", "proven_end", "last_voters", "problem", "committed_voters", "recover_from",
-        "folders", "headline", "urgency", "diagnoses");
+    private static final Table<Cluster> CLUSTER = Table.of(Cluster.class).without("cluster_id").without("verdict")
+        .without("diagnoses").without("plan").with("urgency", Cluster::urgency).with("diagnoses", one -> one.diagnoses().size());
+    public static final Table<Within<CaptureSummary, Optional<Cluster>>> TABLE =
+        Table.<Within<CaptureSummary, Optional<Cluster>>>empty()
+            .with("capture", line -> line.parent().capture())
+            .with("cluster_id", line -> line.row().map(Cluster::clusterId))
+            .with("verdict", line -> line.row().map(Cluster::verdict).orElse("not audited"))
+            .withOptional(CLUSTER, Within::row)
+            .withAfter("last_voters", "problem", line -> line.parent().problem());
 
     private CapturesReport() {
     }
@@ -27,7 +35,7 @@ public final class CapturesReport {
     }
 
     /** @param problem why it could not be audited, null if it was */
-    public record CaptureDocument(String capture, Optional<String> problem, int exitCode, List<CaptureSummary.Cluster> clusters,
+    public record CaptureDocument(String capture, Optional<String> problem, int exitCode, List<Cluster> clusters,
                                   List<Documents.FindingDocument> findings) {
     }
 
@@ -39,7 +47,7 @@ public final class CapturesReport {
         int failed = 0;
         for (CaptureSummary capture : captures) {
             failed += capture.problem().isEmpty() ? 0 : 1;
-            for (CaptureSummary.Cluster cluster : capture.clusters()) {
+            for (Cluster cluster : capture.clusters()) {
                 clusters++;
                 counts.merge(cluster.verdict(), 1, Integer::sum);
             }
@@ -62,7 +70,7 @@ public final class CapturesReport {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("capture", "worst", "voters", "recover from", "what matters most"));
         for (CaptureSummary capture : captures) {
-            for (CaptureSummary.Cluster cluster : capture.clusters()) {
+            for (Cluster cluster : capture.clusters()) {
                 // If a capture holds several clusters, the folder of the first copy tells them apart.
                 String name = capture.capture() + (capture.clusters().size() > 1 ? "/" + cluster.folders().split(" ")[0] : "");
                 rows.add(List.of(name, cluster.verdict().equals("NOTHING BROKEN") ? "-" : cluster.verdict(),
@@ -85,22 +93,8 @@ public final class CapturesReport {
 
     /** The summary as CSV: a row for each cluster, or one for the capture if it has none. */
     public static String csv(List<CaptureSummary> captures, boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
-        for (CaptureSummary capture : captures) {
-            for (CaptureSummary.Cluster cluster : capture.clusters()) {
-                cells.text(capture.capture()).text(cluster.clusterId()).text(cluster.verdict()).number(cluster.violations())
-                    .number(cluster.irregular())
-                    .number(cluster.notes()).number(cluster.undecided()).number(cluster.copies()).number(cluster.endOffset())
-                    .number(cluster.provenEnd())
-                    .text(cluster.lastVoters()).empty(1).text(cluster.committedVoters()).text(cluster.recoverFrom())
-                    .text(cluster.folders()).text(cluster.headline()).text(cluster.urgency().map(Urgency::name))
-                    .number(cluster.diagnoses().size()).end();
-            }
-            if (capture.clusters().isEmpty()) {
-                cells.text(capture.capture()).empty(1).text("not audited").empty(8).text(capture.problem()).empty(6).end();
-            }
-        }
-        return cells.toString();
+        return TABLE.csv(CsvForm.of(raw),
+            captures.stream().flatMap(capture -> Within.each(capture, Table.orNone(capture.clusters()).toList())));
     }
 
     /** All outcomes in one table, whose last column names the capture. */

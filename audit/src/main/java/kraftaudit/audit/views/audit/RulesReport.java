@@ -3,9 +3,10 @@ package kraftaudit.audit.views.audit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.print.Cells;
+import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.Rule;
 import kraftaudit.audit.rules.catalogue.Rules;
@@ -13,7 +14,12 @@ import kraftaudit.audit.verdict.diagnosis.RulePage;
 
 /** The list of rules, and the page of each rule. */
 public final class RulesReport {
-    public static final List<String> HEADER = List.of("rule_id", "title", "severity", "needs", "explained_by");
+    public static final Table<Rule> TABLE = Table.<Rule>empty()
+        .with("rule_id", Rule::id)
+        .with("title", Rule::title)
+        .with("severity", Rule::severity)
+        .with("needs", rule -> rule.needs().stream().map(need -> need.thing()).toList())
+        .with("explained_by", Rule::explainedBy);
 
     private RulesReport() {
     }
@@ -35,13 +41,7 @@ public final class RulesReport {
 
     /** The list as CSV. */
     public static String csv(boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
-        for (Rule rule : Rules.ALL) {
-            cells.text(rule.id()).text(rule.title()).text(rule.severity().name())
-                .text(String.join(";", rule.needs().stream().map(need -> need.thing()).toList()))
-                .text(String.join(";", rule.explainedBy())).end();
-        }
-        return cells.toString();
+        return TABLE.csv(CsvForm.of(raw), Rules.ALL.stream());
     }
 
     /** The page of a rule in Markdown, with its severity and needs below the title; empty if the build has no page. */

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.print.Json;
-import kraftaudit.audit.print.OldNames;
 import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.AuditReport;
@@ -230,7 +229,6 @@ public final class Sarif {
         text(properties, "clusterId", clusterId);
         text(properties, "severity", finding.severity().name());
         text(properties, "copy", where.copy());
-        OldNames.field(Sarif.class).ifPresent(renamed -> text(properties, renamed.old(), where.copy()));
         where.offset().ifPresent(offset -> properties.put("offset", offset));
         where.epoch().ifPresent(epoch -> properties.put("epoch", epoch));
         Times.iso(where.timestamp()).ifPresent(time -> properties.put("timestamp", time));

@@ -2,10 +2,12 @@ package kraftaudit.audit.views.audit;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import kraftaudit.audit.print.Cells;
+import java.util.stream.IntStream;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Escape;
+import kraftaudit.audit.print.Table;
+import kraftaudit.audit.print.Table.Within;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.start.OffsetTable;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
@@ -14,10 +16,20 @@ import kraftaudit.audit.verdict.diagnosis.Triage;
 
 /** The diagnoses and the plan as JSON entries and as CSV. */
 public final class TriageTables {
-    private static final List<String> DIAGNOSES = List.of("cluster_id", "rank", "urgency", "summary", "cause", "rules", "nodes",
-        "partitions", "evidence", "time", "cause_kind", "cause_nodes");
-    /** The header of the plan as CSV. */
-    public static final List<String> PLAN_COLUMNS = List.of("cluster_id", "step", "action", "nodes", "text", "commands");
+    public static final Table<PlanStep> PLAN = Table.<PlanStep>empty()
+        .with("cluster_id", PlanStep::clusterId)
+        .with("step", PlanStep::number, "The number of the step.")
+        .with("action", PlanStep::action, "The kind of step, such as KEEP_DOWN or START.")
+        .with("nodes", PlanStep::nodes, "The nodes on which to do it.")
+        .with("text", PlanStep::text, "What to do.")
+        .with("commands", PlanStep::commands, "The commands to run. COPIES stands for the folder or archive that was audited.");
+    private static final Table<Within<String, OffsetTable.Row>> OFFSETS = Table.<OffsetTable.Row>empty()
+        .with("partition", OffsetTable.Row::partition)
+        .with("fate", OffsetTable.Row::fate)
+        .with("broker", row -> row.broker() < 0 ? "" : row.broker())
+        .with("first_offset", OffsetTable.Row::from)
+        .with("last_offset", row -> row.to() == Long.MAX_VALUE ? "" : row.to() - 1)
+        .inCluster();
 
     /** Excel holds 32,767 characters. This leaves room for the last entry of a list that is cut. */
     private static final int LONGEST_LIST = 32_700;
@@ -35,37 +47,39 @@ public final class TriageTables {
             one.causeNodes())).toList();
     }
 
-    /** @param raw whether text that looks like a formula stays as it is */
-    public static String diagnosesCsv(Triage triage, boolean raw) {
-        return diagnosesCsv(triage, new CsvForm(raw, false));
+    /** @param raw whether long lists stay whole */
+    public static Table<Within<Integer, Diagnosis>> diagnoses(boolean raw) {
+        return Table.<Within<Integer, Diagnosis>>empty()
+            .with("cluster_id", ranked -> ranked.row().clusterId())
+            .with("rank", Within::parent, "1 is the most urgent.")
+            .with(Table.<Diagnosis>empty()
+                .with("urgency", Diagnosis::urgency, "ACT_NOW, LOST, DOWN, AT_RISK, OVER or UNCERTAIN.")
+                .with("summary", Diagnosis::summary, "What is wrong.")
+                .with("cause", Diagnosis::cause, "Why, and how the audit knows.")
+                .with("rules", Diagnosis::rules, "The broken rules, the root cause first.")
+                .with("nodes", Diagnosis::nodes)
+                .with("partitions", one -> cell(one.partitions(), raw),
+                    "The partitions concerned. A list that a spreadsheet cannot hold is cut; report.json has all of it.")
+                .with("evidence", one -> cell(one.evidence(), raw), "The places in the copies that show it.")
+                .with("time", one -> Times.iso(one.time()), "When it began.")
+                .with("cause_kind", Diagnosis::causeKind,
+                    "The kind of its cause, such as KILLED or DISK_FULL; NOT_SHOWN if the files do not show one.")
+                .with("cause_nodes", Diagnosis::causeNodes, "The nodes at which the cause lies."), Within::row);
     }
 
     public static String diagnosesCsv(Triage triage, CsvForm form) {
-        Cells cells = new Cells(form, DIAGNOSES);
-        int rank = 0;
-        for (DiagnosisEntry one : entries(triage)) {
-            cells.text(one.clusterId()).number(++rank).text(one.urgency().name()).text(one.summary()).text(one.cause())
-                .text(list(one.rules())).text(list(one.nodes())).text(cell(one.partitions(), form.isRaw()))
-                .text(cell(one.evidence(), form.isRaw()))
-                .text(one.time()).text(one.causeKind()).text(list(one.causeNodes())).end();
-        }
-        return cells.toString();
+        return diagnoses(form.isRaw()).csv(form,
+            IntStream.range(0, triage.diagnoses().size()).mapToObj(i -> new Within<>(i + 1, triage.diagnoses().get(i))));
     }
 
     public static String planCsv(Triage triage, CsvForm form) {
-        Cells cells = new Cells(form, PLAN_COLUMNS);
-        triage.plan().forEach(step -> cells.text(step.clusterId()).number(step.number()).text(step.action())
-            .text(list(step.nodes())).text(step.text()).text(list(step.commands())).end());
-        return cells.toString();
+        return PLAN.csv(form, triage.plan().stream());
     }
 
     /** @param rows by cluster id */
     public static String offsetsCsv(Map<String, List<OffsetTable.Row>> rows) {
-        Cells cells = new Cells(false, List.of("cluster_id", "partition", "fate", "broker", "first_offset", "last_offset"));
-        rows.forEach((clusterId, ofCluster) -> ofCluster.forEach(row -> cells.text(clusterId).text(row.partition())
-            .text(row.fate().name()).text(row.broker() < 0 ? "" : Integer.toString(row.broker())).number(row.from())
-            .text(row.to() == Long.MAX_VALUE ? "" : Long.toString(row.to() - 1)).end()));
-        return cells.toString();
+        return OFFSETS.csv(CsvForm.of(false),
+            rows.entrySet().stream().flatMap(cluster -> Within.each(cluster.getKey(), cluster.getValue())));
     }
 
     private static String cell(List<String> values, boolean raw) {
@@ -73,13 +87,9 @@ public final class TriageTables {
         for (int i = 0; i < values.size() && !raw; i++) {
             length += Escape.text(values.get(i)).length() + 1;
             if (length > LONGEST_LIST) {
-                return list(values.subList(0, i)) + ";and " + (values.size() - i) + " more in the JSON of the audit";
+                return String.join(";", values.subList(0, i)) + ";and " + (values.size() - i) + " more in the JSON of the audit";
             }
         }
-        return list(values);
-    }
-
-    private static String list(List<?> values) {
-        return values.stream().map(String::valueOf).collect(Collectors.joining(";"));
+        return String.join(";", values);
     }
 }

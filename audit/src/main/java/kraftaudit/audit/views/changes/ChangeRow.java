@@ -6,9 +6,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.LoggedChange;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.Product;
-import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -29,11 +28,8 @@ import kraftaudit.replay.state.Value;
  */
 public record ChangeRow(int schemaVersion, String clusterId, Optional<String> timestamp, OptionalLong offset, OptionalInt epoch,
                         Status status, String kind, String name, String action, String attribute, Optional<String> before,
-                        Optional<String> after, List<String> copies) implements Rows.Row {
-    /** The columns of the CSV. */
-    public static final List<String> HEADER =
-        List.of("cluster_id", "timestamp", "offset", "epoch", "status", "kind", "name", "action", "attribute",
-        "before", "after", "copies");
+                        Optional<String> after, List<String> copies) {
+    public static final Table<ChangeRow> TABLE = Table.of(ChangeRow.class);
 
     /** A row for each attribute. */
     public static Stream<ChangeRow> of(CaptureHistory cluster, LoggedChange logged) {
@@ -65,11 +61,5 @@ public record ChangeRow(int schemaVersion, String clusterId, Optional<String> ti
 
     private static Optional<String> shown(Value value) {
         return value == Value.NONE ? Optional.empty() : Optional.of(value.toString());
-    }
-
-    @Override
-    public void write(Cells cells) {
-        cells.text(clusterId).text(timestamp).number(offset).number(epoch).text(status.name()).text(kind).text(name).text(action)
-            .text(attribute).text(before).text(after).text(String.join(";", copies)).end();
     }
 }

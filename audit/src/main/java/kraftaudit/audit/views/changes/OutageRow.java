@@ -1,11 +1,9 @@
 package kraftaudit.audit.views.changes;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.Product;
-import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Origin;
@@ -19,12 +17,8 @@ import kraftaudit.replay.state.Origin;
  * @param began        what began it; empty if that was before the period
  */
 public record OutageRow(int schemaVersion, String clusterId, String partition, Outage.Problem problem, Optional<String> from,
-    long fromOffset, Optional<String> until, OptionalLong untilOffset, OptionalLong milliseconds, String began, String ended)
-                        implements Rows.Row {
-    /** The columns of the CSV. */
-    public static final List<String> HEADER =
-        List.of("cluster_id", "partition", "problem", "from", "from_offset", "until", "until_offset",
-        "milliseconds", "began", "ended");
+    long fromOffset, Optional<String> until, OptionalLong untilOffset, OptionalLong milliseconds, String began, String ended) {
+    public static final Table<OutageRow> TABLE = Table.of(OutageRow.class);
 
     /** The row of an outage. */
     public static OutageRow of(CaptureHistory cluster, Outage outage) {
@@ -33,11 +27,5 @@ public record OutageRow(int schemaVersion, String clusterId, String partition, O
             outage.to().flatMap(to -> Times.iso(to.timestamp())),
             outage.to().map(Origin::offset).map(OptionalLong::of).orElse(OptionalLong.empty()), outage.milliseconds(),
             outage.begun(), outage.ended());
-    }
-
-    @Override
-    public void write(Cells cells) {
-        cells.text(clusterId).text(partition).text(problem.name()).text(from).number(fromOffset).text(until).number(untilOffset)
-            .number(milliseconds).text(began).text(ended).end();
     }
 }

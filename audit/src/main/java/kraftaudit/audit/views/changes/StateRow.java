@@ -1,14 +1,13 @@
 package kraftaudit.audit.views.changes;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.print.Cells;
+import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Product;
-import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -22,11 +21,12 @@ import kraftaudit.replay.state.Value;
  * @param offset of the record that set the value; null if no copy holds that record and only a checkpoint has the value
  * @param status commit status of that record
  */
-public record StateRow(int schemaVersion, String clusterId, String kind, String name, String attribute, String value,
-                       OptionalLong offset, OptionalInt epoch, Optional<String> timestamp, Status status) implements Rows.Row {
-    /** The columns of the CSV. */
-    public static final List<String> HEADER =
-        List.of("cluster_id", "kind", "name", "attribute", "value", "offset", "epoch", "timestamp", "status");
+public record StateRow(
+    int schemaVersion, String clusterId, String kind, String name, String attribute,
+    @Means("The value at the end of the period.") String value,
+    @Means("The record that set the value; empty if only a checkpoint shows it.") OptionalLong offset,
+    OptionalInt epoch, Optional<String> timestamp, Status status) {
+    public static final Table<StateRow> TABLE = Table.of(StateRow.class);
 
     /** A row for each attribute. A value that the capture does not show is {@code unknown} and UNPROVEN. */
     public static Stream<StateRow> of(CaptureHistory cluster, Entity entity) {
@@ -40,11 +40,5 @@ public record StateRow(int schemaVersion, String clusterId, String kind, String 
                 exact ? Times.iso(origin.timestamp()) : Optional.empty(), exact ? cluster.status(origin.offset(), origin.epoch())
                 : entity.value(i).isGiven() ? Status.PROVEN : Status.UNPROVEN);
         });
-    }
-
-    @Override
-    public void write(Cells cells) {
-        cells.text(clusterId).text(kind).text(name).text(attribute).text(value).number(offset).number(epoch).text(timestamp)
-            .text(status.name()).end();
     }
 }

@@ -21,7 +21,7 @@ public final class Tables {
     /** @param periods one for each cluster */
     public static void changes(CaptureInput capture, List<Period> periods, boolean csvRaw, Consumer<String> out)
         throws IOException {
-        Rows rows = Rows.csv(out, CsvForm.of(csvRaw, capture.capture()), ChangeRow.HEADER);
+        Rows<ChangeRow> rows = Rows.csv(out, CsvForm.of(csvRaw, capture.capture()), ChangeRow.TABLE);
         Iterator<Period> period = periods.iterator();
         for (CaptureHistory cluster : capture.clusters()) {
             new ClusterChanges(capture, cluster, Wanted.ALL, period.next())

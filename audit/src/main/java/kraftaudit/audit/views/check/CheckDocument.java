@@ -3,21 +3,35 @@ package kraftaudit.audit.views.check;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Product;
+import kraftaudit.audit.print.Table;
+import kraftaudit.audit.print.Table.Within;
 import kraftaudit.audit.print.Times;
-import kraftaudit.audit.views.voters.QuorumDocument;
 
 /** The compliance check in JSON. Both CSV tables are written from it. */
 public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clusters) {
-    public static final List<String> CONTROLS = List.of("cluster_id", "control", "title", "result", "from", "until",
-        "covered_percent", "details", "evidence", "verdict");
-    public static final List<String> HISTORY = List.of("cluster_id", "from", "until", "high_watermark_from", "high_watermark_to",
-        "committed_voters", "change", "outcome", "metadata_version", "cluster_id_check", "evidence");
+    public static final Table<Within<Cluster, ControlRow>> CONTROLS = Table.<Within<Cluster, ControlRow>>empty()
+        .with("cluster_id", line -> line.parent().clusterId())
+        .with("control", line -> line.row().control(), "The id of the control, such as one-history.")
+        .with("title", line -> line.row().title(), "What must be true for the control to pass.")
+        .with("result", line -> line.row().result(),
+            "PASS, FAIL, INCOMPLETE if the copies are not enough to decide, or NOT_APPLICABLE.")
+        .with("from", line -> line.parent().from(), "The beginning of the period.")
+        .with("until", line -> line.parent().until(), "The end of the period.")
+        .with("covered_percent", line -> line.parent().coveredPercent(),
+            "How much of the period the copied metadata log covers, rounded down. Empty if its times are unknown.")
+        .with("details", line -> line.row().details(), "The reason for the result.")
+        .with("evidence", line -> line.row().evidence(), "The records, files or log lines that show the result.")
+        .with("verdict", line -> line.parent().verdict(), "The verdict on the whole cluster, repeated in each row: FAIL if a "
+            + "control fails, otherwise INCOMPLETE if one is incomplete, otherwise PASS.");
+    public static final Table<Within<Cluster, HistoryRow>> HISTORY = Table.<Within<Cluster, HistoryRow>>empty()
+        .with("cluster_id", line -> line.parent().clusterId())
+        .with(Table.of(HistoryRow.class).without("stall"), Within::row)
+        .withOptional(Table.of(HistoryRow.Stalled.class), line -> line.row().stall());
 
     /** @param capture null without {@code --each} */
     public record Cluster(String clusterId, Optional<String> capture, Result verdict, String summary, Optional<String> from,
@@ -53,43 +67,16 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
     }
 
     public String controlsCsv(CsvForm form) {
-        Cells cells = table(form, CONTROLS, List.of());
-        for (Cluster cluster : clusters) {
-            for (ControlRow row : cluster.controls()) {
-                cells.text(cluster.clusterId()).text(row.control()).text(row.title()).text(row.result().name())
-                    .text(cluster.from()).text(cluster.until()).text(cluster.coveredPercent().map(String::valueOf))
-                    .text(row.details()).text(row.evidence()).text(cluster.verdict().name());
-                cluster.capture().ifPresent(cells::text);
-                cells.end();
-            }
-        }
-        return cells.toString();
+        return csv(form, CONTROLS, "verdict", Cluster::controls);
     }
 
     public String historyCsv(CsvForm form) {
-        Cells cells = table(form, HISTORY, List.of("generation", "event", "effective_from", "effective_until", "written",
-            "stalled_from", "stalled_until", "stall_waited_for", "stall_ongoing"));
-        for (Cluster cluster : clusters) {
-            for (HistoryRow row : cluster.history()) {
-                cells.text(cluster.clusterId()).text(row.from()).text(row.until()).number(row.highWatermarkFrom())
-                    .number(row.highWatermarkTo()).text(row.committedVoters().map(QuorumDocument::joined)).text(row.change())
-                    .text(row.outcome().name()).text(row.metadataVersion()).text(row.clusterIdCheck().map(Enum::name))
-                    .text(row.evidence());
-                cluster.capture().ifPresent(cells::text);
-                cells.number(row.generation()).text(row.event()).text(row.effectiveFrom()).text(row.effectiveUntil())
-                    .text(row.written());
-                Optional<HistoryRow.Stalled> stall = row.stall();
-                cells.text(stall.flatMap(HistoryRow.Stalled::from)).text(stall.flatMap(HistoryRow.Stalled::until))
-                    .text(stall.map(known -> QuorumDocument.joined(known.waitedFor())))
-                    .text(stall.map(known -> Boolean.toString(known.ongoing()))).end();
-            }
-        }
-        return cells.toString();
+        return csv(form, HISTORY, "evidence", Cluster::history);
     }
 
-    private Cells table(CsvForm form, List<String> columns, List<String> afterCapture) {
+    private <R> String csv(CsvForm form, Table<Within<Cluster, R>> table, String beforeCapture, Function<Cluster, List<R>> rows) {
         boolean named = clusters.stream().anyMatch(cluster -> cluster.capture().isPresent());
-        List<String> capture = named ? List.of("capture") : List.of();
-        return new Cells(form, Stream.of(columns, capture, afterCapture).flatMap(List::stream).toList()).quotingLists();
+        return (named ? table.withAfter(beforeCapture, "capture", line -> line.parent().capture()) : table).quotingLists()
+            .csv(form, clusters.stream().flatMap(cluster -> Within.each(cluster, rows.apply(cluster))));
     }
 }

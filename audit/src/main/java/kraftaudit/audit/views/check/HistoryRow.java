@@ -9,6 +9,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.voters.EffectWords;
 import kraftaudit.audit.facts.voters.Standing;
+import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.compliance.ClusterVerdict;
 import kraftaudit.audit.verdict.table.QuorumLine;
@@ -25,23 +26,40 @@ import kraftaudit.replay.quorum.watermark.Watermarks;
  * A row of {@code quorum-history.csv}: a range of high watermarks, the interval in which its voters took effect, a gap, or a
  * change that took effect in no such range. What does not apply is empty.
  */
-public record HistoryRow(Optional<String> from, Optional<String> until, OptionalLong highWatermarkFrom,
-    OptionalLong highWatermarkTo, Optional<List<Integer>> committedVoters, String change, Outcome outcome,
-    Optional<String> metadataVersion, Optional<Result> clusterIdCheck, String evidence, int generation,
-    Optional<String> event, Optional<String> effectiveFrom, Optional<String> effectiveUntil, Optional<String> written,
+public record HistoryRow(
+    @Means("From when the row holds. New voters hold from the time by which their change had taken effect. For a change that "
+        + "did not take effect, this is when it was attempted.") Optional<String> from,
+    @Means("When the row ended. Empty for a change that did not take effect.") Optional<String> until,
+    OptionalLong highWatermarkFrom, OptionalLong highWatermarkTo,
+    @Means("The node ids of the voters. Empty if the copies do not show that they were committed.")
+    Optional<List<Integer>> committedVoters,
+    @Means("What changed at the beginning of the row, or which change was attempted.") String change,
+    @Means("COMMITTED; LOST if the change was written and then discarded; ABORTED if Kafka gave up before writing it; "
+        + "UNDECIDED; SPLIT if there are two histories; NOT_EXAMINED if the copies lack this part of the log; CHANGING for "
+        + "the interval in which new voters took effect, so that either set can have been the committed one. A change that "
+        + "was committed only after the period is UNDECIDED.") Outcome outcome,
+    @Means("The metadata.version in force, such as 4.4-IV2.") Optional<String> metadataVersion,
+    @Means("The result of the KIP-1262 check: PASS, FAIL, INCOMPLETE or NOT_APPLICABLE.") Optional<Result> clusterIdCheck,
+    @Means("The record, checkpoint or log line that shows the row, and its proof.") String evidence,
+    int generation,
+    @Means("RESTORED, WIPED, SPLIT or NEW SETUP, if the row is a break in the history. A restore or a wipe has the outcome "
+        + "LOST.") Optional<String> event,
+    Optional<String> effectiveFrom, Optional<String> effectiveUntil,
+    @Means("When the voter change of the row was written or attempted.") Optional<String> written,
     Optional<Stalled> stall) {
 
     /** What became of the voters or the change in a row. A restore or a wipe is LOST, and {@code event} says which. */
     public enum Outcome { COMMITTED, LOST, ABORTED, UNDECIDED, SPLIT, NOT_EXAMINED, CHANGING }
 
-    /**
-     * How long the voter change of a row kept the quorum from committing.
-     *
-     * @param until     it lasted at least until then
-     * @param waitedFor empty if the evidence does not name the controllers
-     * @param ongoing   whether it had not ended when the files were copied
-     */
-    public record Stalled(Optional<String> from, Optional<String> until, List<Integer> waitedFor, boolean ongoing) {
+    /** How long the voter change of a row kept the quorum from committing. */
+    public record Stalled(
+        @Means(column = "stalled_from", value = "If that change stalled, when the quorum stopped committing.")
+        Optional<String> from,
+        @Means(column = "stalled_until", value = "The stall lasted at least until then.") Optional<String> until,
+        @Means(column = "stall_waited_for", value = "The node ids of the controllers that it waited for, if the files name "
+            + "them.") List<Integer> waitedFor,
+        @Means(column = "stall_ongoing", value = "Whether the change was still stalled at the end of the copies.")
+        boolean ongoing) {
     }
 
     /** One row, or two if the voters of the line were changing at first. */

@@ -1,12 +1,16 @@
 package kraftaudit.audit.views.compare;
 
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
+import java.util.stream.Stream;
 import kraftaudit.audit.facts.copies.Recovery;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.print.Table;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.RecordAt;
@@ -18,30 +22,58 @@ import kraftaudit.reader.event.RecordAt;
  * unrelated histories under one cluster id.
  */
 public final class CompareCsv {
-    public static final List<String> HEADER = List.of("cluster_id", "kind", "copy",
-        "other_copy", "relation", "offset_from", "offset_to",
-        "epoch", "other_epoch", "leader_id", "other_leader_id", "timestamp", "other_timestamp", "file", "position", "length",
-        "type", "count", "rank", "status", "lacks_proven", "lacks_unproven", "detail");
+    public static final Table<Row> TABLE = new Table<>(Stream.of(Cell.values()).map(cell ->
+        new Table.Column<Row>(cell.name().toLowerCase(Locale.ROOT), row -> row.cells.getOrDefault(cell, ""), "")).toList(),
+                false);
 
-    private final Cells cells;
+    private final List<Row> rows = new ArrayList<>();
 
-    private CompareCsv(CsvForm form) {
-        this.cells = new Cells(form, HEADER);
+    private CompareCsv() {
+    }
+
+    /** The columns. Each kind of row fills only a few. */
+    private enum Cell {
+        CLUSTER_ID, KIND, COPY, OTHER_COPY, RELATION, OFFSET_FROM, OFFSET_TO, EPOCH, OTHER_EPOCH, LEADER_ID, OTHER_LEADER_ID,
+        TIMESTAMP, OTHER_TIMESTAMP, FILE, POSITION, LENGTH, TYPE, COUNT, RANK, STATUS, LACKS_PROVEN, LACKS_UNPROVEN, DETAIL
+    }
+
+    public static final class Row {
+        private final Map<Cell, Object> cells = new EnumMap<>(Cell.class);
+
+        private Row set(Cell cell, Object value) {
+            cells.put(cell, value);
+            return this;
+        }
+
+        private Row ends(long offset, int lastEpoch) {
+            return set(Cell.OFFSET_TO, offset).set(Cell.EPOCH, lastEpoch < 0 ? "" : lastEpoch);
+        }
+
+        private Row place(Place place) {
+            return set(Cell.FILE, place.file()).set(Cell.POSITION, place.position()).set(Cell.LENGTH, place.length());
+        }
+
+        private void record(RecordAt at, String type, String detail) {
+            set(Cell.OFFSET_FROM, at.offset()).set(Cell.OFFSET_TO, at.offset() + 1).set(Cell.EPOCH, at.epoch())
+                .set(Cell.TIMESTAMP, Times.iso(at.timestamp())).place(at.place()).set(Cell.TYPE, type).set(Cell.DETAIL, detail);
+        }
     }
 
     public static String render(List<Comparison> clusters, List<Comparison.Unrelated> unrelated, CsvForm form) {
-        CompareCsv csv = new CompareCsv(form);
+        CompareCsv csv = new CompareCsv();
         clusters.forEach(csv::cluster);
-        unrelated.forEach(shared -> shared.histories()
-            .forEach(told -> csv.start(shared.clusterId(), "HISTORY", String.join(";", told.folders()), "", "")
-            .number(0).number(told.endOffset())
-            .number(told.lastEpoch() < 0 ? OptionalInt.empty() : OptionalInt.of(told.lastEpoch()))
-            .empty(14).text("voters " + String.join(";", told.voters().stream().map(String::valueOf).toList())).end()));
-        return csv.cells.toString();
+        unrelated.forEach(shared -> shared.histories().forEach(told ->
+            csv.add(shared.clusterId(), "HISTORY", String.join(";", told.folders()), "")
+                .set(Cell.OFFSET_FROM, 0).ends(told.endOffset(), told.lastEpoch())
+                .set(Cell.DETAIL, "voters " + String.join(";", told.voters().stream().map(String::valueOf).toList()))));
+        return TABLE.csv(form, csv.rows.stream());
     }
 
-    private Cells start(String clusterId, String kind, String copy, String other, String relation) {
-        return cells.text(clusterId).text(kind).text(copy).text(other).text(relation);
+    private Row add(String clusterId, String kind, String copy, String relation) {
+        Row row = new Row().set(Cell.CLUSTER_ID, clusterId).set(Cell.KIND, kind).set(Cell.COPY, copy).set(Cell.RELATION,
+                relation);
+        rows.add(row);
+        return row;
     }
 
     private void cluster(Comparison comparison) {
@@ -53,67 +85,47 @@ public final class CompareCsv {
         }
         comparison.pairs().forEach(pair -> pair(id, pair));
         comparison.branches().forEach(content -> branch(id, content));
-        comparison.clashes().forEach(clash -> {
-            clash(id, clash, clash.one());
-            clash(id, clash, clash.other());
-        });
-        comparison.claimed().forEach(twice -> twice.claims().forEach(claim -> start(id, "CLAIM", claim.copy(), "", "").empty(11)
-            .text("node " + twice.nodeId()).empty(2).text(claim.votes() ? "VOTER" : "").empty(2)
-            .text(claim.directoryId().map(Object::toString)).end()));
+        comparison.clashes().forEach(clash -> List.of(clash.one(), clash.other()).forEach(created ->
+            add(id, "CLASH", created.copy(), created.branch().main() ? "MAIN" : "BRANCH")
+                .record(created.at(), clash.name(), created.topicId())));
+        comparison.claimed().forEach(twice -> twice.claims().forEach(claim -> add(id, "CLAIM", claim.copy(), "")
+            .set(Cell.TYPE, "node " + twice.nodeId()).set(Cell.STATUS, claim.votes() ? "VOTER" : "")
+            .set(Cell.DETAIL, claim.directoryId())));
     }
 
     private void copy(String id, int rank, Recovery.Ranked copy, Recovery recovery) {
         boolean recommended = recovery.recommended().equals(Optional.of(copy.copy()));
-        start(id, "COPY", copy.copy(), "", copy.role().name()).empty(1).number(copy.endOffset())
-            .number(copy.lastEpoch() < 0 ? OptionalInt.empty() : OptionalInt.of(copy.lastEpoch())).empty(8)
-            .text(recommended ? "recommended" : recovery.equals().contains(copy.copy()) ? "as good" : copy.longerButOlder()
-            ? "longer but older" : "")
-            .empty(1).number(rank).empty(1).number(copy.lacksProven()).number(copy.lacksUnproven())
-            .text(copy.deadFrom().isPresent() ? "leaves the main branch at " + copy.deadFrom().getAsLong() : "").end();
+        add(id, "COPY", copy.copy(), copy.role().name()).ends(copy.endOffset(), copy.lastEpoch())
+            .set(Cell.TYPE, recommended ? "recommended" : recovery.equals().contains(copy.copy()) ? "as good"
+                : copy.longerButOlder() ? "longer but older" : "")
+            .set(Cell.RANK, rank).set(Cell.LACKS_PROVEN, copy.lacksProven()).set(Cell.LACKS_UNPROVEN, copy.lacksUnproven())
+            .set(Cell.DETAIL, copy.deadFrom().isPresent() ? "leaves the main branch at " + copy.deadFrom().getAsLong() : "");
     }
 
     private void pair(String id, PairOfCopies pair) {
-        Optional<PairOfCopies.Divergence> parted = pair.divergence();
-        start(id, "PAIR", pair.one(), pair.other(), pair.relation().name()).number(pair.commonFrom()).number(pair.commonEnd());
-        if (parted.isPresent()) {
-            PairOfCopies.Side one = parted.get().one();
-            PairOfCopies.Side other = parted.get().other();
-            cells.number(one.epoch()).number(other.epoch()).number(one.leader()).number(other.leader()).time(one.timestamp())
-                .time(other.timestamp());
-            place(one.place());
-        } else {
-            cells.empty(9);
-        }
         boolean prefix = pair.relation() == PairOfCopies.Relation.ONE_IS_PREFIX
             || pair.relation() == PairOfCopies.Relation.OTHER_IS_PREFIX;
-        cells.empty(1).number(prefix ? OptionalLong.of(pair.ahead()) : OptionalLong.empty()).empty(4)
-            .text(pair.unequal().map(u -> "different bytes in offsets " + u.from() + " to " + (u.to() - 1)).orElse("")).end();
-    }
-
-    private void place(Optional<Place> place) {
-        place.ifPresentOrElse(p -> cells.text(p.file()).number(p.position()).number(p.length()), () -> cells.empty(3));
+        Row row = add(id, "PAIR", pair.one(), pair.relation().name()).set(Cell.OTHER_COPY, pair.other())
+            .set(Cell.OFFSET_FROM, pair.commonFrom()).set(Cell.OFFSET_TO, pair.commonEnd()).set(Cell.COUNT, prefix ? pair.ahead()
+                    : "")
+            .set(Cell.DETAIL, pair.unequal().map(u -> "different bytes in offsets " + u.from() + " to " + (u.to() - 1)));
+        pair.divergence().ifPresent(parted -> {
+            PairOfCopies.Side one = parted.one();
+            PairOfCopies.Side other = parted.other();
+            row.set(Cell.EPOCH, one.epoch()).set(Cell.OTHER_EPOCH, other.epoch())
+                .set(Cell.LEADER_ID, one.leader()).set(Cell.OTHER_LEADER_ID, other.leader())
+                .set(Cell.TIMESTAMP, Times.iso(one.timestamp())).set(Cell.OTHER_TIMESTAMP, Times.iso(other.timestamp()));
+            one.place().ifPresent(row::place);
+        });
     }
 
     private void branch(String id, BranchContent content) {
         String copies = String.join(";", content.branch().copies().stream().sorted().toList());
         String relation = content.branch().main() ? "MAIN" : "BRANCH";
-        content.counts().forEach((type, count) -> start(id, "COUNT", copies, "", relation).number(content.from())
-            .number(content.to())
-            .number(content.lastEpoch() < 0 ? OptionalInt.empty() : OptionalInt.of(content.lastEpoch())).empty(8).text(type)
-            .number(count).empty(1)
-            .text(content.status().name()).empty(3).end());
+        content.counts().forEach((type, count) -> add(id, "COUNT", copies, relation).set(Cell.OFFSET_FROM, content.from())
+            .ends(content.to(), content.lastEpoch()).set(Cell.TYPE, type).set(Cell.COUNT, count)
+                    .set(Cell.STATUS, content.status()));
         content.notable().forEach(record ->
-            record(start(id, "RECORD", record.copy(), "", relation), record.at(), record.type(), record.payload()));
-    }
-
-    private void record(Cells row, RecordAt at, String type, String detail) {
-        row.number(at.offset()).number(at.offset() + 1).number(at.epoch()).empty(3).time(at.timestamp()).empty(1);
-        place(Optional.of(at.place()));
-        row.text(type).empty(5).text(detail).end();
-    }
-
-    private void clash(String id, TopicClash clash, TopicClash.Created created) {
-        record(start(id, "CLASH", created.copy(), "", created.branch().main() ? "MAIN" : "BRANCH"), created.at(), clash.name(),
-            created.topicId());
+            add(id, "RECORD", record.copy(), relation).record(record.at(), record.type(), record.payload()));
     }
 }

@@ -2,12 +2,11 @@ package kraftaudit.audit.views.describe;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.print.Table;
+import kraftaudit.audit.print.Table.Within;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.VoterSet;
 
 /**
@@ -15,48 +14,42 @@ import kraftaudit.replay.copy.VoterSet;
  * KIP-1204's sentinels are -1 and {@code false}; unknown values are empty cells.
  */
 public final class DescribeCsv {
-    public static final List<String> HEADER = List.of(
-        "cluster_id", "branch", "high_watermark", "status", "exposed_end", "durable_end", "leader_id", "leader_epoch",
-        "node_id", "directory_id", "endpoints", "role", "current_voter", "committed_voter", "has_acknowledged_leader",
-        "log_end_offset", "lag", "last_fetch_timestamp", "last_caught_up_timestamp", "committed_source", "note");
+    private static final Table<Description> ANSWER = Table.<Description>empty()
+        .with("branch", answer -> answer.branch().copies().stream().sorted().toList())
+        .with("high_watermark", Description::answered)
+        .with("status", Description::status)
+        .with("exposed_end", answer -> answer.bounds().exposedEnd())
+        .with("durable_end", answer -> answer.bounds().durableEnd())
+        .with("leader_id", answer -> answer.leader().map(leader -> leader.id()))
+        .with("leader_epoch", Description::leaderEpoch);
+    private static final Table<Within<Description, NodeState>> NODE = Table.<Within<Description, NodeState>>empty()
+        .with("node_id", node -> node.row().id())
+        .with("directory_id", node -> node.row().directoryId())
+        .with("endpoints", node -> node.row().endpoints())
+        .with("role", node -> node.row().role())
+        .with("current_voter", node -> node.row().role() == NodeState.Role.LEADER || node.row().role() == NodeState.Role.FOLLOWER)
+        .with("committed_voter", node -> committed(node.parent(), node.row()))
+        .with("has_acknowledged_leader", node -> node.row().sentinel() ? false : "")
+        .with("log_end_offset", node -> node.row().sentinel() ? -1 : node.row().logEndOffset())
+        .with("lag", node -> node.row().sentinel() ? "" : node.row().lag())
+        .with("last_fetch_timestamp", node -> node.row().sentinel() ? -1 : "")
+        .with("last_caught_up_timestamp", node -> node.row().sentinel() ? -1 : "");
+    public static final Table<Row> TABLE = Table.<Row>empty()
+        .with("cluster_id", row -> Words.clusterId(row.described().cluster()))
+        .with(ANSWER, Row::answer)
+        .withOptional(NODE, row -> row.node().map(node -> new Within<>(row.answer(), node)))
+        .with("committed_source", row -> DescribeDocuments.source(row.answer()))
+        .with("note", row -> row.node().map(NodeState::note).filter(note -> !note.isEmpty()).orElseGet(() -> why(row.answer())));
 
     private DescribeCsv() {
     }
 
+    public record Row(Described described, Description answer, Optional<NodeState> node) {
+    }
+
     public static String render(List<Described> clusters, CsvForm form) {
-        Cells cells = new Cells(form, HEADER);
-        for (Described described : clusters) {
-            for (Description answer : described.answers()) {
-                String clusterId = Words.clusterId(described.cluster());
-                if (answer.nodes().isEmpty()) {
-                    head(cells, clusterId, answer).empty(11).text(DescribeDocuments.source(answer)).text(why(answer)).end();
-                }
-                answer.nodes().forEach(node -> row(cells, clusterId, answer, node));
-            }
-        }
-        return cells.toString();
-    }
-
-    private static Cells head(Cells cells, String clusterId, Description answer) {
-        return cells.text(clusterId).text(String.join(";", answer.branch().copies().stream().sorted().toList()))
-            .number(answer.answered())
-            .text(answer.status().map(Enum::name)).number(answer.bounds().exposedEnd()).number(answer.bounds().durableEnd())
-            .number(answer.leader().map(l -> OptionalInt.of(l.id())).orElse(OptionalInt.empty()))
-            .number(answer.leaderEpoch());
-    }
-
-    private static void row(Cells cells, String clusterId, Description answer, NodeState node) {
-        boolean current = node.role() == NodeState.Role.LEADER || node.role() == NodeState.Role.FOLLOWER;
-        head(cells, clusterId, answer).number(node.id()).text(node.directoryId().map(DirectoryId::toString))
-            .text(String.join(";", node.endpoints().stream().map(Object::toString).toList())).text(node.role().name())
-            .text(Boolean.toString(current)).text(Boolean.toString(committed(answer, node)))
-            .text(node.sentinel() ? "false" : "");
-        if (node.sentinel()) {
-            cells.number(-1).empty(1).number(-1).number(-1);
-        } else {
-            cells.number(node.logEndOffset()).number(node.lag()).empty(2);
-        }
-        cells.text(DescribeDocuments.source(answer)).text(node.note().isEmpty() ? why(answer) : node.note()).end();
+        return TABLE.csv(form, clusters.stream().flatMap(described -> described.answers().stream()
+            .flatMap(answer -> Table.orNone(answer.nodes()).map(node -> new Row(described, answer, node)))));
     }
 
     private static boolean committed(Description answer, NodeState node) {

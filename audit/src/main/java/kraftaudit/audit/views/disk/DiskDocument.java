@@ -6,9 +6,10 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.audit.DiskUsage;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Product;
+import kraftaudit.audit.print.Table;
+import kraftaudit.audit.print.Table.Within;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.tools.KafkaTools;
 import kraftaudit.audit.verdict.diagnosis.DiagnosisEntry;
@@ -17,9 +18,15 @@ import kraftaudit.audit.views.audit.TriageTables;
 
 /** The JSON of {@code disk}, and its rows as CSV. */
 public record DiskDocument(int schemaVersion, List<DiagnosisEntry> diagnoses, List<PlanStep> plan, List<ClusterDisks> clusters) {
-    public static final List<String> HEADER = List.of("cluster_id", "broker", "log_directory", "topic", "kind", "bytes",
-        "deletable_bytes", "limit_bytes", "why", "deletable_at_least", "deletable_at_most", "blocked_bytes", "compactable_bytes",
-        "retention_ms", "folders", "start", "disk_bytes", "available_bytes");
+    public static final Table<Within<String, Within<DirectoryEntry, UsageEntry>>> TABLE =
+        Table.<Within<DirectoryEntry, UsageEntry>>empty()
+            .with("broker", line -> line.parent().broker())
+            .with("log_directory", line -> line.parent().logDirectory())
+            .with(Table.of(UsageEntry.class).without("obstacles"), Within::row)
+            .with("start", line -> line.parent().start())
+            .with("disk_bytes", line -> line.parent().fileSystem().map(DiskUsage.FileSystem::sizeBytes))
+            .with("available_bytes", line -> line.parent().fileSystem().map(DiskUsage.FileSystem::availableBytes))
+            .inCluster();
 
     /** The log directories of one cluster. */
     public record ClusterDisks(String clusterId, List<DirectoryEntry> logDirectories) {
@@ -67,22 +74,7 @@ public record DiskDocument(int schemaVersion, List<DiagnosisEntry> diagnoses, Li
     }
 
     public String csv(CsvForm form) {
-        Cells cells = new Cells(form, HEADER);
-        for (ClusterDisks cluster : clusters) {
-            for (DirectoryEntry directory : cluster.logDirectories()) {
-                directory.rows().forEach(row -> write(cells.text(cluster.clusterId()), directory, row));
-            }
-        }
-        return cells.toString();
-    }
-
-    private static void write(Cells cells, DirectoryEntry directory, UsageEntry row) {
-        cells.number(directory.broker()).text(directory.logDirectory()).text(row.topic()).text(row.kind().name())
-            .number(row.bytes()).number(row.deletableBytes()).number(row.limitBytes()).text(row.why().name())
-            .number(row.deletableAtLeast()).number(row.deletableAtMost()).number(row.blockedBytes())
-            .number(row.compactableBytes()).number(row.retentionMs()).number(row.folders()).text(directory.start());
-        directory.fileSystem().ifPresentOrElse(disk -> cells.number(disk.sizeBytes()).number(disk.availableBytes()),
-            () -> cells.empty(2));
-        cells.end();
+        return TABLE.csv(form, clusters.stream().flatMap(cluster -> cluster.logDirectories().stream()
+            .flatMap(directory -> Within.each(directory, directory.rows())).map(row -> new Within<>(cluster.clusterId(), row))));
     }
 }

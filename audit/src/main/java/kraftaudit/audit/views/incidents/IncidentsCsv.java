@@ -1,17 +1,20 @@
 package kraftaudit.audit.views.incidents;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.words.StallWords;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.print.Means;
+import kraftaudit.audit.print.Table;
+import kraftaudit.audit.print.Table.Within;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
@@ -21,71 +24,98 @@ import kraftaudit.replay.quorum.watermark.Stall;
 
 /** Incidents and routine as a table, worst first, and then the faults that left no record. */
 public final class IncidentsCsv {
-    public static final List<String> HEADER = List.of("cluster_id", "rank", "kind", "planned", "from", "until", "from_offset",
-        "until_offset", "status", "brokers", "partitions_offline", "partitions_below_min_isr", "unclean_leaders", "summary",
-        "last_leaders_returned", "ended_by", "causes", "began", "unrecorded_nodes");
+    public static final Table<Within<String, Row>> TABLE = Table.of(Row.class).inCluster();
 
     private IncidentsCsv() {
     }
 
-    public static String render(List<ChosenIncidents> clusters, CsvForm form) throws IOException {
-        Cells cells = new Cells(form, HEADER);
-        for (ChosenIncidents cluster : clusters) {
-            for (IncidentsDocument.IncidentEntry row : IncidentsDocument.entries(cluster)) {
-                cells.text(cluster.clusterId()).number(row.rank()).text(row.kind().name()).text(Boolean.toString(row.planned()))
-                    .text(row.from()).text(row.until()).number(row.fromOffset()).number(row.untilOffset())
-                    .text(row.status().name()).text(ids(row.brokers()))
-                    .number(row.partitionsOffline()).number(row.partitionsBelowMinIsr()).number(row.uncleanLeaders())
-                    .text(row.summary()).number(row.lastLeadersReturned()).text(row.endedBy())
-                    .text(row.causes().stream().map(cause -> cause.summary().replace(';', ',') + " (" + cause.file() + ":"
-                        + cause.line() + ")").collect(Collectors.joining(";"))).text(row.began()).empty(1).end();
-            }
-            addUnrecorded(cells, cluster);
-            addBreaks(cells, cluster);
-            addStalls(cells, cluster);
-        }
-        return cells.toString();
+    public record Row(
+        @Means("1 is the worst. Routine events follow, and then the faults that left no record.") int rank,
+        @Means("The type of incident, such as BELOW_MIN_ISR. An UNRECORDED fault is not in the metadata log, so its partitions "
+            + "are not counted, its offsets are those that the log had reached, and its status is UNPROVEN. RESTORE, WIPE, "
+            + "RESTORE_OR_WIPE, CLONE and LEFTOVER are breaks in the history. During a STALLED_VOTER_CHANGE, the quorum "
+            + "committed nothing.") String kind,
+        @Means("true for a routine event, such as a rolling restart.") boolean planned,
+        Optional<String> from,
+        @Means("When it ended; empty if it is ongoing when the log ends.") Optional<String> until,
+        long fromOffset,
+        @Means("The offset at which it ended.") OptionalLong untilOffset,
+        @Means("PROVEN if its records are final, otherwise UNPROVEN or LOST.") Status status,
+        @Means("The ids of the brokers concerned.") List<Integer> brokers,
+        @Means("How many partitions had no leader.") long partitionsOffline,
+        @Means("How many other partitions had too few replicas in sync for safe writes.") long partitionsBelowMinIsr,
+        @Means("How often a replica that was not in sync became leader, which can lose messages.") long uncleanLeaders,
+        @Means("What happened.") String summary,
+        @Means("How often a partition's last leader came back and led it again.") long lastLeadersReturned,
+        @Means("What ended it.") Optional<String> endedBy,
+        @Means("The causes that the text logs state, each with its file and line.") List<String> causes,
+        @Means("When its node went down or became unreachable, if the files show that. Otherwise the time of its first "
+            + "record.") Optional<String> began,
+        @Means("The ids of the brokers and controllers that an UNRECORDED fault or a break affected.")
+        List<Integer> unrecordedNodes) {
     }
 
-    /** A program that reads incidents finds in each column what it finds there for them. */
-    private static void addUnrecorded(Cells cells, ChosenIncidents cluster) throws IOException {
+    /**
+     * A fault that is no incident of the metadata log.
+     *
+     * @param until -1 if it has no end
+     */
+    private record Other(String kind, long from, long until, long fromOffset, OptionalLong untilOffset, boolean isProven,
+        List<Integer> brokers, String summary, List<Integer> nodes) {
+        /** A program that reads incidents finds in each column what it finds there for them. */
+        Row row(int rank) {
+            return new Row(rank, kind, false, Times.iso(from), Times.iso(until), fromOffset, untilOffset,
+                isProven ? Status.PROVEN : Status.UNPROVEN, brokers, 0, 0, 0, summary, 0, Optional.empty(), List.of(),
+                Times.iso(from), nodes);
+        }
+    }
+
+    public static String render(List<ChosenIncidents> clusters, CsvForm form) throws IOException {
+        List<Within<String, Row>> rows = new ArrayList<>();
+        for (ChosenIncidents cluster : clusters) {
+            IncidentsDocument.entries(cluster).forEach(entry -> rows.add(new Within<>(cluster.clusterId(), row(entry))));
+            int rank = cluster.incidents().size();
+            for (Other fault : others(cluster)) {
+                rows.add(new Within<>(cluster.clusterId(), fault.row(++rank)));
+            }
+        }
+        return TABLE.csv(form, rows.stream());
+    }
+
+    private static Row row(IncidentsDocument.IncidentEntry entry) {
+        List<String> causes = entry.causes().stream()
+            .map(cause -> cause.summary().replace(';', ',') + " (" + cause.file() + ":" + cause.line() + ")").toList();
+        return new Row(entry.rank(), entry.kind().name(), entry.planned(), entry.from(), entry.until(), entry.fromOffset(),
+            entry.untilOffset(), entry.status(), entry.brokers(), entry.partitionsOffline(), entry.partitionsBelowMinIsr(),
+            entry.uncleanLeaders(), entry.summary(), entry.lastLeadersReturned(), entry.endedBy(), causes, entry.began(),
+                    List.of());
+    }
+
+    private static List<Other> others(ChosenIncidents cluster) throws IOException {
+        List<Other> others = new ArrayList<>();
         Map<Long, Long> offsets = offsets(cluster);
-        int rank = cluster.incidents().size();
         for (Unrecorded fault : cluster.unrecorded()) {
             long end = fault.during().hasEnd() ? fault.during().last() : -1;
-            cells.text(cluster.clusterId()).number(++rank).text("UNRECORDED").text("false").time(fault.time()).time(end)
-                .number(offsets.get(fault.time())).number(end < 0 ? OptionalLong.empty() : OptionalLong.of(offsets.get(end)))
-                .text(Status.UNPROVEN.name()).text(ids(fault.nodes().stream().filter(cluster.brokers()::contains).toList()))
-                .number(0).number(0).number(0).text(fault.clause()).number(0).empty(2).time(fault.time())
-                .text(ids(fault.nodes())).end();
+            others.add(new Other("UNRECORDED", fault.time(), end, offsets.get(fault.time()),
+                end < 0 ? OptionalLong.empty() : OptionalLong.of(offsets.get(end)), false,
+                fault.nodes().stream().filter(cluster.brokers()::contains).toList(), fault.clause(), fault.nodes()));
         }
-    }
-
-    private static void addBreaks(Cells cells, ChosenIncidents cluster) {
-        int rank = cluster.incidents().size() + cluster.unrecorded().size();
         for (Break event : cluster.breaks().keySet()) {
             long offset = event.fork().map(Break.Fork::offset).orElse(0L);
             boolean isOver = event.during().hasEnd();
-            cells.text(cluster.clusterId()).number(++rank).text(event.cause().name()).text("false").time(event.time())
-                .time(isOver ? event.during().last() : -1).number(offset)
-                .number(isOver ? OptionalLong.of(offset) : OptionalLong.empty())
-                .text((event.isCertain() ? Status.PROVEN : Status.UNPROVEN).name()).empty(1).number(0).number(0).number(0)
-                .text(BreakWords.clause(event)).number(0).empty(2).time(event.time()).text(ids(event.nodes())).end();
+            others.add(new Other(event.cause().name(), event.time(), isOver ? event.during().last() : -1, offset,
+                isOver ? OptionalLong.of(offset) : OptionalLong.empty(), event.isCertain(), List.of(), BreakWords.clause(event),
+                event.nodes()));
         }
-    }
-
-    private static void addStalls(Cells cells, ChosenIncidents cluster) throws IOException {
-        int rank = cluster.incidents().size() + cluster.unrecorded().size() + cluster.breaks().size();
         for (Stall stall : cluster.stalls()) {
-            long began = stall.record().timestamp();
             Branch main = cluster.cluster().main().orElseThrow();
             OptionalLong untilOffset = stall.isOngoing() ? OptionalLong.empty()
                 : OptionalLong.of(new LogEnds(cluster.cluster(), main).at(stall.until() - 1));
-            cells.text(cluster.clusterId()).number(++rank).text(FaultFilter.Own.STALLED_VOTER_CHANGE.name()).text("false")
-                .time(began).time(stall.isOngoing() ? -1 : stall.until()).number(stall.record().offset()).number(untilOffset)
-                .text((stall.isFinal() ? Status.PROVEN : Status.UNPROVEN).name()).empty(1).number(0).number(0).number(0)
-                .text(StallWords.outage(stall)).number(0).empty(2).time(began).empty(1).end();
+            others.add(new Other(FaultFilter.Own.STALLED_VOTER_CHANGE.name(), stall.record().timestamp(),
+                stall.isOngoing() ? -1 : stall.until(), stall.record().offset(), untilOffset, stall.isFinal(), List.of(),
+                StallWords.outage(stall), List.of()));
         }
+        return others;
     }
 
     /** The offset that the log had reached at each time of the unrecorded faults; its end for a time that is unknown. */
@@ -102,9 +132,5 @@ public final class IncidentsCsv {
             offsets.put(time, reached);
         }
         return offsets;
-    }
-
-    private static String ids(List<Integer> nodes) {
-        return nodes.stream().map(String::valueOf).collect(Collectors.joining(";"));
     }
 }

@@ -8,9 +8,11 @@ import java.util.OptionalInt;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.trouble.LogTrouble;
 import kraftaudit.audit.facts.trouble.Stories;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Product;
+import kraftaudit.audit.print.Table;
+import kraftaudit.audit.print.Table.Within;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -23,8 +25,10 @@ import kraftaudit.replay.cluster.RootException;
 
 /** The JSON and the CSV of {@code logs}. */
 public record LogsDocument(int schemaVersion, List<TroubleEntry> trouble, List<NodeEntry> nodes, List<FileEntry> files) {
-    public static final List<String> COLUMNS = List.of("cluster_id", "node", "timestamp", "last_timestamp", "count", "level",
-        "kind", "summary", "file", "line", "zone", "ending", "cause", "exception", "release");
+    public static final Table<Within<NodeEntry, EventEntry>> TABLE = Table.<Within<NodeEntry, EventEntry>>empty()
+        .with("cluster_id", line -> line.parent().clusterId())
+        .with("node", line -> line.parent().node(), "The node that logged it.")
+        .with(Table.of(EventEntry.class), Within::row);
 
     /**
      * Something that an operator has to know.
@@ -55,9 +59,21 @@ public record LogsDocument(int schemaVersion, List<TroubleEntry> trouble, List<N
      * @param zone      the offset of the node's clock from UTC
      * @param cause     for an end: the id of its cause in the catalogue
      */
-    public record EventEntry(Optional<String> timestamp, Optional<String> lastTimestamp, long count, LogLevel level, String kind,
-        String summary, String file, long line, Optional<String> zone, Optional<Ending.Kind> ending, Optional<String> cause,
-        Optional<String> exception, Optional<String> release) {
+    public record EventEntry(
+        @Means("When it was first logged.") Optional<String> timestamp,
+        @Means("When it was last logged.") Optional<String> lastTimestamp,
+        @Means("How often it was logged.") long count,
+        @Means("The level of the line, such as INFO or ERROR.") LogLevel level,
+        @Means("PROCESS_START, PROCESS_END, UNRECOGNIZED, or the name of a known message such as DISK_FULL.") String kind,
+        @Means("What it says.") String summary,
+        @Means("The text log that has it.") String file,
+        @Means("The number of its first line in that file.") long line,
+        @Means("The time zone of the text log. If it is empty, the zone is unknown and the times are as written.")
+        Optional<String> zone,
+        @Means("For the end of a process, how it ended.") Optional<Ending.Kind> ending,
+        @Means("For the end of a process, the known message that caused it.") Optional<String> cause,
+        @Means("The Java exception that was logged.") Optional<String> exception,
+        @Means("The release of Kafka that started.") Optional<String> release) {
     }
 
     /** How much of a file was understood. */
@@ -107,15 +123,6 @@ public record LogsDocument(int schemaVersion, List<TroubleEntry> trouble, List<N
 
     /** The events as a table, node by node. */
     public String csv(CsvForm form) {
-        Cells cells = new Cells(form, COLUMNS);
-        for (NodeEntry node : nodes) {
-            for (EventEntry event : node.events()) {
-                cells.text(node.clusterId()).number(node.node()).text(event.timestamp()).text(event.lastTimestamp())
-                    .number(event.count()).text(event.level().name()).text(event.kind()).text(event.summary()).text(event.file())
-                    .number(event.line()).text(event.zone()).text(event.ending().map(Enum::name)).text(event.cause())
-                    .text(event.exception()).text(event.release()).end();
-            }
-        }
-        return cells.toString();
+        return TABLE.csv(form, nodes.stream().flatMap(node -> Within.each(node, node.events())));
     }
 }

@@ -14,9 +14,10 @@ import kraftaudit.audit.facts.replicas.Fate;
 import kraftaudit.audit.facts.replicas.Outlook;
 import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.replicas.Why;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Product;
+import kraftaudit.audit.print.Table;
+import kraftaudit.audit.print.Table.Within;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.start.LeaderAdvice;
 import kraftaudit.audit.rules.start.NextStart;
@@ -31,9 +32,7 @@ import kraftaudit.reader.node.PartitionFolder;
 /** The JSON of {@code partitions}, and its rows as CSV. */
 public record PartitionsDocument(int schemaVersion, List<DiagnosisEntry> diagnoses, List<PlanStep> plan,
                                  List<ClusterPartitions> clusters) {
-    public static final List<String> HEADER = List.of("cluster_id", "partition", "broker", "copy", "folder", "last_epoch",
-        "log_end", "high_watermark", "best", "at_next_start", "discard_from", "lost_at_least", "lost_at_most", "why", "exact",
-        "lost_from", "lost_until", "log_directory");
+    public static final Table<Within<String, ReplicaEntry>> TABLE = Table.of(ReplicaEntry.class).inCluster();
 
     /** @param offline the steps that give offline partitions a leader */
     public record ClusterPartitions(String clusterId, List<NodeEntry> nodes, List<ProblemEntry> problems,
@@ -99,12 +98,6 @@ public record PartitionsDocument(int schemaVersion, List<DiagnosisEntry> diagnos
     }
 
     public String csv(CsvForm form) {
-        Cells cells = new Cells(form, HEADER);
-        clusters.forEach(cluster -> cluster.replicas().forEach(row -> cells.text(cluster.clusterId()).text(row.partition())
-            .number(row.broker()).text(row.copy()).text(row.folder()).number(row.lastEpoch()).number(row.logEnd())
-            .number(row.highWatermark()).text(Boolean.toString(row.best())).text(row.atNextStart().name())
-            .number(row.discardFrom()).number(row.lostAtLeast()).number(row.lostAtMost()).text(row.why().name())
-            .text(Boolean.toString(row.exact())).text(row.lostFrom()).text(row.lostUntil()).text(row.logDirectory()).end()));
-        return cells.toString();
+        return TABLE.csv(form, clusters.stream().flatMap(cluster -> Within.each(cluster.clusterId(), cluster.replicas())));
     }
 }

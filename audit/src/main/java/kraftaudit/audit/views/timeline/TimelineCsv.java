@@ -1,49 +1,46 @@
 package kraftaudit.audit.views.timeline;
 
 import java.util.List;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.print.Table;
+import kraftaudit.audit.print.Table.Within;
+import kraftaudit.audit.print.Times;
 
 /**
  * {@code timeline} as CSV: a row for each item, lane by lane. Both offsets are log offsets, the second one exclusive. The row
  * that covers offset h - 1 is in force at high watermark h. A finding without a place in the log has no offsets.
  */
 public final class TimelineCsv {
-    public static final List<String> HEADER = List.of(
-        "cluster_id", "copy", "lane", "kind", "offset_from", "offset_to", "timestamp_from", "timestamp_to", "status", "label");
+    public static final Table<Within<String, Chosen>> TABLE = Table.<Chosen>empty()
+        .with("copy", row -> row.lane().copy().isEmpty() ? row.item().locator().copy() : row.lane().copy(),
+            "The copy that shows the item.")
+        .with("lane", row -> row.lane().name(), "The line of the timeline that it is on.")
+        .with("kind", row -> row.lane().kindOf(row.item()), "The type of item, such as EPOCH, VOTERS, or BREAK for a restore, "
+            + "a wipe or a split. The controllers' lanes have LEADER, CONTROLLER_STATE, VOTER_CHANGE and INCIDENT, and the "
+            + "cluster id check has CHECK_PASSED, CHECK_FAILED, CHECK_UNDECIDED and CHECK_NOT_APPLICABLE.")
+        .with("offset_from", row -> row.item().isPlaced() ? row.item().offsetFrom() : "", "Its first offset.")
+        .with("offset_to", row -> row.item().isPlaced() ? row.item().offsetTo() : "", "The offset after its last one.")
+        .with("timestamp_from", row -> Times.iso(row.item().timestampFrom()), "When it began.")
+        .with("timestamp_to", row -> Times.iso(row.item().timestampTo()), "When it ended.")
+        .with("status", row -> row.item().status(),
+            "PROVEN if its first record is final (a VOTER_CHANGE also has to be committed), otherwise UNPROVEN or LOST.")
+        .with("label", row -> row.item().label(), "The item in a few words.")
+        .inCluster();
 
     private TimelineCsv() {
     }
 
     public static String render(List<Timeline> timelines, CsvForm form) {
-        Cells cells = new Cells(form, HEADER);
-        for (Timeline timeline : timelines) {
-            for (Lane lane : timeline.lanes()) {
-                lane.items().forEach(item -> row(cells, timeline, lane, item));
-            }
-        }
-        return cells.toString();
+        return TABLE.csv(form, timelines.stream().flatMap(timeline -> timeline.lanes().stream()
+            .flatMap(lane -> lane.items().stream().map(item -> new Within<>(timeline.clusterId(), new Chosen(lane, item))))));
     }
 
     /** The same in a given form. */
     public static String render(Timeline timeline, List<Chosen> chosen, CsvForm form) {
-        Cells cells = new Cells(form, HEADER);
-        chosen.forEach(c -> row(cells, timeline, c.lane(), c.item()));
-        return cells.toString();
+        return TABLE.csv(form, Within.each(timeline.clusterId(), chosen));
     }
 
     /** An item and the lane it is on. */
     public record Chosen(Lane lane, Item item) {
-    }
-
-    private static void row(Cells cells, Timeline timeline, Lane lane, Item item) {
-        cells.text(timeline.clusterId()).text(lane.copy().isEmpty() ? item.locator().copy() : lane.copy())
-            .text(lane.name()).text(lane.kindOf(item));
-        if (item.isPlaced()) {
-            cells.number(item.offsetFrom()).number(item.offsetTo());
-        } else {
-            cells.empty(2);
-        }
-        cells.time(item.timestampFrom()).time(item.timestampTo()).text(item.status().map(Enum::name)).text(item.label()).end();
     }
 }

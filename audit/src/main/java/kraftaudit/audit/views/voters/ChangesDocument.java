@@ -9,9 +9,10 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.voters.EffectWords;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Product;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.CoverageSentences;
 import kraftaudit.audit.verdict.table.QuorumTable;
@@ -24,22 +25,33 @@ import kraftaudit.replay.quorum.timing.TookEffect;
  * @param coverage sentences about the period that the list covers, and about each gap in it
  */
 public record ChangesDocument(int schemaVersion, List<Row> changes, List<String> notes, List<String> coverage) {
-    public static final List<String> HEADER = List.of("cluster_id", "timestamp", "offset", "epoch", "change", "voter_id",
-        "directory_id", "voters_before", "voters_after", "outcome", "source", "evidence", "generation", "undone_at",
-        "stalled", "effective_from", "effective_until", "effective_basis", "effective_evidence");
+    public static final Table<Row> TABLE = Table.of(Row.class);
 
-    /**
-     * What is not known is null.
-     *
-     * @param effectiveFrom  a committed change took effect no earlier than this, and no later than {@code effectiveUntil}
-     * @param effectiveBasis what {@code effectiveUntil} rests on: LATER_RECORD, which is a proof, TEXT_LOGS, ACKNOWLEDGEMENTS
-     *                       or FETCH_TIMEOUT
-     */
-    public record Row(String clusterId, Optional<String> timestamp, OptionalLong offset, OptionalInt epoch,
-        Reconfiguration.Kind change, OptionalInt voterId, Optional<String> directoryId, Optional<List<Integer>> votersBefore,
-        Optional<List<Integer>> votersAfter, Reconfiguration.Outcome outcome, Reconfiguration.Source source, String evidence,
-        int generation, Optional<String> undoneAt, boolean stalled, Optional<String> effectiveFrom,
-        Optional<String> effectiveUntil, Optional<String> effectiveBasis, Optional<String> effectiveEvidence) {
+    /** What is not known is null. */
+    public record Row(
+        String clusterId,
+        @Means("When the change was written or aborted; empty if no source shows that.") Optional<String> timestamp,
+        @Means("The offset of its record; for a CHECKPOINT the last one that it can have; empty if nothing was written.")
+        OptionalLong offset,
+        OptionalInt epoch,
+        @Means("ADD, REMOVE, NEW_DISK, NEW_ADDRESS, NEW_VERSIONS (the supported kraft.version), STATIC_LIST, TO_DYNAMIC, or "
+            + "OTHER if several voters changed or the earlier ones are unknown.") Reconfiguration.Kind change,
+        @Means("The node id of the voter that changed, if it is exactly one.") OptionalInt voterId,
+        @Means("The id of that voter's disk.") Optional<String> directoryId,
+        @Means("The node ids of the voters before it; empty if they are unknown.") Optional<List<Integer>> votersBefore,
+        @Means("The voters that it asked for, whatever its outcome.") Optional<List<Integer>> votersAfter,
+        @Means("COMMITTED, LOST, ABORTED or UNDECIDED.") Reconfiguration.Outcome outcome,
+        @Means("METADATA_LOG, CHECKPOINT or TEXT_LOG. An outcome from a text log is not proven.")
+        Reconfiguration.Source source,
+        @Means("The record and its proof, or the files and lines, and what the outcome assumes.") String evidence,
+        int generation,
+        @Means("When a restore or a wipe undid the change.") Optional<String> undoneAt,
+        @Means("Whether the files show that it had to wait for a majority of the new voters. If the outcome is COMMITTED, that "
+            + "wait has ended.") boolean stalled,
+        Optional<String> effectiveFrom, Optional<String> effectiveUntil,
+        @Means("What `effective_until` rests on: LATER_RECORD, which is a proof, TEXT_LOGS, ACKNOWLEDGEMENTS in the followers' "
+            + "segments, or FETCH_TIMEOUT, which is only likely.") Optional<String> effectiveBasis,
+        @Means("The record, the lines or the timeout that show it.") Optional<String> effectiveEvidence) {
     }
 
     public static ChangesDocument of(List<QuorumTable> tables) {
@@ -72,15 +84,6 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
     }
 
     public String csv(CsvForm form) {
-        Cells cells = new Cells(form, HEADER);
-        for (Row row : changes) {
-            cells.text(row.clusterId()).text(row.timestamp()).number(row.offset()).number(row.epoch()).text(row.change().name())
-                .number(row.voterId()).text(row.directoryId()).text(row.votersBefore().map(QuorumDocument::joined))
-                .text(row.votersAfter().map(QuorumDocument::joined)).text(row.outcome().name()).text(row.source().name())
-                .text(row.evidence()).number(row.generation()).text(row.undoneAt())
-                .text(Boolean.toString(row.stalled())).text(row.effectiveFrom()).text(row.effectiveUntil())
-                .text(row.effectiveBasis()).text(row.effectiveEvidence()).end();
-        }
-        return cells.toString();
+        return TABLE.csv(form, changes.stream());
     }
 }

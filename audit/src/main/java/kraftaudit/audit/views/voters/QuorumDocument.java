@@ -4,15 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.voters.Standing;
-import kraftaudit.audit.print.Cells;
-import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Product;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.AskedFor;
 import kraftaudit.audit.verdict.table.ClusterIdNow;
@@ -34,18 +33,48 @@ import kraftaudit.replay.quorum.watermark.VoterAnswer;
 /** The central table in JSON. Its rows, of the main branch and of the others, are also those of the CSV. */
 public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange> lostChanges, List<Row> otherBranches,
     List<BreakEntry> breaks) {
-    public static final List<String> HEADER = List.of("cluster_id", "from", "until", "high_watermark_from", "high_watermark_to",
-        "committed_voters", "status", "proof", "metadata_version", "cluster_id_required", "cluster_id_record", "result",
-        "metadata_version_name", "cluster_id_check", "voters_source", "broken_rules", "note", "reached", "branch",
-        "appended_voters", "leader_acted_on", "outcome", "generation");
+    public static final Table<Row> TABLE = Table.of(Row.class);
 
     /** @param committedVoters null if they are unknown */
-    public record Row(String clusterId, Optional<String> from, Optional<String> until, OptionalLong highWatermarkFrom,
-        OptionalLong highWatermarkTo, Optional<List<Integer>> committedVoters, Optional<Status> status, List<ProofKind> proof,
-        Optional<Integer> metadataVersion, Optional<Boolean> clusterIdRequired, Optional<String> clusterIdRecord,
-        QuorumRow.Result result, Optional<String> metadataVersionName, Optional<ClusterIdCheck> clusterIdCheck,
-        Optional<VoterSource> votersSource, List<String> brokenRules, String note, Optional<Status> reached, List<String> branch,
-        Optional<List<Integer>> appendedVoters, Optional<List<Integer>> leaderActedOn, String outcome, int generation) {
+    public record Row(
+        String clusterId,
+        @Means("When the record that begins the row was written. For new voters, it is the time by which their change had "
+            + "taken effect; voter-changes.csv says when it was written.") Optional<String> from,
+        @Means("The earliest time at which the next row can have begun.") Optional<String> until,
+        OptionalLong highWatermarkFrom, OptionalLong highWatermarkTo,
+        @Means("The node ids of the voters; empty if they are unknown. The column outcome says whether they were committed.")
+        Optional<List<Integer>> committedVoters,
+        @Means("PROVEN if the records below these high watermarks, that of the voters too, are final; otherwise UNPROVEN. "
+            + "Empty if the voters are unknown, or known only from a setting. Lost records have no row.")
+        Optional<Status> status,
+        @Means("The kinds of proof that cover the whole row, the strongest first. The command `explain` describes each.")
+        List<ProofKind> proof,
+        @Means("The level of metadata.version that was in force.") Optional<Integer> metadataVersion,
+        @Means("Whether that level requires a cluster id record (KIP-1262); empty if that is unknown or not settled.")
+        Optional<Boolean> clusterIdRequired,
+        @Means("The cluster id that is recorded in the log; empty if there is none.") Optional<String> clusterIdRecord,
+        @Means("For the voters and the cluster id together: PASS, FAIL, UNDECIDED, or NOT_EXAMINED if no copy holds the "
+            + "records. A row also passes if the cluster id check does not apply, if the cluster is just being created, or "
+            + "if only its high watermarks are not proven, or a record that keeps the same nodes.") QuorumRow.Result result,
+        @Means("The name of the level, such as 4.4-IV2.") Optional<String> metadataVersionName,
+        @Means("MATCHES if the record equals every cluster.id, or RECORDED if there is none to compare with; MISSING, DIFFERS "
+            + "or PREMATURE if the check fails; NOT_REQUIRED if it does not apply; or UNKNOWN.")
+        Optional<ClusterIdCheck> clusterIdCheck,
+        @Means("Where the voters are known from: VOTERS_RECORD, CHECKPOINT, STATIC for a setting, or UNKNOWN.")
+        Optional<VoterSource> votersSource,
+        @Means("The rules about voters and the cluster id that are broken in this row.") List<String> brokenRules,
+        @Means("Why the row did not pass, and any condition on its answer.") String note,
+        @Means("PROVEN if a leader's high watermark got this far. UNPROVEN means \"these voters, if it was reached\", even if "
+            + "the records can no longer be lost.") Optional<Status> reached,
+        @Means("The copies that hold this branch of the log.") List<String> branch,
+        @Means("The voters that were written but not yet committed at the row's last high watermark, if they differ.")
+        Optional<List<Integer>> appendedVoters,
+        @Means("The older voters that elected the leader, if it had missed those of its own log.")
+        Optional<List<Integer>> leaderActedOn,
+        @Means("The outcome as the text reports show it: committed, undecided, changing, stalled, undone, SPLIT, FAILS, as "
+            + "formatted, by the settings, stated by the operator, or not examined. The command `explain` describes each.")
+        String outcome,
+        int generation) {
     }
 
     /** A change of the voters that was written and never committed. If no copy holds it, its epoch can be -1. */
@@ -119,25 +148,5 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
     private static LostChange lost(String clusterId, Transition change) {
         return new LostChange(clusterId, change.offset(), change.appended().epoch(), Times.iso(change.appended().timestamp()),
             VoterChangesText.what(change.change()), change.holders());
-    }
-
-    public static String csv(List<Row> rows, CsvForm form) {
-        Cells cells = new Cells(form, HEADER);
-        for (Row row : rows) {
-            cells.text(row.clusterId()).text(row.from()).text(row.until()).number(row.highWatermarkFrom())
-                .number(row.highWatermarkTo()).text(row.committedVoters().map(QuorumDocument::joined))
-                .text(row.status().map(Enum::name)).text(joined(row.proof())).text(row.metadataVersion().map(String::valueOf))
-                .text(row.clusterIdRequired().map(String::valueOf)).text(row.clusterIdRecord()).text(row.result().name())
-                .text(row.metadataVersionName()).text(row.clusterIdCheck().map(Enum::name))
-                .text(row.votersSource().map(Enum::name)).text(joined(row.brokenRules())).text(row.note())
-                .text(row.reached().map(Enum::name)).text(joined(row.branch()))
-                .text(row.appendedVoters().map(QuorumDocument::joined)).text(row.leaderActedOn().map(QuorumDocument::joined))
-                .text(row.outcome()).number(row.generation()).end();
-        }
-        return cells.toString();
-    }
-
-    public static String joined(List<?> values) {
-        return values.stream().map(String::valueOf).collect(Collectors.joining(";"));
     }
 }

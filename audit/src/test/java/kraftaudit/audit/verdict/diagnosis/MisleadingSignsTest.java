@@ -21,6 +21,7 @@ import kraftaudit.audit.Urgency;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.verdict.compliance.Retimed;
 import kraftaudit.audit.views.audit.TriageTables;
 import kraftaudit.replay.nodes.CauseKind;
@@ -227,11 +228,11 @@ class MisleadingSignsTest {
         Triage triage = new Triage(List.of(new Diagnosis(Urgency.OVER, "", "", List.of(), OptionalLong.empty(), List.of(),
             partitions, List.of(), List.of(), Optional.empty(), CauseKind.NOT_SHOWN.name(), List.of())), List.of(), List.of(),
             List.of(), Optional.empty());
-        String cell = new Ran(0, TriageTables.diagnosesCsv(triage, false), "").csv().get(0).get("partitions");
+        String cell = new Ran(0, TriageTables.diagnosesCsv(triage, CsvForm.of(false)), "").csv().get(0).get("partitions");
 
         assertTrue(cell.length() <= 32_767);
         assertHas(cell, ";and " + (5_001 - cell.split(";").length) + " more");
-        assertHas(TriageTables.diagnosesCsv(triage, true), String.join(";", partitions));
+        assertHas(TriageTables.diagnosesCsv(triage, CsvForm.of(true)), String.join(";", partitions));
     }
 
     @Test

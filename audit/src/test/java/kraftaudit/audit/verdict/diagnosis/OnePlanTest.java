@@ -26,6 +26,7 @@ import kraftaudit.audit.Simulated;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Json;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.AuditReport;
@@ -144,7 +145,7 @@ class OnePlanTest {
             assertStepsCanBeFollowed(json.path("plan"));
             assertEquals(summaries(triage.diagnoses()), json.path("diagnoses").findValuesAsText("summary"), truth::toString);
             assertInOrder(triage.diagnoses(), report);
-            assertEquals(triage.diagnoses().size() + 1, TriageTables.diagnosesCsv(triage, true).split("\r\n").length);
+            assertEquals(triage.diagnoses().size() + 1, TriageTables.diagnosesCsv(triage, CsvForm.of(true)).split("\r\n").length);
             assertEveryIncidentHasItsRule(report);
         });
     }

@@ -18,12 +18,13 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.Locator;
-import kraftaudit.audit.print.Cells;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Escape;
 import kraftaudit.audit.print.Json;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.verdict.table.AskedFor;
 import kraftaudit.audit.views.compare.Compare;
 import kraftaudit.audit.views.compare.CompareCsv;
 import kraftaudit.audit.views.compare.CompareDocuments;
@@ -115,7 +116,7 @@ class CsvAgainstJsonTest {
     @MethodSource("kraftaudit.written.Samples#share")
     void voters(String sample) throws Exception {
         CaptureInput capture = CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
-        List<List<String>> told = new ArrayList<>(List.of(VotersCsv.HEADER));
+        List<List<String>> told = new ArrayList<>(List.of(VotersCsv.TABLE.header()));
         for (JsonNode cluster : JSON.readTree(Json.write(Documents.voters(capture, OptionalLong.empty()))).get("clusters")) {
             for (JsonNode branch : cluster.get("branches")) {
                 for (JsonNode span : branch.get("committedVoters")) {
@@ -134,10 +135,10 @@ class CsvAgainstJsonTest {
                 }
             }
         }
-        // JSON has the bound of the proof on the branch, and no deprecated twin of heldBy.
-        int columns = VotersCsv.HEADER.indexOf("replicas");
+        // JSON has the bound of the proof on the branch.
+        int columns = VotersCsv.TABLE.header().indexOf("proven_to");
         assertEquals(told.stream().map(row -> row.subList(0, columns)).toList(),
-            parse(VotersCsv.render(capture, branch -> OptionalLong.empty(), true)).stream().map(row -> row.subList(0, columns))
+            parse(VotersCsv.asked(capture, AskedFor.ALL, true)).stream().map(row -> row.subList(0, columns))
             .toList());
     }
 
@@ -147,7 +148,7 @@ class CsvAgainstJsonTest {
     void audit(String sample) throws Exception {
         AuditReport report = Rules.check(CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()));
         JsonNode document = JSON.readTree(Json.write(Documents.audit(report, List.of())));
-        List<List<String>> told = new ArrayList<>(List.of(AuditCsv.HEADER));
+        List<List<String>> told = new ArrayList<>(List.of(AuditCsv.TABLE.header()));
         for (JsonNode cluster : document.get("clusters")) {
             cluster.get("outcomes").forEach(outcome -> rows(told, text(cluster.get("clusterId")), outcome));
         }
@@ -161,7 +162,7 @@ class CsvAgainstJsonTest {
     void findings(String sample) throws Exception {
         AuditReport report = Rules.check(CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()));
         List<List<String>> rows = parse(AuditCsv.findings(report, true));
-        assertEquals(AuditCsv.FINDINGS, rows.get(0));
+        assertEquals(AuditCsv.FINDINGS.header(), rows.get(0));
         List<String> locators = new ArrayList<>();
         List<List<String>> told = new ArrayList<>();
         JsonNode document = JSON.readTree(Json.write(Documents.audit(report, List.of())));
@@ -192,7 +193,7 @@ class CsvAgainstJsonTest {
             Pipe.Settings.defaults()))
             .clusters().stream()
             .map(Timeline::of).toList();
-        List<List<String>> told = new ArrayList<>(List.of(TimelineCsv.HEADER));
+        List<List<String>> told = new ArrayList<>(List.of(TimelineCsv.TABLE.header()));
         for (JsonNode cluster : JSON.readTree(Json.write(TimelineDocuments.of(timelines))).get("clusters")) {
             for (JsonNode lane : cluster.get("lanes")) {
                 for (JsonNode item : lane.get("items")) {
@@ -214,7 +215,7 @@ class CsvAgainstJsonTest {
         CaptureInput capture = CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         List<Described> described = Described.of(Rules.checkStrains(capture), OptionalLong.empty());
         List<List<String>> rows = parse(DescribeCsv.render(described, new CsvForm(true, false)));
-        assertEquals(DescribeCsv.HEADER, rows.get(0));
+        assertEquals(DescribeCsv.TABLE.header(), rows.get(0));
         List<List<String>> told = new ArrayList<>();
         for (JsonNode cluster : JSON.readTree(Json.write(DescribeDocuments.describe(described, OptionalLong.empty())))
             .get("clusters")) {
@@ -246,7 +247,7 @@ class CsvAgainstJsonTest {
             .toList();
         List<Comparison.Unrelated> unrelated = Compare.unrelated(capture.clusters());
         List<List<String>> rows = parse(CompareCsv.render(comparisons, unrelated, new CsvForm(true, false)));
-        assertEquals(CompareCsv.HEADER, rows.get(0));
+        assertEquals(CompareCsv.TABLE.header(), rows.get(0));
         List<List<String>> told = new ArrayList<>();
         for (JsonNode cluster : JSON.readTree(Json.write(CompareDocuments.compare(comparisons, unrelated))).get("clusters")) {
             cluster.get("recovery").get("ranking")
@@ -262,7 +263,7 @@ class CsvAgainstJsonTest {
 
     @Test
     void rules() throws Exception {
-        List<List<String>> told = new ArrayList<>(List.of(RulesReport.HEADER));
+        List<List<String>> told = new ArrayList<>(List.of(RulesReport.TABLE.header()));
         JSON.readTree(Json.write(Documents.rules(Rules.ALL))).get("rules")
             .forEach(rule -> told.add(List.of(text(rule.get("id")), text(rule.get("title")),
             text(rule.get("severity")), joined(rule.get("needs")), joined(rule.get("explainedBy")))));
@@ -286,9 +287,8 @@ class CsvAgainstJsonTest {
     /** A table of one row. */
     private record Tables(boolean raw) {
         String row(String text, long number) {
-            Cells cells = new Cells(raw, List.of("text", "number"));
-            cells.text(text).number(number).end();
-            return cells.toString();
+            return Table.<String>empty().with("text", row -> row).with("number", row -> number).csv(CsvForm.of(raw),
+                    Stream.of(text));
         }
     }
 

@@ -53,9 +53,9 @@ class TimelineOutputsTest {
         }
         List<List<String>> fromCsv = parse(TimelineCsv.render(List.of(timeline), new CsvForm(true, false)));
         assertEquals(List.of("cluster_id", "copy", "lane", "kind", "offset_from", "offset_to", "timestamp_from", "timestamp_to",
-            "status", "label", "replica"),
+            "status", "label"),
             fromCsv.get(0));
-        assertEquals(fromJson, fromCsv.stream().skip(1).map(row -> row.subList(0, row.size() - 1)).toList());
+        assertEquals(fromJson, fromCsv.stream().skip(1).toList());
     }
 
     private static String text(JsonNode item, String field) {
