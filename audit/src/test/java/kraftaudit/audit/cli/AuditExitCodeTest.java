@@ -62,7 +62,8 @@ class AuditExitCodeTest {
     @ParameterizedTest
     @CsvSource({"lost-voter-change, --quiet, LOST", "reconfiguration, --since=2027-01-01, was not examined",
         "emergencies/power-loss.tar.xz, --quiet, do not start"})
-    void byDefaultTheCodeFollowsTheHeadline(String sample, String option, String headline, @TempDir Path folder) throws Exception {
+    void byDefaultTheCodeFollowsTheHeadline(String sample, String option, String headline,
+            @TempDir Path folder) throws Exception {
         String path = Samples.all().resolve(sample).toString();
         Ran ran = Ran.run("audit", option, path);
         assertTrue(ran.flat().toLowerCase(Locale.ROOT).contains(headline.toLowerCase(Locale.ROOT)), ran.out());

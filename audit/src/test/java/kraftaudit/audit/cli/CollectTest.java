@@ -122,7 +122,8 @@ class CollectTest {
     void copiesTheLogAndNotesHow(List<String> command) throws Exception {
         Ended ended = collect(command, node.toString());
         assertEquals(List.of("node 1.", "node 2."), ended.err().lines()
-            .map(line -> line.replaceFirst("kraft-audit collect: found no text log of (node .\\.) Without one.*", "$1")).toList());
+            .map(line -> line.replaceFirst("kraft-audit collect: found no text log of (node .\\.) Without one.*", "$1"))
+                    .toList());
         assertEquals(0, ended.code());
         Path tar = folder.resolve("out.tar");
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {

@@ -44,7 +44,8 @@ class DumpFormatsTest {
 
     private static JsonSchema schema() throws IOException {
         return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(
-            Files.readString(Samples.all().resolveSibling("audit/src/main/resources/kraftaudit/audit/views/audit/dump.schema.json")));
+            Files.readString(Samples.all()
+                    .resolveSibling("audit/src/main/resources/kraftaudit/audit/views/audit/dump.schema.json")));
     }
 
     /** A log with one example of everything that is not sound. */
