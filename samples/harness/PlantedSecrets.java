@@ -1,3 +1,31 @@
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** See secrets-campaign. Each secret has one or more canaries, which are searched for one by one. */
 public final class PlantedSecrets {
@@ -19,7 +47,10 @@ public final class PlantedSecrets {
         TLS + "ssl.keystore.type=%s\nssl.keystore.location=/etc/k.p12\nssl.keystore.password=%s",
         "advertised.listeners=PLAINTEXT://svc:%s@127.0.0.1:1", "listener.security.protocol.map=PLAINTEXT:%s",
         "process.roles=broker,controller%s", "controller.quorum.voters=1@svc:%s@127.0.0.1:1",
-        "-Djavax.net.ssl.keyStorePassword=%s %s", "-XX:%s");
+        "node.id=1%s", "listeners=PLAINTEXT://127.0.0.1:1,%s", "compression.type=lz4 # %s",
+        "metric.reporters=com.acme.Reporter token=%s", "log.cleanup.policy=delete\\\nssl.key.password=%s",
+        "listener.name.sasl.plain.sasl.jaas.config=%s required;", "controller.quorum.bootstrap.servers=user:%s@127.0.0.1",
+        "-Djavax.net.ssl.keyStorePassword=%s %s", "-XX:%s", "-Xmx1g%s", "-agentlib:%s=%s");
 
     private final Random random;
     private final Properties working = new Properties();
