@@ -2,6 +2,7 @@ package kraftaudit.audit.output.redact;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import kraftaudit.audit.views.loglines.KnownText;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Level;
@@ -14,6 +15,11 @@ import kraftaudit.replay.lives.KnownEntries;
 final class LogEditor implements LogRewriter.Editor {
     private static final String REQUEST = "Completed request:";
 
+    /** The JVM names an option that it refuses before its error, and any other cause in the line after this one. */
+    private static final String VM_FAILED = "Error occurred during initialization of VM";
+    private static final Pattern REFUSED_OPTION = Pattern.compile("Unrecognized (?:VM )?option|Improperly specified VM option"
+        + "|Invalid \\w+ (?:heap|stack|metaspace) size|Error opening zip file|Error: VM option|Missing \\+/- setting");
+
     private final Placeholders placeholders;
     private final PlainLines plainLines;
     private final KnownText known;
@@ -25,6 +31,8 @@ final class LogEditor implements LogRewriter.Editor {
         IN_MESSAGE,
         /** After a first line with its logger. Some layouts print the logger first, so indented lines can follow. */
         AFTER_LOGGER,
+        /** Before the line that says why the JVM could not start. */
+        BEFORE_CAUSE,
         /** In an entry that is left out, together with its stack trace. */
         LEFT_OUT,
         OUTSIDE
@@ -48,6 +56,9 @@ final class LogEditor implements LogRewriter.Editor {
                 .orElseGet(() -> (isOfPlugin ? "" : KnownEntries.contextOfNode(message)) + LogRewriter.MARKER));
         }
         state = logger.isEmpty() ? State.IN_MESSAGE : State.AFTER_LOGGER;
+        if (origin == Entry.Origin.JVM && message.startsWith(VM_FAILED)) {
+            state = State.BEFORE_CAUSE;
+        }
         known.endValue();
         return isOfPlugin ? LogRewriter.MARKER : plainLines.message(message, logger, known);
     }
@@ -93,6 +104,10 @@ final class LogEditor implements LogRewriter.Editor {
         placeholders.line = line;
         if (state == State.LEFT_OUT) {
             return null;
+        }
+        if (state == State.BEFORE_CAUSE || !known.isInValue() && REFUSED_OPTION.matcher(text).lookingAt()) {
+            state = State.OUTSIDE;
+            return line(text);
         }
         boolean continues = known.isInValue() || text.startsWith("\t") || hasLogger && state == State.IN_MESSAGE;
         boolean isOutside = state == State.OUTSIDE || !continues;

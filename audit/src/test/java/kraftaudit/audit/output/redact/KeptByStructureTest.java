@@ -64,6 +64,16 @@ class KeptByStructureTest {
         assertEquals(refused.formatted("redacted-1"), logOf(refused.formatted("admin 1234")));
     }
 
+    /** OpenJDK 17 prints these lines. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Unrecognized VM option '%s'\nError: Could not create the Java Virtual Machine.\n",
+        "Invalid maximum heap size: %s\nError: Could not create the Java Virtual Machine.\n",
+        "Error opening zip file or JAR manifest missing : %s\nError occurred during initialization of VM\n",
+        "Error occurred during initialization of VM\nCould not find agent library %s on the library path\n"})
+    void theJvmStillSaysWhyItDidNotStart(String lines) throws IOException {
+        assertEquals(lines.formatted("hidden-1"), logOf(lines.formatted(SECRET)));
+    }
+
     @Test
     void aValueThatOnlyALogShowsIsAlsoRemovedFromEarlierLines() throws IOException {
         String lines = PlantedNode.line("could not use %1$s") + PlantedNode.line("configProps {ssl.key.password=%1$s");
