@@ -62,7 +62,7 @@ class HiddenFaultsTest {
         int parts = 0;
         for (String archive : Sweep.share(Captures.archives()).toList()) {
             Path capture = Captures.unpacked(Samples.all().resolveSibling(archive));
-            for (Path cluster : clustersIn(capture)) {
+            for (Path cluster : TrialCopies.setsIn(capture)) {
                 List<Interval> faults = faultsOf(cluster);
                 if (!faults.isEmpty()) {
                     TrialCopies copies = new TrialCopies(cluster, work);
@@ -81,14 +81,6 @@ class HiddenFaultsTest {
         }
         assertEquals("", String.join("\n", passed));
         assertTrue(parts > 0);
-    }
-
-    /** A capture can hold several sets of copies, which are also checked one by one. */
-    private static List<Path> clustersIn(Path capture) throws IOException {
-        try (Stream<Path> folders = Files.walk(capture, 3)) {
-            return Stream.concat(Stream.of(capture), folders.filter(folder -> folder.getFileName().toString().matches("node\\d+"))
-                .map(Path::getParent)).distinct().sorted().toList();
-        }
     }
 
     private static List<Interval> faultsOf(Path cluster) {

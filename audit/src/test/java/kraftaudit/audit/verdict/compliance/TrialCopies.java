@@ -32,6 +32,14 @@ public final class TrialCopies {
         }
     }
 
+    /** A capture can hold several sets of copies, which are also checked one by one. */
+    static List<Path> setsIn(Path capture) throws IOException {
+        try (Stream<Path> folders = Files.walk(capture, 3)) {
+            return Stream.concat(Stream.of(capture), folders.filter(folder -> folder.getFileName().toString().matches("node\\d+"))
+                .map(Path::getParent)).distinct().sorted().toList();
+        }
+    }
+
     /** The log directories that have a metadata log. */
     List<Path> directories() {
         return files.stream().map(Path::getParent).filter(folder -> folder.endsWith(LOG)).map(Path::getParent).distinct()
