@@ -6,6 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -30,12 +31,12 @@ record WitnessWords(TextLogs logs) {
         List<Source> evidence = moments.stream().map(moment -> Source.of(moment.id() + ": " + name(moment) + why(moment)))
             .toList();
         if (moments.get(0) instanceof RiskyMoment.Blackout) {
-            return Judgement.incomplete("A restore may not show, because the log has no records "
+            String lacking = moments.stream().anyMatch(moment -> moment.handover().isGap()) ? "the copies have" : "the log has";
+            return Judgement.incomplete("A restore may not show, because " + lacking + " no records "
                 + some(moments.stream().map(moment -> during(moment.handover())))
                 + ", and no node is shown to have kept running through that time.",
-                NextStep.of("Add the server.log of a node that kept running then, or the folders of the controllers' "
-                    + "collectors. If you know that nothing was restored, state that with --accept " + accept + ".",
-                    "--accept", accept)).shownBy(evidence);
+                NextStep.of(blackoutRemedies(moments) + " If you know that nothing was restored, state that with --accept "
+                    + accept + ".", "--accept", accept)).shownBy(evidence);
         }
         return Judgement.incomplete("A lost voter change may not show, because no text log of the old leader covers "
             + elections(moments) + ".", NextStep.of(remedies(moments) + " If you know that no voter change was in progress, "
@@ -102,6 +103,13 @@ record WitnessWords(TextLogs logs) {
     private String why(RiskyMoment moment) {
         List<String> files = spotsOf(moment).map(spot -> file(spot, moment.handover())).toList();
         return files.isEmpty() ? "" : ", which needs " + English.and(files);
+    }
+
+    private static String blackoutRemedies(List<RiskyMoment> moments) {
+        return moments.stream().map(moment -> moment.handover().isGap()
+            ? "Add a copy that has the missing records, or a later copy of a node that kept running."
+            : "Add the server.log of a node that kept running then, or the folders of the controllers' collectors.")
+            .distinct().collect(Collectors.joining(" "));
     }
 
     private String remedies(List<RiskyMoment> moments) {

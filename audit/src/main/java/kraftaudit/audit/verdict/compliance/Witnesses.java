@@ -11,8 +11,10 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.QuorumTable;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.witness.Blackouts;
 import kraftaudit.replay.quorum.witness.Elections;
+import kraftaudit.replay.quorum.witness.Handover;
 import kraftaudit.replay.quorum.witness.RiskyMoment;
 
 /**
@@ -99,8 +101,15 @@ final class Witnesses {
         return extentOf(moment).overlaps(period.period().extent());
     }
 
-    /** What the moment hides was written after the last record of the old epoch, and was open until the next record. */
+    /**
+     * What the moment hides was written after the last record of the old epoch, and was open until the next record. A gap is a
+     * stretch of its own, so the periods before and after it do not need its witness.
+     */
     private static Extent extentOf(RiskyMoment moment) {
-        return Extent.of(moment.handover().offset(), moment.handover().offset() + 1);
+        Handover at = moment.handover();
+        if (at.isGap()) {
+            return new Extent(at.oldEnd() + 1, at.offset(), new Interval(at.pause().first() + 1, at.pause().last() - 1));
+        }
+        return Extent.of(at.offset(), at.offset() + 1);
     }
 }

@@ -17,7 +17,11 @@ import kraftaudit.audit.facts.lineage.Views;
 import kraftaudit.audit.views.logs.WrittenServerLog;
 import kraftaudit.replay.WrittenCopies;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Checkpoints;
+import kraftaudit.written.DataValues;
 import kraftaudit.written.Samples;
+import kraftaudit.written.WrittenLog;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +78,45 @@ class WitnessesTest {
         log.write(folder.resolve("node11"));
 
         assertEquals(ids, unwitnessed(folder, ""));
+    }
+
+    /** Broker 11 followed an epoch 2 that a restore has undone. It was stopped before the epoch 2 of the copies began. */
+    @Test
+    void aNodeThatJoinedTheEpochBeforeItBeganIsNoWitness() throws Exception {
+        WrittenCopies.write(folder, STATIC + "wait 600; lead 2; controller 2 process 2; noop 60", "123");
+        new WrittenServerLog(11).follows("22:13:25", 1, 1).follows("22:14:00", 2, 2).routine("22:20:00")
+            .write(folder.resolve("node11"));
+        assertEquals("blackout-at-10", unwitnessed(folder, ""));
+    }
+
+    /**
+     * No copy has the offsets 10 to 39, and the leader is the same on both sides. The checkpoint after the gap has controller 2
+     * and broker 4, each with its earlier registration or with a new one.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        2 | 20 | false | noop 70                       | 123  | blackout-at-40
+        1 | 20 | false | noop 70                       | 123  | ''
+        1 | 20 | false | noop 40                       | 123  | blackout-at-40
+        1 | 20 | false | noop 70                       | 13   | blackout-at-40
+        1 | 20 | false | noop 35; controller 2 process 2; noop 35 | 123 | blackout-at-40
+        2 | 3  | false | noop 70                       | 123  | ''
+        2 | 3  | true  | noop 70                       | 123  | blackout-at-40
+        2 | 3  | false | noop 35; fence 4 epoch 3; noop 35 | 123 | blackout-at-40
+        """)
+    void aGapIsABlackoutUnlessANodeKeptItsRegistration(int process, int brokerEpoch, boolean isFenced, String log, String nodes,
+        String ids) throws Exception {
+        long end = WrittenLog.of(STATIC + log).endOffset();
+        WrittenCopies.write(folder, STATIC + log, "123 0-10 in=before; " + nodes + " 40-" + end + " in=after");
+        long time = WrittenLog.START + 39_000;
+        for (char node : nodes.toCharArray()) {
+            Files.write(folder.resolve("after/node" + node + "/__cluster_metadata-0/" + Checkpoints.name(40, 1)),
+                Checkpoints.fixed(1, time, time, DataValues.metadataVersion(21),
+                    DataValues.registerController(2, new Uuid(3002, process), 33),
+                    DataValues.registerBroker(4, brokerEpoch, new Uuid(1004, brokerEpoch + 1), isFenced)));
+        }
+        assertEquals(ids, unwitnessed(folder, ""));
+        assertEquals("", unwitnessed(folder, "--until 22:13:28") + unwitnessed(folder, "--since 22:14:00"));
     }
 
     /** The pause lasts from second 9 to second 610. A copy from its beginning can be the backup that was restored. */

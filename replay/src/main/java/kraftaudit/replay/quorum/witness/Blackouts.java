@@ -18,12 +18,18 @@ import kraftaudit.replay.traces.RaftMessage;
 /**
  * Finds the pauses of the log that are long enough for a restore, and a {@link Witness} for each. If all machines go back to
  * backups, their files show nothing but such a pause. That includes their text logs.
+ *
+ * <p>A gap between the copies is a pause too, because a restored or wiped log can reach the same epoch again. That only matters
+ * for a static quorum with one epoch on both sides. The voters of any other gap are unknown anyway.
  */
 public final class Blackouts {
     /** Kafka cannot be started, commit something, be restored and be started again in less than this. */
     private static final long TWO_STARTS_MS = 10_000;
     /** A node that finds another log than its own halts within this time. */
     private static final long HALTS_WITHIN_MS = 10_000;
+
+    /** The clocks of two nodes may differ by this much. It is too short to stop, restore and start a quorum. */
+    private static final long CLOCKS_DIFFER_MS = 5_000;
 
     private final QuorumEvidence quorum;
     private final Branch main;
@@ -44,12 +50,17 @@ public final class Blackouts {
 
     private List<RiskyMoment.Blackout> all() {
         List<Handover> pauses = Handover.all(quorum.cluster(), main).stream()
+            .filter(handover -> !handover.isGap() || isStaticAfter(handover))
             .filter(handover -> !handover.isShorterThan(TWO_STARTS_MS) && !isExplained(handover.pause())).toList();
         if (pauses.isEmpty()) {
             return List.of();
         }
         RegisteredProcesses registered = new RegisteredProcesses(quorum, main);
         return pauses.stream().map(pause -> new RiskyMoment.Blackout(pause, witnessOf(pause, registered))).toList();
+    }
+
+    private boolean isStaticAfter(Handover gap) {
+        return main.state().kraftVersion().at(gap.offset()).value().orElse(0) == 0;
     }
 
     private boolean isExplained(Interval time) {
@@ -65,11 +76,13 @@ public final class Blackouts {
 
     // ---- a text log of a node that kept running ----
 
+    /** A node that joined the new epoch before it began was in another one with that number, which a restore has undone. */
     private static boolean ranThrough(NodeLog node, Handover pause) {
         long since = pause.pause().first();
         OptionalLong joined = node.raftLines().stream().filter(line -> !line.mayBeForged() && enters(line, pause.newEpoch()))
             .flatMapToLong(line -> line.time().utc().stream()).filter(at -> at >= since).min();
-        return joined.isPresent() && node.processes().stream().anyMatch(process -> wentOn(process, since, joined.getAsLong()));
+        return joined.isPresent() && joined.getAsLong() >= pause.pause().last() - CLOCKS_DIFFER_MS
+            && node.processes().stream().anyMatch(process -> wentOn(process, since, joined.getAsLong()));
     }
 
     private static boolean enters(NodeLog.RaftLine line, int epoch) {

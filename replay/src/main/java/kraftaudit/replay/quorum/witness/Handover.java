@@ -13,17 +13,19 @@ import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.nodes.Interval;
 
 /**
- * The place in the log where one epoch ends and the next one begins. Times are in milliseconds since 1970.
+ * The place in the log where one epoch ends and the next one begins, or a gap between the copies, which can hide such a place.
+ * Times are in milliseconds since 1970.
  *
- * @param offset     of the first record of the new epoch
+ * @param oldEnd     the end of the records before it. It is below the offset only at a gap
+ * @param offset     of the first record of the new epoch, or after the gap
  * @param lastRecord when the old leader wrote its last record that the log has kept
  * @param began      when the new leader wrote its first record
  * @param election   that record; empty if a tool began the epoch
  */
-public record Handover(long offset, int oldEpoch, int newEpoch, long lastRecord, long began,
+public record Handover(long oldEnd, long offset, int oldEpoch, int newEpoch, long lastRecord, long began,
     Optional<Event.LeaderChange> election) {
 
-    /** Those that the copies show from both sides, the oldest first. */
+    /** Those that the copies show from both sides, and the gaps within one epoch. The oldest comes first. */
     static List<Handover> all(CaptureHistory cluster, Branch main) {
         Map<Long, Event.LeaderChange> elections = new HashMap<>();
         main.state().events().only(Event.LeaderChange.class).forEach(election -> elections.put(election.at().offset(), election));
@@ -32,12 +34,18 @@ public record Handover(long offset, int oldEpoch, int newEpoch, long lastRecord,
         for (int i = 1; i < log.size(); i++) {
             Run before = log.get(i - 1);
             Run after = log.get(i);
-            if (after.baseOffset() == before.endOffset() && after.epoch() != before.epoch()) {
-                all.add(new Handover(after.baseOffset(), before.epoch(), after.epoch(), before.lastTimestamp(),
-                    after.firstBatch().timestamp(), Optional.ofNullable(elections.get(after.baseOffset()))));
+            boolean isSameEpoch = after.epoch() == before.epoch();
+            if (isSameEpoch ? after.baseOffset() > before.endOffset() : after.baseOffset() == before.endOffset()) {
+                all.add(new Handover(before.endOffset(), after.baseOffset(), before.epoch(), after.epoch(),
+                    before.lastTimestamp(), after.firstBatch().timestamp(),
+                    Optional.ofNullable(elections.get(after.baseOffset()))));
             }
         }
         return all;
+    }
+
+    public boolean isGap() {
+        return oldEnd < offset;
     }
 
     /** The time without a record. The two leaders have different clocks, so the later record can have the earlier time. */

@@ -1,14 +1,19 @@
 package kraftaudit.replay.quorum.witness;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.evidence.Registrations.Registration;
+import kraftaudit.replay.quorum.evidence.Registry;
 
 /**
  * Shows from the metadata log that a node ran through a pause. Every broker registers when it starts, and from Kafka 3.7 on, so
@@ -21,16 +26,34 @@ final class RegisteredProcesses {
     private final QuorumEvidence quorum;
     private final Branch main;
     private final List<Registration> registrations;
+    private final Registry registry;
+    private final LogClock clock;
 
     RegisteredProcesses(QuorumEvidence quorum, Branch main) {
         this.quorum = quorum;
         this.main = main;
         registrations = Registrations.of(quorum).all();
+        registry = Registry.of(quorum.cluster(), main);
+        clock = new LogClock(quorum.cluster(), main);
     }
 
     boolean anyRanThrough(Handover pause) {
-        return registrations.stream().filter(one -> one.from() < pause.offset() && one.to() > pause.offset())
-            .anyMatch(one -> votedAndStayed(one, pause) || fetchedAcross(one, pause));
+        List<Registration> kept = registrations.stream()
+            .filter(one -> one.from() < pause.oldEnd() && one.to() > pause.offset()).toList();
+        return kept.stream().anyMatch(one -> votedAndStayed(one, pause) || fetchedAcross(one, pause))
+            || pause.isGap() && anyBrokerStayedUnfenced(kept, pause);
+    }
+
+    /** A broker that had stopped would have been fenced by then. Gaps are asked about in the order of the log. */
+    private boolean anyBrokerStayedUnfenced(List<Registration> kept, Handover gap) {
+        OptionalLong later;
+        try {
+            later = clock.firstAfter(gap.began() + REGISTERS_WITHIN_MS, gap.offset());
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+        return later.isPresent() && registry.advance(later.getAsLong()).unfenced().stream().anyMatch(broker -> kept.stream()
+            .anyMatch(one -> !one.controller() && one.node() == broker && one.to() >= later.getAsLong()));
     }
 
     /** The winner of an election votes too. */
@@ -48,8 +71,10 @@ final class RegisteredProcesses {
             && copy.held().endOffset() <= registration.to() && isLongAfter(CopyDates.lastWritten(copy).orElse(-1), pause));
     }
 
+    /** No copy has both sides of a gap. There, a later checkpoint shows that the registration is still the same. */
     private boolean holdsBothSides(CopyHistory copy, Handover pause) {
-        return copy.held().epochAt(pause.offset() - 1).isPresent() && copy.held().sharedEnd(main.held()) > pause.offset();
+        return (pause.isGap() || copy.held().epochAt(pause.offset() - 1).isPresent())
+            && copy.held().sharedEnd(main.held()) > pause.offset();
     }
 
     private static boolean isLongAfter(long time, Handover pause) {
