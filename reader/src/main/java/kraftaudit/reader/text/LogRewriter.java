@@ -204,7 +204,7 @@ public final class LogRewriter {
         if (text.stripLeading().startsWith("{") && (layout == null || layout.parse(text) == null)) {
             return asJson(head);
         }
-        int from = head.origin() == Entry.Origin.LOGGER && head.rest().isEmpty() ? text.lastIndexOf(head.text()) : -1;
+        int from = head.origin() == Entry.Origin.LOGGER && head.rest().isEmpty() ? lastIndexOf(head.text(), text) : -1;
         if (from < 0) {
             return current.editor().entry(number, head.origin(), head.level(), head.logger(), text, false);
         }
@@ -212,6 +212,12 @@ public final class LogRewriter {
         boolean isWhole = !head.logger().isEmpty() && text.indexOf(head.logger(), end) >= 0;
         String message = current.editor().entry(number, head.origin(), head.level(), head.logger(), head.text(), isWhole);
         return current.editor().margin(text.substring(0, from)) + message + current.editor().logger(text.substring(end));
+    }
+
+    /** Only the search forwards is fast, and a message is nearly always in its line only once. */
+    private static int lastIndexOf(String message, String line) {
+        int first = line.indexOf(message);
+        return line.indexOf(message, first + 1) < 0 ? first : line.lastIndexOf(message);
     }
 
     private Head head(String text) {
