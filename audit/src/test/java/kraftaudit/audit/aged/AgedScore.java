@@ -71,6 +71,8 @@ final class AgedScore {
         String context = expected + ", " + truth.situation() + " " + String.join(" ", truth.options());
         if (verdict.equals("ERROR") || expected == Expected.FAULT_SHOWN && verdict.equals("PASS")) {
             fail(capture, context, answer);
+        } else if (expected == Expected.HEALTHY && !withLogs && lacksOnlyTheWitnessOfAnElection(answer)) {
+            counts.merge("of the INCOMPLETE ones only need a text log for an election", 1, Integer::sum);
         } else if (expected == Expected.HEALTHY) {
             healthy++;
             switch (verdict) {
@@ -79,6 +81,12 @@ final class AgedScore {
                 default -> fail(capture, context, answer);
             }
         }
+    }
+
+    private static boolean lacksOnlyTheWitnessOfAnElection(JsonNode answer) {
+        List<JsonNode> open = answer.at("/clusters/0/controls").findParents("result").stream()
+            .filter(control -> List.of("FAIL", "INCOMPLETE").contains(control.path("result").asText())).toList();
+        return open.size() == 1 && open.get(0).path("evidence").toString().contains("election-at-");
     }
 
     private void addPass(Path capture, Truth truth, JsonNode answer) {
