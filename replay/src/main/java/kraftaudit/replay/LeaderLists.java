@@ -27,7 +27,7 @@ import kraftaudit.replay.traces.StrayElection;
  * Finds the static voters of each epoch. Only the leader's list counts, because the leader alone decides what is committed, and
  * each follower can run with another list. A leader that restarts resigns, so its list cannot change within the epoch.
  */
-final class LeaderLists {
+public final class LeaderLists {
     /** Zip archives round the times of files to this. */
     private static final long FILE_TIME_MS = 2000;
 
@@ -136,23 +136,26 @@ final class LeaderLists {
         boolean hasNotRestarted = isCorroborated && lastSnapshot.isPresent() && lastSnapshot.getAsLong() < end;
         boolean wroteAfterCopy = leader.held().firstBreak().isEmpty() && lastSnapshot.orElse(end) <= end
             && branch.held().endOfEpoch(epoch, branch.held().endOffset()) > end;
-        return hasNotRestarted || wroteAfterCopy || isOlderThanLastRecord(leader);
+        return hasNotRestarted || wroteAfterCopy || quorumStateWritten(leader).isPresent();
     }
 
-    /** Copying can give the files any time, so quorum-state has to be older than both the last record and its segment. */
-    private static boolean isOlderThanLastRecord(CopyHistory leader) {
-        List<Scan> segments = leader.scan().segments();
-        long lastRecord = leader.epochs().get(leader.epochs().size() - 1).lastTimestamp();
+    /** When a node last wrote its quorum-state, if that was before its last record. */
+    public static OptionalLong quorumStateWritten(CopyHistory copy) {
+        List<Scan> segments = copy.scan().segments();
+        if (copy.epochs().isEmpty() || copy.scan().quorumState().isEmpty()) {
+            return OptionalLong.empty();
+        }
+        long lastRecord = copy.epochs().get(copy.epochs().size() - 1).lastTimestamp();
         try {
-            Optional<Instant> noted = CollectedNotes.quorumStateWritten(leader.scan());
-            if (noted.isPresent()) {
-                return noted.get().isBefore(Instant.ofEpochMilli(lastRecord).minusMillis(FILE_TIME_MS));
-            }
-            long state = Files.getLastModifiedTime(leader.scan().quorumState().orElseThrow().file().path()).toMillis();
-            long segment = Files.getLastModifiedTime(segments.get(segments.size() - 1).file().path()).toMillis();
-            return state + FILE_TIME_MS < Math.min(lastRecord, segment);
+            Optional<Instant> noted = CollectedNotes.quorumStateWritten(copy.scan());
+            long state = noted.isPresent() ? noted.get().toEpochMilli()
+                : Files.getLastModifiedTime(copy.scan().quorumState().get().file().path()).toMillis();
+            // Copying can give the files any time, so quorum-state has to be older than the last segment too.
+            long segment = noted.isPresent() ? lastRecord
+                : Files.getLastModifiedTime(segments.get(segments.size() - 1).file().path()).toMillis();
+            return state + FILE_TIME_MS < Math.min(lastRecord, segment) ? OptionalLong.of(state) : OptionalLong.empty();
         } catch (IOException noTimes) {
-            return false;
+            return OptionalLong.empty();
         }
     }
 }

@@ -47,7 +47,8 @@ final class Controller {
     private boolean diesAfterPoll;
     private long nextPoll = Long.MAX_VALUE;
 
-    private record Running(KafkaRaftClient<ApiMessageAndVersion> client, KafkaRaftLog records, Inbox inbox) {
+    private record Running(KafkaRaftClient<ApiMessageAndVersion> client, KafkaRaftLog records, Inbox inbox,
+            MetadataWriter writer) {
     }
 
     Controller(int id, RaftHistory history, Path folder, Time clock) {
@@ -110,8 +111,9 @@ final class Controller {
             records.close();
             return Optional.empty();
         }
-        client.register(new MetadataWriter(this, client, history));
-        return Optional.of(new Running(client, records, inbox));
+        MetadataWriter writer = new MetadataWriter(this, client, history);
+        client.register(writer);
+        return Optional.of(new Running(client, records, inbox, writer));
     }
 
     /** Sends SIGTERM. The process ends once its client has handed over. */
@@ -237,6 +239,10 @@ final class Controller {
 
     private KafkaRaftClient<ApiMessageAndVersion> client() {
         return running.orElseThrow().client();
+    }
+
+    MetadataWriter writer() {
+        return running.orElseThrow().writer();
     }
 
     boolean isUp() {

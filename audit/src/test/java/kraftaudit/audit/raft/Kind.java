@@ -16,11 +16,13 @@ public enum Kind {
     /** The followers keep fetching, but their answers get lost, or bring less than the leader writes. */
     MAJORITY_BEHIND,
     /** A leader is cut off just before it writes a voter change, and comes back once another one has taken over. */
-    LOST_CHANGES;
+    LOST_CHANGES,
+    /** The leader writes many large batches at once, and its followers are on slow links. */
+    BACKLOG;
 
-    /** Whether it breaks the assumption of the lower bound on purpose. Its wrong answers only have to name that assumption. */
-    boolean breaksAssumption() {
-        return this == MAJORITY_BEHIND;
+    /** Whether a majority is held back on purpose, so that its quorum is not healthy even while it commits. */
+    boolean holdsMajorityBack() {
+        return this == MAJORITY_BEHIND || this == BACKLOG;
     }
 
     public static Kind of(long seed) {

@@ -22,6 +22,7 @@ import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.UnalignedFileRecords;
 import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.raft.NetworkChannel;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
@@ -43,6 +44,8 @@ final class Link implements NetworkChannel {
     private int latency = 1;
     private boolean isCutOff;
     private boolean losesAnswers;
+    /** Of the answers that it gets; 0 if there is no limit. */
+    private int bytesPerMilli;
 
     private record Call(RaftRequest.Outbound request, int process, CompletableFuture<RaftResponse.Inbound> answer) {
     }
@@ -69,18 +72,23 @@ final class Link implements NetworkChannel {
         latency = millis;
     }
 
+    void narrow(int bytesPerSecond) {
+        bytesPerMilli = bytesPerSecond / 1000;
+    }
+
     void loseAnswers() {
         losesAnswers = true;
     }
 
     void repair() {
         losesAnswers = false;
+        bytesPerMilli = 0;
         isCutOff = false;
         latency = 1;
     }
 
     boolean isHealthy() {
-        return !isCutOff && !losesAnswers && latency == 1;
+        return !isCutOff && !losesAnswers && latency == 1 && bytesPerMilli == 0;
     }
 
     @Override
@@ -133,13 +141,18 @@ final class Link implements NetworkChannel {
             } else if (key != ApiKeys.API_VERSIONS) {
                 target.handle(request.data(), response -> {
                     if (reaches(target) && !losesAnswers) {
-                        reply.accept(delay, inMemory(response, target.disk()));
+                        reply.accept(delay + transferTime(response), inMemory(response, target.disk()));
                     }
                 });
             } else if (!target.isFrozen()) {
                 reply.accept(delay, versions());
             }
         });
+    }
+
+    private int transferTime(ApiMessage response) {
+        return bytesPerMilli > 0 && response instanceof FetchResponseData fetched && !fetched.responses().isEmpty()
+            ? FetchResponse.recordsSize(fetched.responses().get(0).partitions().get(0)) / bytesPerMilli : 0;
     }
 
     private boolean reaches(Controller target) {

@@ -1,6 +1,7 @@
 package kraftaudit.audit.raft;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,6 +36,7 @@ final class MetadataWriter implements RaftClient.Listener<ApiMessageAndVersion> 
     private final List<ApiMessageAndVersion> bootstrap = new ArrayList<>();
     /** The feature levels, and the setting if it was written. */
     private final Map<String, ApiMessageAndVersion> state = new TreeMap<>();
+    private final EventTimer timer;
     private int leaderEpoch = -1;
     private long lastCheckpoint;
 
@@ -42,6 +44,7 @@ final class MetadataWriter implements RaftClient.Listener<ApiMessageAndVersion> 
         this.node = node;
         this.client = client;
         this.history = history;
+        timer = new EventTimer(node, history.events());
         lastCheckpoint = history.events().now();
     }
 
@@ -66,6 +69,7 @@ final class MetadataWriter implements RaftClient.Listener<ApiMessageAndVersion> 
             while (reader.hasNext()) {
                 Batch<ApiMessageAndVersion> batch = reader.next();
                 apply(batch);
+                timer.endBelow(batch.lastOffset() + 1);
                 boolean isDue = history.events().now() - lastCheckpoint > CHECKPOINT_INTERVAL_MS;
                 if (history.scenario().has(Scenario.Feature.RETENTION) && isDue && !reader.hasNext() && !state.isEmpty()) {
                     lastCheckpoint = history.events().now();
@@ -103,7 +107,9 @@ final class MetadataWriter implements RaftClient.Listener<ApiMessageAndVersion> 
     @Override
     public void handleLeaderChange(LeaderAndEpoch leader) {
         leaderEpoch = leader.isLeader(node.id()) ? leader.epoch() : -1;
+        timer.renounce();
         if (leader.isLeader(node.id())) {
+            timer.activate(leader.epoch(), client.logEndOffset());
             node.later(node.process(), ACTIVATION_MS, () -> write(leader.epoch(), state.isEmpty() ? bootstrap : idle()));
         }
     }
@@ -114,22 +120,37 @@ final class MetadataWriter implements RaftClient.Listener<ApiMessageAndVersion> 
     }
 
     private void write(int epoch, List<ApiMessageAndVersion> records) {
-        if (leaderEpoch != epoch) {
-            return;
+        if (leaderEpoch == epoch) {
+            append(records);
         }
-        try {
-            if (!node.isFrozen() && !records.isEmpty()) {
-                client.prepareAppend(epoch, records);
-                client.schedulePreparedAppend();
-            }
-        } catch (NotLeaderException resigned) {
-            leaderEpoch = -1;
+        if (leaderEpoch != epoch) {
             return;
         }
         if (idle().isEmpty()) {
             node.later(node.process(), history.random().nextInt(LONGEST_SILENCE_MS), () -> write(epoch, List.of(setting())));
         } else {
             node.later(node.process(), IDLE_INTERVAL_MS, () -> write(epoch, idle()));
+        }
+    }
+
+    /** Writes one batch of about so many bytes. */
+    void writeLarge(int bytes) {
+        if (leaderEpoch >= 0) {
+            append(Collections.nCopies(bytes / 1000, new ApiMessageAndVersion(new ConfigRecord()
+                .setResourceType(ConfigResource.Type.BROKER.id()).setResourceName("").setName("metric.reporters")
+                .setValue("x".repeat(1000)), (short) 0)));
+        }
+    }
+
+    private void append(List<ApiMessageAndVersion> records) {
+        try {
+            if (!node.isFrozen() && !records.isEmpty()) {
+                timer.begin(client.prepareAppend(leaderEpoch, records));
+                client.schedulePreparedAppend();
+            }
+        } catch (NotLeaderException resigned) {
+            leaderEpoch = -1;
+            timer.renounce();
         }
     }
 

@@ -52,6 +52,8 @@ final class Operator {
             any(Controller::leads).ifPresent(this::changeVoters);
         } else if (dice < 0.55 && history.scenario().kind() == Kind.MAJORITY_BEHIND) {
             holdFollowersBack();
+        } else if (dice < 0.6 && history.scenario().kind() == Kind.BACKLOG) {
+            any(Controller::leads).ifPresent(this::buildBacklog);
         } else if (dice < 0.7) {
             any(Controller::isUp).ifPresent(this::strike);
         } else {
@@ -106,6 +108,20 @@ final class Operator {
             } else {
                 node.link().slowDown(450);
             }
+        }
+    }
+
+    /** A full answer takes between 0.3 and 1.6 s. Often, a voter change has to wait behind the batches. */
+    private void buildBacklog(Controller leader) {
+        history.say(leader + " writes large batches, and its followers get slow links");
+        history.controllers().stream().filter(one -> one.isUp() && !one.leads())
+            .forEach(one -> one.link().narrow(RaftHistory.FETCH_BYTES * 10 / (3 + random.nextInt(14))));
+        for (int batch = 5 + random.nextInt(30); batch > 0; batch--) {
+            int bytes = 1000 + random.nextInt(RaftHistory.FETCH_BYTES * 3 / 4);
+            leader.later(leader.process(), 40L * batch, () -> leader.writer().writeLarge(bytes));
+        }
+        if (random.nextBoolean()) {
+            leader.later(leader.process(), random.nextInt(5000), () -> any(Controller::leads).ifPresent(this::changeVoters));
         }
     }
 

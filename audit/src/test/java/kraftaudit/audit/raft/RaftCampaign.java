@@ -38,7 +38,7 @@ public final class RaftCampaign {
         for (Logs logs : Logs.values()) {
             holds &= printHistories(score, logs, count);
             for (Kind kind : Kind.values()) {
-                holds &= printSeconds(score, logs, kind) || kind.breaksAssumption();
+                holds &= printSeconds(score, logs, kind) || kind.holdsMajorityBack();
             }
         }
         System.exit(holds ? 0 : 1);
@@ -56,7 +56,7 @@ public final class RaftCampaign {
             score.count(Question.VOTERS_AT_A_TIME, logs, Result.OPEN, Result.OPEN_IN_A_WORKING_QUORUM), working,
             score.count(Question.VOTERS_AT_A_TIME, logs, Result.OPEN_IN_A_WORKING_QUORUM), narrow);
         int limit = logs == Logs.NONE ? HISTORIES_PER_FALSE_OUTCOME_WITHOUT_LOGS : HISTORIES_PER_FALSE_OUTCOME;
-        long unexpected = wrongIntervals.stream().filter(seed -> !Kind.of(seed).breaksAssumption()).count();
+        long unexpected = wrongIntervals.stream().filter(seed -> !Kind.of(seed).holdsMajorityBack()).count();
         return falseOutcomes.size() * limit <= count && unexpected * HISTORIES_PER_WRONG_INTERVAL <= count
             && narrow >= NARROW_SHARE * working;
     }

@@ -22,6 +22,8 @@ import org.apache.kafka.common.Uuid;
 
 /** Plays the history of one seed, and copies its nodes. */
 public final class RaftHistory {
+    /** A backlog is played at a sixteenth of the size that it has with Kafka's default. */
+    static final int FETCH_BYTES = 64 << 10;
     private static final int SPARE_CONTROLLERS = 2;
     private static final int LONGEST_MS = 600_000;
 
@@ -166,6 +168,8 @@ public final class RaftHistory {
         if (scenario.kind() == Kind.MAJORITY_BEHIND) {
             // Each fetch brings one batch, so a slow link builds up a backlog.
             settings.put("controller.quorum.fetch.max.bytes", "1");
+        } else if (scenario.kind() == Kind.BACKLOG) {
+            settings.put("controller.quorum.fetch.max.bytes", Integer.toString(FETCH_BYTES));
         }
         if (scenario.has(Scenario.Feature.AUTO_JOIN)) {
             settings.put("controller.quorum.auto.join.enable", "true");

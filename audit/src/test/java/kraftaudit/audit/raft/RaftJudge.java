@@ -45,6 +45,7 @@ import kraftaudit.replay.quorum.watermark.Stall;
 final class RaftJudge {
     /** A record is dated when the leader accepts it, and written a little later. */
     private static final long TOLERANCE_MS = 100;
+    private static final long TIMED_AGE_MS = 3000;
     private static final long FIRST_QUESTION_MS = 5000;
     private static final long LONG_AFTER_COMMIT_MS = 10_000;
 
@@ -56,6 +57,7 @@ final class RaftJudge {
     private final QuorumHistory answers;
     /** An answer is right if it was true within this time. Nothing shows which of the nodes' clocks was right. */
     private final long tolerance;
+    private long lastLowerBound;
 
     private RaftJudge(RaftHistory.Played history, Logs logs, Score score, ClusterReport report) {
         this.history = history;
@@ -130,11 +132,21 @@ final class RaftJudge {
 
         QuorumAnswer.HighWatermark range = answer.highWatermark();
         judgeRange(Question.RANGE_OF_THE_HIGH_WATERMARK, answer, meant, detail);
-        if (truth.isSettledAt(time)) {
-            long required = truth.highWatermarkAt(meant.first() - 3L * history.scenario().fetchTimeout());
-            add(Question.NARROW_RANGE, range.atLeast() >= required ? Result.RIGHT : Result.OPEN_IN_A_WORKING_QUORUM,
-                () -> range + " " + detail.get());
+        add(Question.RISING_RANGE, range.atLeast() >= lastLowerBound ? Result.RIGHT : Result.WRONG,
+            () -> "after " + lastLowerBound + ": " + range + " " + detail.get());
+        lastLowerBound = range.atLeast();
+        if (truth.isSettledAt(time) && !history.scenario().kind().holdsMajorityBack()) {
+            judgeAge(Question.NARROW_RANGE, range, meant.first() - 3L * history.scenario().fetchTimeout(), detail);
+            if (logs != Logs.NONE && !history.scenario().has(Scenario.Feature.MISSING_TEXT_LOGS) && !history.scenario()
+                    .lacksCopies()) {
+                judgeAge(Question.TIMED_RANGE, range, meant.first() - TIMED_AGE_MS, detail);
+            }
         }
+    }
+
+    private void judgeAge(Question question, QuorumAnswer.HighWatermark range, long oldest, Supplier<String> detail) {
+        add(question, range.atLeast() >= truth.highWatermarkAt(oldest) ? Result.RIGHT : Result.OPEN_IN_A_WORKING_QUORUM,
+            () -> range + " " + detail.get());
     }
 
     /** The times that a time on the leader's clock can stand for. */

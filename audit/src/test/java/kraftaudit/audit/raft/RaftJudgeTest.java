@@ -33,7 +33,7 @@ class RaftJudgeTest {
             assertEquals(Set.of(), score.seedsWithFalseOutcome(logs), score::toString);
             int seconds = score.count(Question.VOTERS_AT_A_TIME, logs, Result.values());
             for (Question question : List.of(Question.VOTERS_AT_A_TIME, Question.RANGE_OF_THE_HIGH_WATERMARK)) {
-                int wrong = Stream.of(Kind.values()).filter(kind -> !kind.breaksAssumption())
+                int wrong = Stream.of(Kind.values()).filter(kind -> !kind.holdsMajorityBack())
                     .mapToInt(kind -> score.count(kind, question, logs, Result.WRONG_AS_ASSUMED)).sum();
                 assertTrue(wrong * 2000 <= seconds, score::toString);
             }

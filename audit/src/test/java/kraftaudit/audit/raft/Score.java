@@ -25,6 +25,10 @@ final class Score {
         VOTERS_AT_A_TIME, RANGE_OF_THE_HIGH_WATERMARK,
         /** Whether the lower bound is at most three fetch timeouts old, in a working quorum. */
         NARROW_RANGE,
+        /** Whether it is at most three seconds old, if every node's text log is there. */
+        TIMED_RANGE,
+        /** Whether the lower bound is at least that of the second before. */
+        RISING_RANGE,
         INTERVAL_OF_A_CHANGE, OUTCOME_OF_A_CHANGE, STALL, PRESENT_VOTERS, PRESENT_RANGE,
         /** Whether an answer for the present says that the copies may be older, where they are. */
         STALE_PRESENT,

@@ -28,12 +28,14 @@ public enum ShortLog {
             + "|Truncated to offset|High watermark set to|Aborting add voter|Detected non-monotonic update of fetch"
             + "|Did not receive fetch request|The latest computed high watermark|Insufficient remaining votes|Election timed out"
             + "|Leader sent a voter key|Voter key for VOTE|Node -?[0-9]+ disconnected|Disconnecting from node|Cancelled in-flight"
-            + "|Error connecting to node|Connection to node -?[0-9]+ [^ ]+ could not be established|Beginning graceful shutdown)",
+            + "|Error connecting to node|Connection to node -?[0-9]+ [^ ]+ could not be established|Beginning graceful shutdown"
+            + "|Failed to append the records)",
         "\\] Creating new KRaft snapshot file ", "\\[LogLoader partition=__cluster_metadata-0,.* Loading producer state till",
         "\\] (Starting|Stopping) SharedServer", "Kafka (version|startTimeMs): [0-9]", "\\] Kafka Server started",
         "\\] Successfully registered broker ", "\\] initialized channel manager", "Terminating process due to signal ",
         "Transition from STARTED to SHUTTING_DOWN", "App info kafka\\.server for [0-9]+ unregistered",
-        "\\] Exceptionally slow controller event ", "\\] In the last [0-9]+ ms period, "),
+        "\\] Exceptionally slow controller event ", "\\] In the last [0-9]+ ms period, ",
+        "\\] Becoming the active controller at epoch "),
     /** The words with which a process ends. The rest of such an entry can quote anything, and is left out. */
     FATAL("Encountered fatal fault:", "(Shutdown broker|Shutting down) because [^\"(]*[^\"( ]",
         "Unable to propagate directory failure [^\"(]*[^\"( ]",

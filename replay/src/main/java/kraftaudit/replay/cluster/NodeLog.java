@@ -19,11 +19,12 @@ import kraftaudit.replay.traces.RaftMessage;
  * @param events    by their first time; without those whose role is {@link Role#LIFE}
  * @param failedCalls its latest calls to other nodes that failed, by their first time
  * @param raftLines what it logged about its voters and its metadata log, in order
+ * @param controllerLines what it logged as the active controller about the time that its events took, in order
  * @param continuedIn the part with which the same log ends, if the node went on under another cluster id
  */
 public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
     List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls,
-    List<RaftLine> raftLines, Optional<NodeLog> continuedIn) {
+    List<RaftLine> raftLines, List<RaftLine> controllerLines, Optional<NodeLog> continuedIn) {
     public NodeLog {
         files = List.copyOf(files);
         offsets = List.copyOf(offsets);
@@ -31,13 +32,15 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
         events = List.copyOf(events);
         failedCalls = List.copyOf(failedCalls);
         raftLines = List.copyOf(raftLines);
+        controllerLines = List.copyOf(controllerLines);
     }
 
-    /** A log that is not continued in another cluster. */
+    /** A log without lines of an active controller, which is not continued in another cluster. */
     public NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
         List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls,
         List<RaftLine> raftLines) {
-        this(nodeId, clusterId, files, zoneSource, offsets, processes, events, failedCalls, raftLines, Optional.empty());
+        this(nodeId, clusterId, files, zoneSource, offsets, processes, events, failedCalls, raftLines, List.of(),
+                Optional.empty());
     }
 
     /** What shows the time zone of a node's lines. */

@@ -94,7 +94,7 @@ final class LineageBuilder {
             node.processes().stream().filter(process -> process.first().millis() < end).toList(),
             node.events().stream().filter(event -> event.first().millis() < end).toList(),
             node.failedCalls().stream().filter(calls -> calls.first().millis() < end).toList(),
-            without(node, Interval.since(end)).raftLines());
+            without(node, Interval.since(end)).raftLines(), node.controllerLines(), Optional.empty());
     }
 
     /** The lines about the common past stay. A node that the present log does not know leaves with all its lines. */
@@ -121,6 +121,6 @@ final class LineageBuilder {
         List<NodeLog.RaftLine> lines = node.raftLines().stream().filter(line -> line.message() == RaftMessage.Break.GAP
             || line.message() instanceof RaftMessage.LastLine || !time.overlaps(Interval.at(line.time().millis()))).toList();
         return new NodeLog(node.nodeId(), node.clusterId(), node.files(), node.zoneSource(), node.offsets(), node.processes(),
-            node.events(), node.failedCalls(), lines, node.continuedIn());
+            node.events(), node.failedCalls(), lines, node.controllerLines(), node.continuedIn());
     }
 }

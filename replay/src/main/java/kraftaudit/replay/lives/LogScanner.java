@@ -219,6 +219,10 @@ public final class LogScanner {
         run.spells.accept(text, from, stamp, entry.line(), message);
         run.ends.accept(text, from, stamp, entry.line(), message);
         run.loading.accept(text, from, stamp);
+        // A forged wait only makes a range wider, but a forged report would vouch for the time around it.
+        if (entry.level().isAtLeast(Level.WARN) || !finder.clientText.isInReach()) {
+            run.controller.accept(text, from, stamp, entry.line());
+        }
         boolean isRepeatable = text.startsWith(RaftMessages.LATEST_VOTERS, from);
         Optional<RaftMessage> parsed = isRepeatable ? voterSets.get(text, same -> RaftMessages.parse(text, from))
             : RaftMessages.parse(text, from);

@@ -84,7 +84,7 @@ public final class NodeLogs {
 
     private static NodeLog continued(NodeLog part, NodeLog last) {
         return new NodeLog(part.nodeId(), part.clusterId(), part.files(), part.zoneSource(), part.offsets(), part.processes(),
-            part.events(), part.failedCalls(), part.raftLines(), Optional.of(last));
+            part.events(), part.failedCalls(), part.raftLines(), part.controllerLines(), Optional.of(last));
     }
 
     /** Some layouts have whole seconds, so that only the file shows the order. */
@@ -133,7 +133,8 @@ public final class NodeLogs {
             .sorted(Comparator.comparing(FailedCalls::first)).toList();
         return new NodeLog(nodeId, Optional.of(owner.cluster()).filter(id -> !id.isEmpty()),
             runs.stream().map(run -> run.line.file()).distinct().toList(), clock.source(), offsets, processes, events, calls,
-            RaftLines.of(runs.stream().filter(trust::accepts).toList(), clock, order));
+            RaftLines.of(runs.stream().filter(trust::accepts).toList(), clock, order), TimedLines.of(runs, clock),
+                    Optional.empty());
     }
 
     private static List<Mark> marks(Run run, NodeClock clock) {

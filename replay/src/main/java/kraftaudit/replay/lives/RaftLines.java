@@ -33,12 +33,14 @@ final class RaftLines {
     }
 
     /**
-     * A waiting leader repeats its line with every record, for as long as it waits. Only the first and the last one are kept.
+     * A waiting leader repeats its line with every record, and a stuck follower with every fetch. Only the first and the last one
+     * are kept.
      * Returns whether this made room for the next one.
      */
     boolean dropsRepetitionBefore(RaftMessage next) {
         int last = seen.size() - 1;
-        boolean repeats = next instanceof RaftMessage.Waits && last > 0 && seen.get(last).message().equals(next)
+        boolean isRepeatable = next instanceof RaftMessage.Waits || next instanceof RaftMessage.FailedAppend;
+        boolean repeats = isRepeatable && last > 0 && seen.get(last).message().equals(next)
             && seen.get(last - 1).message().equals(next);
         if (repeats) {
             seen.remove(last);

@@ -68,7 +68,7 @@ final class RaftMessages {
     private static final String METADATA_LOADER = "[LogLoader partition=__cluster_metadata-0,";
     private static final Pattern LOADS = Pattern.compile("Loading producer state till offset " + NUMBER);
 
-    private static final Pattern FETCH_TIMEOUT = Pattern.compile("controller\\.quorum\\.fetch\\.timeout\\.ms = " + INT);
+    private static final Pattern SETTING = Pattern.compile("controller(\\.[a-z.]+) = " + INT);
     /** The plain text with which a pattern begins. */
     private static final Pattern OPENING = Pattern.compile("[\\w ]{8,}+(?![?*{])");
     private static final Map<Pattern, Function<Matcher, RaftMessage>> PARSERS = Map.ofEntries(
@@ -84,7 +84,8 @@ final class RaftMessages {
         Map.entry(WAITS, RaftMessages::waits),
         Map.entry(LOADS, line -> new RaftMessage.Loads(Long.parseLong(line.group(1)))),
         Map.entry(LACKS_MAJORITY, line -> new RaftMessage.LacksMajority(Long.parseLong(line.group(1)), ids(line.group(2)))),
-        Map.entry(FETCH_TIMEOUT, line -> new RaftMessage.Configured(Long.parseLong(line.group(1)))),
+        Map.entry(SETTING, line -> new RaftMessage.Configured("controller" + line.group(1), Long.parseLong(line.group(2)))),
+        Map.entry(Pattern.compile("Failed to append the records"), line -> new RaftMessage.FailedAppend()),
         Map.entry(WENT_BACK, line -> new RaftMessage.WentBack(Integer.parseInt(line.group(1)))));
     private static final List<Pattern> PATTERNS = List.copyOf(PARSERS.keySet());
     /** In the order of the patterns. A pattern without eight plain characters at its beginning fails here. */

@@ -32,6 +32,7 @@ final class Run {
     final CallSpells spells = new CallSpells();
     final LogEnds ends = new LogEnds();
     final RaftLines raft = new RaftLines();
+    final TimedLines controller = new TimedLines();
     final LogLoading loading = new LogLoading();
     final QuietLoggers loggers = new QuietLoggers();
     /** The latest burst of each key. */

@@ -55,8 +55,31 @@ public sealed interface RaftMessage {
     record Followed(int epoch, List<Integer> voters, long fetchTimeout) implements RaftMessage {
     }
 
-    /** It runs with this controller.quorum.fetch.timeout.ms. A short log has this line in place of the dump of settings. */
-    record Configured(long fetchTimeout) implements RaftMessage {
+    /** It runs with this setting. A short log has such lines in place of the dump of settings. */
+    record Configured(String key, long value) implements RaftMessage {
+    }
+
+    /** As a follower, it could not append what it had fetched, and fetches the same again. */
+    record FailedAppend() implements RaftMessage {
+    }
+
+    /**
+     * It has become the active controller, or reports on its events as the active one, which it does from Kafka 4.0 on.
+     *
+     * @param millis for how long it had reported before without leaving one out
+     * @param period the time between two reports; 0 if this is no report
+     */
+    record Active(long millis, long period) implements RaftMessage {
+        /** A busy controller can report this late. */
+        public static final long SLACK_MS = 5000;
+    }
+
+    /** It reports that no event was completed in this many milliseconds. */
+    record Idle(long millis) implements RaftMessage {
+    }
+
+    /** An event has ended after this many milliseconds. For a write, that includes the wait for its commit. */
+    record Slow(long millis) implements RaftMessage {
     }
 
     /** As the leader, it resigns, because only these voters have fetched for this many milliseconds. */

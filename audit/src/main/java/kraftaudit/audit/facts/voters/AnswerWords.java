@@ -22,6 +22,7 @@ import kraftaudit.replay.quorum.timing.Commit;
 import kraftaudit.replay.quorum.timing.TimeBasis;
 import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Certainty;
+import kraftaudit.replay.quorum.watermark.Term;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 
 /** Turns a {@link QuorumAnswer} into words. Every view takes them from here. */
@@ -207,20 +208,23 @@ public final class AnswerWords {
     }
 
     private static String assumption(Bounds.AtLeast bound) {
-        String keepsUp = "a majority that fetches also keeps up, and that the leader resigns without one";
-        if (bound instanceof Bounds.Trailing trailing && trailing.term().isOnlyVoter()) {
+        String answered = "the followers got an answer to every fetch, and that the leader resigns without a majority";
+        if (bound instanceof Bounds.Trailing trailing && trailing.term().kind() == Term.Kind.ONLY_VOTER) {
             return "the only voter flushed each record within " + TimeWords.lasted(Bounds.SLOWEST_FETCH_MS);
-        } else if (bound instanceof Bounds.Trailing trailing) {
-            boolean isAssumed = trailing.term().timeout() < trailing.term().longest();
-            return keepsUp + " (fetch timeout " + TimeWords.lasted(trailing.term().timeout())
-                + (isAssumed ? ", Kafka's default, but " + TimeWords.lasted(trailing.term().longest())
+        } else if (bound instanceof Bounds.Trailing trailing && trailing.term().kind() == Term.Kind.FETCHING) {
+            long timeout = trailing.term().lag() / Term.FETCH_TIMEOUTS_OF_LAG;
+            long longest = trailing.term().lastLag() / Term.FETCH_TIMEOUTS_OF_LAG;
+            return answered + " (fetch timeout " + TimeWords.lasted(timeout)
+                + (timeout < longest ? ", Kafka's default, but " + TimeWords.lasted(longest)
                     + " for a leader's last records; add server.properties to confirm it)" : ")");
-        }
-        if (bound instanceof Commit.ByMajority) {
+        } else if (bound instanceof Commit.ByMajority) {
             return "the followers fetched again right after they had logged the voter change";
         }
-        return bound.restsOn() == Bounds.Basis.FETCH_TIMEOUT ? keepsUp
-            : "the followers kept up, and did not get those records and all later ones in one last fetch";
+        return switch (bound.restsOn()) {
+            case LOGGED_WAITS -> "the leader's text log has every long wait for a commit";
+            case FETCH_TIMEOUT -> answered;
+            default -> "the followers did not get those records and all later ones in one last fetch";
+        };
     }
 
     /** A sentence on the high watermark of a time, or on one that was asked for and is not proven to have been reached. */

@@ -69,7 +69,11 @@ public final class EffectWords {
         } else if (commit instanceof Commit.ByMajority majority) {
             return "a majority of the new voters had it, as logged at " + English.and(majority.lines());
         }
-        if (commit instanceof Commit.ByAcknowledgements acknowledged) {
+        if (commit instanceof Commit.ByCheckpoint checkpoint) {
+            return "proven by the checkpoint " + checkpoint.file();
+        } else if (commit instanceof Commit.ByTimedWrites) {
+            return "by the leader's text log, which times its writes";
+        } else if (commit instanceof Commit.ByAcknowledgements acknowledged) {
             return SignWords.evidence(acknowledged.sign());
         }
         FetchTimeout timeout = ((Commit.ByTimeout) commit).timeout();

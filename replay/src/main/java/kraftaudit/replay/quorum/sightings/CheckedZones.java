@@ -3,11 +3,14 @@ package kraftaudit.replay.quorum.sightings;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,21 +45,30 @@ public final class CheckedZones {
      * the zone is unknown.
      */
     public static List<RaftLine> of(NodeLog log, Branch main, LogClock clock) {
-        return new OpeningEpochs(log.nodeId(), main).addedTo(withCheckedZones(log, main, clock));
+        return new OpeningEpochs(log.nodeId(), main).addedTo(withCheckedZones(log, log.raftLines(), main, clock));
     }
 
-    private static List<RaftLine> withCheckedZones(NodeLog log, Branch main, LogClock clock) {
+    /** The same for its lines as the active controller, which take their zones from the others. */
+    public static List<RaftLine> ofController(NodeLog log, Branch main, LogClock clock) {
+        Set<RaftLine> own = new HashSet<>(log.controllerLines());
+        List<RaftLine> all = Stream.concat(log.raftLines().stream(), log.controllerLines().stream())
+            .sorted(Comparator.comparing(RaftLine::time)).toList();
+        List<RaftLine> checked = own.isEmpty() ? all : withCheckedZones(log, all, main, clock);
+        return IntStream.range(0, all.size()).filter(i -> own.contains(all.get(i))).mapToObj(checked::get).toList();
+    }
+
+    private static List<RaftLine> withCheckedZones(NodeLog log, List<RaftLine> lines, Branch main, LogClock clock) {
         if (log.zoneSource() == NodeLog.ZoneSource.LINES || log.zoneSource() == NodeLog.ZoneSource.OPTION) {
-            return log.raftLines();
+            return lines;
         }
-        CheckedZones zones = new CheckedZones(log.raftLines());
+        CheckedZones zones = new CheckedZones(lines);
         try {
             zones.compareWith(main, clock);
         } catch (IOException unreadable) {
             // The rules about files report that.
-            return log.raftLines();
+            return lines;
         }
-        return IntStream.range(0, log.raftLines().size()).mapToObj(zones::checked).toList();
+        return IntStream.range(0, lines.size()).mapToObj(zones::checked).toList();
     }
 
     /** A node that keeps up logs an election or a snapshot right after the last record in it was written. */

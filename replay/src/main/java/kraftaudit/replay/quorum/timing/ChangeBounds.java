@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Stall;
+import kraftaudit.replay.quorum.watermark.Term;
 
 /**
  * Finds the bounds that belong to one voter change. For example, a leader adds voter 4 to 1, 2 and 3, so it needs two followers:
@@ -80,10 +81,20 @@ final class ChangeBounds {
 
     /** The last batch that a follower holds came with a later fetch. The only voter commits with its own flush. */
     private Optional<Commit> byAcknowledgements() {
-        return evidence.acknowledgementsOf(change).map(sign -> {
-            long time = sign.followers().isEmpty() ? flushed() : sign.by() + Bounds.NEXT_FETCH_MS;
-            return new Commit.ByAcknowledgements(change.offset() + 1, time, sign);
+        return evidence.acknowledgementsOf(change).flatMap(sign -> {
+            long arrived = sign.followers().isEmpty() ? written : evidence.waits().possible(epoch).endFor(sign.by());
+            long time = sign.followers().isEmpty() ? flushed() : arrived + Bounds.NEXT_FETCH_MS;
+            return arrived > Math.max(sign.by(), leadersLastRecord) ? Optional.empty()
+                : Optional.of(new Commit.ByAcknowledgements(change.offset() + 1, time, sign));
         });
+    }
+
+    /** The commit of the next write also commits the change. */
+    Optional<Commit> byTimedWrites(List<Term> timed) {
+        OptionalLong next = evidence.nextWriteAfter(change);
+        return timed.stream().filter(term -> term.firstOffset() <= change.offset() && change.offset() + 1 < term.endOffset())
+            .flatMapToLong(term -> next.stream().flatMap(time -> term.committedBy(time).stream()))
+            .<Commit>mapToObj(time -> new Commit.ByTimedWrites(change.offset() + 1, time)).findFirst();
     }
 
     private long flushed() {
@@ -99,7 +110,8 @@ final class ChangeBounds {
      */
     private Optional<Commit> byTimeout(long begins, boolean wasSeenFromLeader) {
         FetchTimeout timeout = evidence.timeoutOf(evidence.leaderOf(change.epoch()));
-        long wouldResign = Math.max(begins, arrivals.majorityLoggedAfter()) + timeout.patience();
+        long wouldResign = Math.max(Math.max(begins, arrivals.majorityLoggedAfter()) + timeout.patience(),
+            Math.min(evidence.waits().possible(epoch).endFor(written), leadersLastRecord));
         boolean isOwnCommit = evidence.acknowledgementsOf(change).isPresent() || wasSeenFromLeader;
         long secondFetch = isOwnCommit ? 0 : timeout.patience();
         // A fetch that was already waiting can extend the leader's time once more.

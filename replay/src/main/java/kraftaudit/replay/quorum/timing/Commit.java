@@ -44,6 +44,27 @@ public sealed interface Commit extends Bounds.AtLeast {
         }
     }
 
+    /** A node wrote a checkpoint up to it. */
+    record ByCheckpoint(long highWatermark, long time, String file) implements Commit {
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.LATER_RECORD;
+        }
+    }
+
+    /** The leader's text log shows how long its next write waited at most. */
+    record ByTimedWrites(long highWatermark, long time) implements Commit {
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.TEXT_LOGS;
+        }
+
+        @Override
+        public Bounds.Basis restsOn() {
+            return Bounds.Basis.LOGGED_WAITS;
+        }
+    }
+
     /** A node logged that high watermark. */
     record Logged(long highWatermark, long time, LogLine line) implements Commit {
         @Override

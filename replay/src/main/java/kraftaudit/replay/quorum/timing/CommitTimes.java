@@ -34,6 +34,7 @@ import kraftaudit.replay.quorum.watermark.CommitSign;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.quorum.watermark.Stall;
+import kraftaudit.replay.quorum.watermark.Term;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.RaftMessage;
@@ -54,6 +55,8 @@ public final class CommitTimes {
     private final Map<OptionalInt, FetchTimeout> timeouts = new ConcurrentHashMap<>();
     /** The voter changes of this branch that were committed. */
     private final Set<WrittenChange> committed = new HashSet<>();
+    private final Map<OptionalInt, Long> thresholds = new ConcurrentHashMap<>();
+    private final EpochWaits waits;
     private final Bounds bounds;
 
     private CommitTimes(QuorumEvidence quorum, Branch branch) {
@@ -74,6 +77,7 @@ public final class CommitTimes {
         }
         leaders = Leaders.all(quorum, branch);
         clocks = new LeaderClocks(cluster, branch, witnesses, epoch -> leaderOf(OptionalInt.of(epoch)));
+        waits = new EpochWaits(quorum, branch, this, records, witnesses);
         bounds = readBounds();
     }
 
@@ -104,7 +108,11 @@ public final class CommitTimes {
         ofCommitted.forEach(change -> lower.addAll(change.lower(seen)));
         Terms terms = new Terms(quorum, branch, this, records);
         terms.acknowledgedAtEnd().ifPresent(lower::add);
-        return new Bounds(lower, upper, terms.all(), offsets);
+        List<Term> all = new ArrayList<>(terms.all());
+        List<Term> timed = terms.timed(new Bounds(lower, upper, all, offsets));
+        ofCommitted.forEach(change -> change.byTimedWrites(timed).ifPresent(lower::add));
+        all.addAll(timed);
+        return new Bounds(lower, upper, all, offsets);
     }
 
     /** A leader that steps down logs its last high watermark. Nobody can raise that until the next one is elected. */
@@ -216,7 +224,27 @@ public final class CommitTimes {
     // ---- the evidence about one change ----
 
     boolean wasSeenCommitted(long offset, int epoch) {
-        return witnesses.stream().anyMatch(witness -> witness.sawCommitted(offset, epoch));
+        return highestLoggedIn(epoch) > offset;
+    }
+
+    long highestLoggedIn(int epoch) {
+        return witnesses.stream().mapToLong(witness -> witness.highestIn(epoch)).max().orElse(0);
+    }
+
+    EpochWaits waits() {
+        return waits;
+    }
+
+    /** The shortest wait that a leader logs. */
+    long loggedWaitOf(OptionalInt leader) {
+        return thresholds.computeIfAbsent(leader, first -> QuorumSetting.LOGGED_WAIT.of(quorum, leader.stream().boxed().toList())
+            .max().orElse(QuorumSetting.LOGGED_WAIT.byDefault()));
+    }
+
+    /** The time of the next record, if the controller of the same leader wrote it. Only those are timed. */
+    OptionalLong nextWriteAfter(WrittenChange change) {
+        return branch.state().voters().at(change.offset() + 1).offset() > change.offset() ? OptionalLong.empty()
+            : nextRecordAfter(change);
     }
 
     /** The time of the last copied record below an offset. */

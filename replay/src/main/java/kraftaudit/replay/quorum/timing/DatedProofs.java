@@ -2,17 +2,19 @@ package kraftaudit.replay.quorum.timing;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.reader.batch.Run;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.ProofKind;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.quorum.watermark.Bounds;
 
-/**
- * The proofs that also say by when something was committed. Only a record that a leader wrote does that. A checkpoint or a
- * majority of copies proves a commit without a time.
- */
+/** The proofs that also say by when something was committed. A majority of copies proves a commit without a time. */
 public final class DatedProofs {
     private static final Set<ProofKind> BY_RECORDS = Set.of(ProofKind.EPOCH_DATA, ProofKind.LATER_CHANGE, ProofKind.BROKER_EVENT);
 
@@ -23,8 +25,23 @@ public final class DatedProofs {
     public static List<Commit> bounds(CaptureHistory cluster, Branch branch) {
         Stream<Proof> ofOthers = cluster.branches().stream().filter(other -> branch.isMain() && !other.isMain())
             .flatMap(other -> of(other).filter(proof -> proof.isFirm() && proof.endOffset() <= other.forkOffset().orElse(0)));
-        return Stream.concat(of(branch), ofOthers).sorted(Comparator.comparingLong(Proof::shownAt))
-            .<Commit>map(Commit.ByRecord::new).toList();
+        Stream<Commit> byRecords = Stream.concat(of(branch), ofOthers).sorted(Comparator.comparingLong(Proof::shownAt))
+            .map(Commit.ByRecord::new);
+        Set<Long> proven = branch.proofs().stream().filter(proof -> proof.kind() == ProofKind.CHECKPOINT).map(Proof::endOffset)
+            .collect(Collectors.toSet());
+        return Stream.concat(byRecords, branch.copies().stream().flatMap(name -> cluster.copy(name).stream())
+            .flatMap(copy -> copy.checkpoints().stream())
+            .filter(checkpoint -> checkpoint.usable() && proven.contains(checkpoint.id().endOffset()))
+            .flatMap(checkpoint -> dated(checkpoint).stream())).toList();
+    }
+
+    /** Its first batch has the time at which the node wrote it. If that is before its last record, the node's clock is wrong. */
+    private static Optional<Commit> dated(CheckpointFacts checkpoint) {
+        return checkpoint.scan().stream().flatMap(scan -> scan.regions().stream()).filter(Run.class::isInstance).findFirst()
+            .map(first -> ((Run) first).firstBatch().timestamp())
+            .filter(written -> checkpoint.timestamp() > 0 && written >= checkpoint.timestamp())
+            .map(written -> new Commit.ByCheckpoint(checkpoint.id().endOffset(), written + Bounds.HIDDEN_SKEW_MS,
+                checkpoint.file().name()));
     }
 
     private static Stream<Proof> of(Branch branch) {

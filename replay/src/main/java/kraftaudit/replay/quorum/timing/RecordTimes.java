@@ -51,4 +51,8 @@ final class RecordTimes {
             return OptionalLong.empty();
         }
     }
+
+    LogClock clock() {
+        return clock;
+    }
 }

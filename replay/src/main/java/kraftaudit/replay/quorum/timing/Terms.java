@@ -21,14 +21,18 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Bounds;
-import kraftaudit.replay.quorum.watermark.Bounds.Term;
+import kraftaudit.replay.quorum.watermark.Term;
+import kraftaudit.replay.quorum.watermark.Waits;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 import kraftaudit.replay.traces.ControllerRegistration;
 
-/** Finds the bounds that need no voter change and no text log: those of leaders that kept writing, and of their followers. */
+/** Finds the bounds that need no voter change: those of leaders that kept writing, and of their followers. */
 final class Terms {
     /** The line of releases whose leaders resign without a majority. */
     private static final Release FIRST_THAT_RESIGNS = Release.parse("3.7").orElseThrow();
+    /** The line of releases whose controllers time their writes, and its first metadata.version. */
+    private static final Release FIRST_THAT_TIMES = Release.parse("4.0").orElseThrow();
+    private static final int FIRST_LEVEL_THAT_TIMES = 22;
 
     private final QuorumEvidence quorum;
     private final Branch branch;
@@ -70,9 +74,9 @@ final class Terms {
             boolean isAlone = voters.filter(set -> set.voters().size() == 1).isPresent();
             if (isAlone && leader.stream().allMatch(voters.get()::hasId)) {
                 // What the only voter writes together with a second one waits for that one.
-                term(voters.get(), from, Math.min(end, lastWatched), 0, 0).ifPresent(terms::add);
+                term(Term.Kind.ONLY_VOTER, voters.get(), from, Math.min(end, lastWatched), timeout).ifPresent(terms::add);
             } else if (!isAlone && voters.isPresent() && resigns) {
-                term(voters.get(), from, lastWatched, timeout.likely(), timeout.millis()).ifPresent(terms::add);
+                term(Term.Kind.FETCHING, voters.get(), from, lastWatched, timeout).ifPresent(terms::add);
             } else {
                 // The leader of a single voter never resigns, even if it has removed itself.
                 lastWatched = from;
@@ -82,13 +86,62 @@ final class Terms {
     }
 
     /** Empty if no copy has the times of these two records. */
-    private Optional<Term> term(VoterSet voters, long first, long last, long timeout, long longest) {
+    private Optional<Term> term(Term.Kind kind, VoterSet voters, long first, long last, FetchTimeout timeout) {
         OptionalLong began = records.at(first);
         OptionalLong lastWrite = records.at(last);
         if (began.isEmpty() || lastWrite.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Term(first, heldByMajority(voters), began.getAsLong(), lastWrite.getAsLong(), timeout, longest));
+        int epoch = branch.held().epochAt(first).orElseThrow();
+        boolean isAlone = kind == Term.Kind.ONLY_VOTER;
+        return Optional.of(new Term(kind, first, heldByMajority(voters), began.getAsLong(), lastWrite.getAsLong(),
+            isAlone ? Bounds.SLOWEST_FETCH_MS : Term.FETCH_TIMEOUTS_OF_LAG * timeout.likely(),
+            isAlone ? Bounds.SLOWEST_FETCH_MS : Term.FETCH_TIMEOUTS_OF_LAG * timeout.millis(),
+            isAlone ? new Waits(evidence.waits().logged(epoch)) : evidence.waits().possible(epoch)));
+    }
+
+    /**
+     * One for each time that the text log of a leader covers. A wait is only logged when it ends, so a term reaches no further
+     * than other evidence shows this leader to have committed while the log went on.
+     *
+     * @param others the bounds without these terms
+     */
+    List<Term> timed(Bounds others) {
+        List<Term> terms = new ArrayList<>();
+        for (EpochRange range : branch.held().ranges()) {
+            OptionalLong began = records.at(range.baseOffset());
+            OptionalLong lastWrite = records.at(range.endOffset() - 1);
+            if (began.isPresent() && lastWrite.isPresent() && range.baseOffset() >= branch.forkOffset().orElse(0)) {
+                evidence.waits().logOf(range.epoch()).covered(began.getAsLong(), lastWrite.getAsLong())
+                    .forEach(covered -> timed(range, covered, lastWrite.getAsLong(), others).ifPresent(terms::add));
+            }
+        }
+        return terms;
+    }
+
+    private Optional<Term> timed(EpochRange range, LoggedWaits.Covered covered, long lastWrite, Bounds others) {
+        OptionalInt leader = evidence.leaderOf(OptionalInt.of(range.epoch()));
+        long last = range.endOffset() - 1;
+        if (covered.period() == 0 && levelAt(last) < FIRST_LEVEL_THAT_TIMES && !ran(FIRST_THAT_TIMES, leader, last)) {
+            return Optional.empty();
+        }
+        long until = Math.min(covered.until(), lastWrite);
+        long end = others.at(until, until, watermarks.logEnds()::orZero).atLeast();
+        if (covered.until() == Bounds.END) {
+            end = Math.max(end, Math.max(evidence.highestLoggedIn(range.epoch()), acknowledgedTo(leader, range)));
+        }
+        long threshold = evidence.loggedWaitOf(leader);
+        return Optional.of(new Term(Term.Kind.TIMED, range.baseOffset(), Math.min(end, range.endOffset()), covered.from(),
+            Math.min(covered.until(), lastWrite + threshold), threshold, threshold,
+            new Waits(evidence.waits().logged(range.epoch()))));
+    }
+
+    /** The followers' copies only count if they are no later than that of the leader, and so than its text log. */
+    private long acknowledgedTo(OptionalInt leader, EpochRange range) {
+        long own = leader.stream().mapToObj(quorum.cluster().series()::of).flatMap(List::stream)
+            .mapToLong(copy -> copy.held().sharedEnd(branch.held())).max().orElse(0);
+        boolean isLast = range.endOffset() == branch.held().endOffset();
+        return isLast && own == range.endOffset() ? acknowledgedAtEnd().map(Bounds.AtLeast::highWatermark).orElse(0L) : 0;
     }
 
     private Optional<VoterSet> votersAt(long highWatermark) {
@@ -97,16 +150,21 @@ final class Terms {
 
     /** The metadata.version shows the oldest release that a leader can have had, and its text log the actual one. */
     private boolean resigns(OptionalInt leader, long offset) {
-        int level = Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION))
+        return levelAt(offset) >= ControllerRegistration.FIRST_LEVEL || branch.state().voters().at(offset).value().isPresent()
+            || ran(FIRST_THAT_RESIGNS, leader, offset);
+    }
+
+    private int levelAt(long offset) {
+        return Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION))
             .flatMap(steps -> steps.at(offset).value()).orElse(0);
-        if (level >= ControllerRegistration.FIRST_LEVEL || branch.state().voters().at(offset).value().isPresent()) {
-            return true;
-        }
+    }
+
+    private boolean ran(Release least, OptionalInt leader, long offset) {
         long time = records.at(offset).orElse(-1);
         return leader.stream().mapToObj(quorum.textLogs()::ofNode).flatMap(Collection::stream)
             .flatMap(log -> log.processes().stream()).filter(process -> process.first().millis() <= time)
             .max(Comparator.comparing(KafkaProcess::first)).flatMap(KafkaProcess::release).flatMap(Release::parse)
-            .filter(release -> release.isAtLeast(FIRST_THAT_RESIGNS)).isPresent();
+            .filter(release -> release.isAtLeast(least)).isPresent();
     }
 
     /** A voter that was not copied can have everything. */

@@ -39,6 +39,7 @@ final class Witness {
     /** By the offset of the record, each in the order of time. */
     private final Map<Long, List<Sighting>> sightings;
     private final List<HighWatermarkLine> highWatermarks = new ArrayList<>();
+    private final Map<Integer, Long> highest = new HashMap<>();
     /** The lines that follow a record of an epoch, and so show how this node's clock compares with that leader's. */
     private final Map<Integer, List<RaftLine>> echoes = new HashMap<>();
 
@@ -81,6 +82,7 @@ final class Witness {
         }
         all.stream().filter(one -> isDated(one.line())).forEach(one -> addEcho(one.epoch(), one.line()));
         highWatermarks.removeIf(logged -> branch.held().epochAt(logged.highWatermark() - 1).orElse(0) > logged.epoch());
+        highWatermarks.forEach(logged -> highest.merge(logged.epoch(), logged.highWatermark(), Math::max));
     }
 
     private void addEcho(int epoch, RaftLine line) {
@@ -89,6 +91,15 @@ final class Witness {
 
     int node() {
         return node;
+    }
+
+    List<RaftLine> lines() {
+        return lines;
+    }
+
+    /** The highest high watermark that it logged for the leader of an epoch. */
+    long highestIn(int epoch) {
+        return highest.getOrDefault(epoch, 0L);
     }
 
     /**
@@ -104,11 +115,6 @@ final class Witness {
     Stream<RaftLine> resignations() {
         return lines.stream()
             .filter(line -> !line.mayBeForged() && line.message() instanceof RaftMessage.Left left && left.led());
-    }
-
-    /** Whether it logged that the leader of an epoch had committed an offset. */
-    boolean sawCommitted(long offset, int epoch) {
-        return highWatermarks.stream().anyMatch(logged -> logged.highWatermark() > offset && logged.epoch() == epoch);
     }
 
     private Optional<Commit> commit(HighWatermarkLine logged, boolean isLeader) {

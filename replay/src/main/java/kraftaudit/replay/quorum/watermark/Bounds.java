@@ -23,10 +23,11 @@ import kraftaudit.reader.batch.Sorted;
  *
  * <pre>
  * evidence                                          the high watermark was                          rests on
- * a checkpoint, a later write, a later change       at least H by T                                 PROOF
+ * a checkpoint, a later write, a later change       at least H by the time in it                    PROOF
  * a line that names it                              at least H by that line                         TEXT_LOG
  * a majority holds a later batch of the same leader at least the earlier batch, by their next fetch ACKNOWLEDGEMENTS
  * the only voter wrote a batch, and then another    at least the first, once it was flushed         ACKNOWLEDGEMENTS
+ * the leader's text log has no wait at T            at least what it wrote 2 s earlier              LOGGED_WAITS
  * the leader still wrote at T                       at least what it wrote 3 fetch timeouts earlier FETCH_TIMEOUT
  * the log ended at H at T                           at most H at T                                  Raft
  * the leader logged that it waited at H             at most H until that line                       a text log
@@ -37,10 +38,12 @@ import kraftaudit.reader.batch.Sorted;
  *
  * <ol>
  * <li>The high watermark never falls. So a lower bound also holds later, and an upper bound also holds earlier.
- * <li>If two bounds contradict each other, a proof or a logged high watermark wins. An upper bound wins over the other two bases,
+ * <li>If two bounds contradict each other, a proof or a logged high watermark wins. An upper bound wins over the other bases,
  *     because they assume something.
  * <li>Kafka counts majorities among the new voters as soon as a change is written. So a leader that keeps writing says nothing
  *     beyond a voter change, until another bound has passed that change.
+ * <li>No bound assumes that the followers keep up. During one of the {@link Waits}, a {@link Term} only shows what was written
+ *     before that wait. The leader logs some waits, and others follow from the bytes to be fetched or from a follower's trouble.
  * </ol>
  *
  * <p>A record is committed once a lower bound has passed it, and is held up while an upper bound stays at or below it. It took
@@ -67,8 +70,8 @@ public final class Bounds {
     private final Map<Basis, List<AtLeast>> lower = new EnumMap<>(Basis.class);
     /** By their times. Each one is higher than the one before. */
     private final List<AtMost> upper = new ArrayList<>();
-    /** By the time from which each gives a bound. */
-    private final NavigableMap<Long, Term> terms = new TreeMap<>();
+    /** The terms of each kind, by the time from which each gives a bound. */
+    private final Map<Term.Kind, NavigableMap<Long, Term>> terms = new EnumMap<>(Term.Kind.class);
     private final NavigableSet<Long> changes;
 
     /** What a lower bound rests on, the strongest first. */
@@ -78,7 +81,9 @@ public final class Bounds {
         TEXT_LOG,
         /** Assumes that the followers did not get both batches with one last fetch. */
         ACKNOWLEDGEMENTS,
-        /** Assumes that a majority that keeps fetching also keeps up. */
+        /** Assumes that the leader's text log has every long wait of the time that it covers. */
+        LOGGED_WAITS,
+        /** Assumes that the followers got an answer to every fetch, unless a file hints otherwise. */
         FETCH_TIMEOUT;
 
         public boolean isAssumed() {
@@ -103,7 +108,7 @@ public final class Bounds {
     public record Trailing(long highWatermark, long time, Term term) implements AtLeast {
         @Override
         public Basis restsOn() {
-            return term.isOnlyVoter() ? Basis.ACKNOWLEDGEMENTS : Basis.FETCH_TIMEOUT;
+            return term.kind().basis();
         }
     }
 
@@ -119,32 +124,6 @@ public final class Bounds {
 
         boolean contradicts(AtLeast bound) {
             return bound.highWatermark() > highWatermark && holdsAt(bound.time());
-        }
-    }
-
-    /**
-     * A time in which one leader kept writing. Since Kafka 3.7, a leader resigns unless a majority fetches within 1.5 fetch
-     * timeouts (LeaderState.timeUntilCheckQuorumExpires). A follower needs one fetch to get a record and another to acknowledge
-     * it, so the high watermark trails the log by about three fetch timeouts at most, if the followers keep up. A leader that is
-     * the only voter just flushes.
-     *
-     * @param firstOffset of the record that it wrote at {@code began}
-     * @param heldEnd     how far a majority can have got by the copies
-     * @param timeout     its controller.quorum.fetch.timeout.ms; 0 for the only voter
-     * @param longest     the longest that this timeout can have been. It is greater if the timeout is only assumed
-     */
-    public record Term(long firstOffset, long heldEnd, long began, long lastWrite, long timeout, long longest) {
-        public boolean isOnlyVoter() {
-            return timeout == 0;
-        }
-
-        /** A leader that has lost its majority stops soon afterwards, so its last records get the longest timeout. */
-        long committedWritesUntil(long time) {
-            return Math.min(Math.min(time, lastWrite) - lag(timeout), lastWrite - lag(longest));
-        }
-
-        private long lag(long fetchTimeout) {
-            return isOnlyVoter() ? SLOWEST_FETCH_MS : 3 * fetchTimeout;
         }
     }
 
@@ -189,7 +168,7 @@ public final class Bounds {
         addRising(atLeast.stream().filter(bound -> bound.restsOn().isAssumed()
             && holdAt(bound.time()).filter(hold -> hold.contradicts(bound)).isEmpty()));
         leaders.stream().filter(term -> term.committedWritesUntil(END) >= term.began())
-            .forEach(term -> terms.put(term.began() + term.lag(term.timeout()), term));
+            .forEach(term -> terms.computeIfAbsent(term.kind(), kind -> new TreeMap<>()).put(term.began() + term.lag(), term));
     }
 
     public Bounds(Collection<? extends AtLeast> atLeast, Collection<AtMost> atMost) {
@@ -231,8 +210,19 @@ public final class Bounds {
         }
         long reached = new Range(highest, hold, atMost).atLeast();
         long nextChange = Objects.requireNonNullElse(changes.ceiling(reached), atMost);
-        trailing(earliest, Math.min(nextChange, atMost), logEnd).filter(bound -> bound.highWatermark() > reached)
-            .ifPresent(highest::add);
+        for (NavigableMap<Long, Term> ofKind : terms.values()) {
+            // If the latest term shows nothing yet, what an earlier one has shown still holds.
+            for (Term term : ofKind.headMap(earliest, true).descendingMap().values()) {
+                long end = trailing(term, earliest, Math.min(nextChange, atMost), logEnd);
+                if (end > reached) {
+                    highest.add(new Trailing(end, earliest, term));
+                }
+                if (end > 0 || term.firstOffset() < reached) {
+                    break;
+                }
+            }
+        }
+        highest.sort(Comparator.comparing(AtLeast::restsOn));
         return new Range(List.copyOf(highest), hold, atMost);
     }
 
@@ -241,18 +231,14 @@ public final class Bounds {
         return first < upper.size() ? Optional.of(upper.get(first)) : Optional.empty();
     }
 
-    private Optional<AtLeast> trailing(long time, long limit, LongUnaryOperator logEnd) {
-        Map.Entry<Long, Term> last = terms.floorEntry(time);
-        if (last == null) {
-            return Optional.empty();
-        }
-        Term term = last.getValue();
+    /** 0 if the term shows nothing. */
+    private static long trailing(Term term, long time, long limit, LongUnaryOperator logEnd) {
         // A leader can freeze before it has flushed or sent its latest record, and then writes no further one.
-        long followed = logEnd.applyAsLong(time) - 1;
+        long followed = term.kind() == Term.Kind.TIMED ? limit : logEnd.applyAsLong(time) - 1;
         long old = logEnd.applyAsLong(term.committedWritesUntil(time));
-        long end = Math.min(Math.min(old, followed), Math.min(term.heldEnd(), limit));
+        long end = Math.min(Math.min(old, followed), Math.min(term.endOffset(), limit));
         // A leader commits nothing until it has committed a record of its own.
-        return end > term.firstOffset() ? Optional.of(new Trailing(end, time, term)) : Optional.empty();
+        return end > term.firstOffset() ? end : 0;
     }
 
     // ---- one record ----

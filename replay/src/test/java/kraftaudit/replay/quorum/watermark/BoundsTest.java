@@ -10,7 +10,6 @@ import kraftaudit.replay.quorum.watermark.Bounds.AtLeast;
 import kraftaudit.replay.quorum.watermark.Bounds.AtMost;
 import kraftaudit.replay.quorum.watermark.Bounds.Basis;
 import kraftaudit.replay.quorum.watermark.Bounds.Reached;
-import kraftaudit.replay.quorum.watermark.Bounds.Term;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,13 +119,19 @@ class BoundsTest {
             long offset = Long.parseLong(words[1]);
             switch (words[0]) {
                 case "hold" -> upper.add(new AtMost(offset, millis(words[2]), Stall.Sign.LEADER_WAITED, Optional.empty()));
-                case "term" -> terms.add(new Term(offset, words.length > 5 ? Long.parseLong(words[5]) : LOG_END, millis(words[1]),
-                    millis(words[2]), millis(words[3]), millis(words[Math.min(4, words.length - 1)])));
+                case "term" -> terms.add(term(offset, words));
                 case "change" -> changes.add(offset);
                 default -> lower.add(new Reached(offset, millis(words[2]), BASES.get(words[0])));
             }
         }
         return new Bounds(lower, upper, terms, changes);
+    }
+
+    private static Term term(long offset, String[] words) {
+        boolean isAlone = millis(words[3]) == 0;
+        return new Term(isAlone ? Term.Kind.ONLY_VOTER : Term.Kind.FETCHING, offset,
+            words.length > 5 ? Long.parseLong(words[5]) : LOG_END, millis(words[1]), millis(words[2]),
+            isAlone ? 2000 : 3 * millis(words[3]), isAlone ? 2000 : 3 * millis(words[Math.min(4, words.length - 1)]), Waits.NONE);
     }
 
     private static long logEnd(long time) {

@@ -1,0 +1,87 @@
+package kraftaudit.replay.quorum.timing;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kraftaudit.replay.LeaderLists;
+import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.quorum.watermark.Term;
+import kraftaudit.replay.quorum.watermark.Waits.Wait;
+import kraftaudit.replay.traces.RaftMessage;
+
+/**
+ * Finds the hints that a follower kept fetching without getting further. Such a follower keeps its leader from resigning, so the
+ * fetch timeout says nothing about that time.
+ */
+public final class StuckFollowers {
+    /** A node that has started registers within this time. */
+    private static final long REGISTERS_WITHIN_MS = 30_000;
+
+    private final Map<Integer, List<Hint>> byEpoch = new HashMap<>();
+
+    /** @param first when the follower was first seen to be stuck, on its own clock */
+    record Hint(int node, Sign sign, long first, long last) {
+        /** It has waited for a fetch timeout before it complains, and complains again after the next one. */
+        Wait asWait(long timeout) {
+            return new Wait(first - timeout - Witness.TOLERANCE_MS, last + Term.FETCH_TIMEOUTS_OF_LAG * timeout);
+        }
+    }
+
+    /** What kept a follower from getting further. */
+    public enum Sign {
+        /** From Kafka 4.0 on, a follower whose fetches time out asks for votes, and then returns to its leader. */
+        TIMED_OUT,
+        FAILED_TO_APPEND
+    }
+
+    StuckFollowers() {
+    }
+
+    /** @param lines those of one node, in their order */
+    void read(int node, List<RaftLine> lines) {
+        int epoch = -1;
+        RaftLine left = null;
+        RaftLine failed = null;
+        for (RaftLine line : lines.stream().filter(one -> one.time().utc().isPresent()).toList()) {
+            RaftMessage message = line.message();
+            if (message instanceof RaftMessage.Left own && !own.led()) {
+                left = line;
+            } else if (message instanceof RaftMessage.Entered entered) {
+                if (left != null && ((RaftMessage.Left) left.message()).epoch() == entered.epoch()) {
+                    add(entered.epoch(), new Hint(node, Sign.TIMED_OUT, left.time().millis(), line.time().millis()));
+                }
+                epoch = entered.epoch();
+                left = null;
+            } else if (message instanceof RaftMessage.FailedAppend) {
+                // Only the first and the last of its repetitions are kept.
+                failed = failed == null ? line : failed;
+                add(epoch, new Hint(node, Sign.FAILED_TO_APPEND, failed.time().millis(), line.time().millis()));
+            } else if (message == RaftMessage.Break.START) {
+                left = null;
+                failed = null;
+            }
+        }
+    }
+
+    /**
+     * Without its text log, a follower's return only shows in the time of its quorum-state. A start rewrites that file too.
+     *
+     * @param elected when the leader of its last epoch was
+     */
+    void read(CopyHistory follower, long elected, long timeout, List<Long> registered) {
+        LeaderLists.quorumStateWritten(follower).stream().filter(written -> written > elected + timeout)
+            .filter(written -> registered.stream().noneMatch(time -> Math.abs(time - written) <= REGISTERS_WITHIN_MS))
+            .forEach(written -> add(follower.held().lastEpoch().orElse(-1),
+                new Hint(follower.id().nodeId().orElse(-1), Sign.TIMED_OUT, elected, written)));
+    }
+
+    private void add(int epoch, Hint hint) {
+        byEpoch.computeIfAbsent(epoch, first -> new ArrayList<>()).add(hint);
+    }
+
+    List<Hint> of(int epoch) {
+        return byEpoch.getOrDefault(epoch, List.of());
+    }
+}
