@@ -48,6 +48,10 @@ public sealed interface RootCause {
         }
     }
 
+    /** A time in which the quorum committed late. It is the outage, so it leads the faults behind it. */
+    record OfLateCommits(long offset) implements RootCause {
+    }
+
     /** A fault that is in no incident. */
     record OfFault(Absence fault) implements RootCause {
     }

@@ -5,6 +5,8 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.quorum.timing.LateCommits;
+import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.watermark.Stall;
 
@@ -16,6 +18,16 @@ public final class StallOutages {
     /** The stalls that count as outages, and overlap the period of the analysis. */
     public static List<Stall> of(Analysis analysis) {
         return Stalls.of(analysis.quorum()).outages().stream().filter(stall -> during(stall).overlaps(analysis.times())).toList();
+    }
+
+    /** The times of late commits that overlap the period of the analysis. */
+    public static List<LateSpell> late(Analysis analysis) {
+        return LateCommits.of(analysis.quorum()).all().stream().filter(spell -> during(spell).overlaps(analysis.times()))
+                .toList();
+    }
+
+    public static Interval during(LateSpell spell) {
+        return spell.isOngoing() ? Interval.since(spell.time().from()) : new Interval(spell.time().from(), spell.time().until());
     }
 
     public static Interval during(Stall stall) {

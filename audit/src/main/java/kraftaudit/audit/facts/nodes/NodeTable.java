@@ -62,7 +62,7 @@ public final class NodeTable {
     public interface Membership {
         boolean isLeaderless();
 
-        /** The node that still leads, although a stalled voter change keeps it from committing anything. */
+        /** The node that still leads, although it cannot commit anything. */
         OptionalInt waitingLeader();
 
         /** Such as {@code , but controller 2 is missing}. Empty if no voter is, or all are. */

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
+import kraftaudit.audit.facts.history.StallOutages;
 import kraftaudit.audit.facts.trouble.LogTrouble.Kind;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.cluster.Ending;
@@ -29,6 +30,7 @@ import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Unanswered;
 import kraftaudit.replay.nodes.WrongAddress;
+import kraftaudit.replay.quorum.timing.LateCommits;
 import kraftaudit.replay.quorum.timing.Stalls;
 
 /** The trouble of all nodes, the most urgent first. A missing node stands before the errors that it causes. */
@@ -110,11 +112,13 @@ public record Troubles(List<LogTrouble> all) {
             && !Histories.of(cluster).node(trouble.node().nodeId().getAsInt()).isAway();
     }
 
-    /** An event of the controller ends with the commit of its records, so it seems slow if a voter change stalls meanwhile. */
+    /** An event of the controller ends with the commit of its records, so it seems slow if the quorum commits late. */
     private static boolean isWaitForStall(LogTrouble trouble, Analysis cluster) {
         return !trouble.events().isEmpty() && trouble.events().stream().allMatch(event -> event.is("CONTROLLER_SLOW")
-            && Stalls.of(cluster.quorum()).all().stream().anyMatch(stall -> stall.record().timestamp() <= event.first().millis()
-                && event.first().millis() <= stall.until() + SLOW_EVENT_REPORTED_WITHIN_MS));
+            && Stream.concat(Stalls.of(cluster.quorum()).all().stream().map(StallOutages::during),
+                    LateCommits.of(cluster.quorum()).all().stream().map(StallOutages::during))
+                .anyMatch(new Interval(event.first().millis() - SLOW_EVENT_REPORTED_WITHIN_MS, event.first()
+                        .millis())::overlaps));
     }
 
     /** Leaves out the processes that only seem to have vanished, because the metadata log shows their shutdown. */

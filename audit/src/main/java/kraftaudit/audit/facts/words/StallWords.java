@@ -52,6 +52,7 @@ public final class StallWords {
             case LEADER_WAITED -> "its leader logged that it was held at " + highWatermark + line;
             case UNREACHABLE_VOTERS -> Names.nodes("controller", stall.waitsFor()) + Names.verb(stall.waitsFor().size(), "lacks",
                 "lack") + " it, and its leader could not connect" + line;
+            case STUCK_VOTERS -> "too many voters were stopped or stuck";
             case LATE_VOTERS -> "a majority only had it at " + TimeWords.second(stall.until(), stall.record().timestamp()) + line;
         };
     }

@@ -7,6 +7,7 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.quorum.timing.LateCommits;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
@@ -17,10 +18,11 @@ record LastLeader(Analysis analysis) {
     /** A leader whose own removal is committed in time resigns before it writes for this long. */
     private static final long RESIGNS_WITHIN_MS = 2000;
 
-    /** Its id, if it still leads and a voter change keeps it from committing anything. */
+    /** Its id, if it still leads and a voter change or its followers keep it from committing anything. */
     OptionalInt waiting() {
         Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis.quorum());
-        boolean isSeenWaiting = ChangeVerdicts.ofMain(analysis.quorum()).filter(ChangeVerdicts::leaderStillWaits).isPresent();
+        boolean isSeenWaiting = ChangeVerdicts.ofMain(analysis.quorum()).filter(ChangeVerdicts::leaderStillWaits).isPresent()
+            || LateCommits.of(analysis.quorum()).ongoing().isPresent();
         // With one voter, a leader never misses a majority.
         boolean neverResigns = stall.filter(one -> one.after().ids().size() == 1).isPresent();
         return id().stream().filter(id -> isSeenWaiting && mayRun(id) || neverResigns && goesOnWithoutVote(id)).findFirst();

@@ -195,7 +195,7 @@ public final class Members {
             .map(one -> one.voters(voter -> voter.isRunning() && lines.seeksLeader(voter.id()))).orElse(List.of());
     }
 
-    /** The node that still leads, although a stalled voter change keeps it from committing anything. */
+    /** The node that still leads, although it cannot commit anything. */
     public OptionalInt waitingLeader() {
         return new LastLeader(analysis).waiting();
     }

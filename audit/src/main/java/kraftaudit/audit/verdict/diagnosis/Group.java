@@ -105,7 +105,8 @@ final class Group {
 
     private List<Member> ranked() {
         return members.stream().sorted(Comparator.comparing(Member::rank)
-            .thenComparing(member -> member.assessment().role())).toList();
+            .thenComparing(member -> member.assessment().role())
+            .thenComparing(member -> !(member.assessment().rootCause() instanceof RootCause.OfLateCommits))).toList();
     }
 
     Assessment lead() {

@@ -189,7 +189,8 @@ final class Planner {
     }
 
     private boolean mayStart(Action action, int node) {
-        if (held.contains(node) || route.reserves(node) || !quorumWorks && !isVoterOfPossibleQuorum(node)) {
+        if (held.contains(node) || route.reserves(node) && !route.leavesStartOf(node, held)
+            || !quorumWorks && !isVoterOfPossibleQuorum(node)) {
             return false;
         }
         boolean last = nodesOf(Type.START_LAST).anyMatch(id -> id == node);

@@ -49,6 +49,16 @@ final class RoutePlaces {
             && (Set.of(Type.START, Type.START_LAST, Type.SHUT_DOWN).contains(action.type()) || reconnects(action, node)));
     }
 
+    /** Whether the route would only have started a node, but is left out of the plan because another one is held. */
+    boolean leavesStartOf(int node, Set<Integer> held) {
+        return meets(held) && route.stream().filter(action -> action.nodes().contains(node))
+            .allMatch(action -> Set.of(Type.CHECK, Type.START, Type.WAIT).contains(action.type())) && !retiresStopped(node);
+    }
+
+    private boolean meets(Set<Integer> held) {
+        return elects() && route.stream().anyMatch(action -> !Collections.disjoint(action.nodes(), held));
+    }
+
     /** The route has no step that stops a leaving controller which is already down. */
     private boolean retiresStopped(int node) {
         List<Move> moves = route.stream().flatMap(action -> action.move().stream()).toList();
@@ -88,8 +98,7 @@ final class RoutePlaces {
      */
     List<Action> into(List<Action> sorted, Set<Integer> held, List<Integer> stopped) {
         boolean recovers = sorted.stream().anyMatch(action -> action.type() == Type.RECOVER_QUORUM);
-        boolean isOverruled = recovers
-            || elects() && route.stream().anyMatch(action -> !Collections.disjoint(action.nodes(), held));
+        boolean isOverruled = recovers || meets(held);
         List<Action> plan = new ArrayList<>(sorted);
         if (!isOverruled) {
             plan.addAll(before(Type.ADMINISTER, sorted), in(Type.ADMINISTER));

@@ -35,6 +35,7 @@ import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.state.Change;
 
@@ -49,12 +50,14 @@ import kraftaudit.replay.state.Change;
  * @param truncatedChanges how many lost voter changes of the period only the text logs still show
  * @param breaks     the restores, wipes and splits that are in no incident, each with what it undid
  * @param stalls     the stalled voter changes that stopped the quorum
+ * @param late       the times in which it committed late or not at all
  * @param endedBy    the restore or wipe that replaced this log
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
     List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas, List<Integer> brokers,
                               Map<Incident, List<String>> lostMajorities, long truncatedChanges,
-                              Map<Break, List<String>> breaks, List<Stall> stalls, Optional<Break> endedBy) {
+                              Map<Break, List<String>> breaks, List<Stall> stalls, List<LateSpell> late,
+                                      Optional<Break> endedBy) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -77,7 +80,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
                 lostMajorities.put(incident, Stream.concat(causes, replaced.stream()).toList());
             }
         }
-        List<Stall> stalls = StallOutages.of(period).stream().filter(filter::wants).toList();
+        List<Stall> stalls = filter.wants(FaultFilter.Own.STALLED_VOTER_CHANGE) ? StallOutages.of(period) : List.of();
         for (Stall stall : stalls) {
             for (Incident incident : incidents) {
                 if (StallOutages.continuesAs(stall, incident)) {
@@ -90,7 +93,8 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
             period.journal().changes().stream().filter(filter::wants).toList(), period.replicas(),
             Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities), truncatedChanges(period),
-            breaks(period, incidents, filter), stalls,
+            breaks(period, incidents, filter), stalls, filter.wants(FaultFilter.Own.LATE_COMMITS) ? StallOutages.late(period)
+                    : List.of(),
             Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()));
     }
 
@@ -141,12 +145,14 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         if (breaks.keySet().stream().anyMatch(event -> event.isCertain() && event.kind().isSuccession())) {
             return Optional.of(Severity.VIOLATION);
         }
-        if (unrecorded.isEmpty() && breaks.isEmpty() && stalls.isEmpty() && incidents.stream().allMatch(Incident::planned)) {
+        if (unrecorded.isEmpty() && breaks.isEmpty() && stalls.isEmpty() && late.isEmpty() && incidents.stream()
+                .allMatch(Incident::planned)) {
             return Optional.empty();
         }
         Set<RootCause> shown = incidents.stream().map(RootCause::of).collect(Collectors.toSet());
         Histories histories = Histories.of(audit.analysis());
-        Severity worst = stalls.stream().anyMatch(Stall::isOngoing) ? Severity.IRREGULAR : Severity.NOTE;
+        Severity worst = stalls.stream().anyMatch(Stall::isOngoing) || late.stream().anyMatch(LateSpell::isOngoing)
+                ? Severity.IRREGULAR : Severity.NOTE;
         for (Finding finding : audit.findings()) {
             boolean ofIncident = finding.assessments().stream().flatMap(one -> one.incident().stream())
                 .anyMatch(incident -> shown.contains(RootCause.of(histories.completed(incident))));

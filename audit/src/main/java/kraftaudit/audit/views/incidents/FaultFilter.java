@@ -11,7 +11,6 @@ import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Kind;
 
@@ -21,7 +20,7 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
     public static final FaultFilter ALL = new FaultFilter(Wanted.ALL, Set.of(), Set.of(), Set.of());
 
     /** The kinds of incident that the released {@link Incident.Type} lacks. */
-    public enum Own { STALLED_VOTER_CHANGE }
+    public enum Own { STALLED_VOTER_CHANGE, LATE_COMMITS }
 
     public FaultFilter {
         things = new Wanted(things.kinds(), things.name().filter(name -> !name.equals("*")), things.broker(), things.principal());
@@ -36,9 +35,9 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
             || event.cause() == Break.Kind.RESTORE_OR_WIPE && breaks.stream().anyMatch(Break.Kind::isSuccession);
     }
 
-    /** A stall stops the quorum, as the lack of a leader does. */
-    boolean wants(Stall stall) {
-        return own.contains(Own.STALLED_VOTER_CHANGE)
+    /** These stop the quorum, as the lack of a leader does. */
+    boolean wants(Own kind) {
+        return own.contains(kind)
             || wantsKind(Incident.Type.NO_QUORUM_LEADER, Set.of(Kind.CONTROLLER, Kind.CLUSTER));
     }
 

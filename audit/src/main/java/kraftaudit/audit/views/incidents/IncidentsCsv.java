@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import kraftaudit.audit.facts.lineage.BreakWords;
+import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Means;
@@ -19,6 +20,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.watermark.LogEnds;
 import kraftaudit.replay.quorum.watermark.Stall;
 
@@ -34,7 +36,7 @@ public final class IncidentsCsv {
         @Means("The type of incident, such as BELOW_MIN_ISR. An UNRECORDED fault is not in the metadata log, so its partitions "
             + "are not counted, its offsets are those that the log had reached, and its status is UNPROVEN. RESTORE, WIPE, "
             + "RESTORE_OR_WIPE, CLONE and LEFTOVER are breaks in the history. During a STALLED_VOTER_CHANGE, the quorum "
-            + "committed nothing.") String kind,
+            + "committed nothing, and during LATE_COMMITS, its leader waited for the followers.") String kind,
         @Means("true for a routine event, such as a rolling restart.") boolean planned,
         Optional<String> from,
         @Means("When it ended; empty if it is ongoing when the log ends.") Optional<String> until,
@@ -51,7 +53,8 @@ public final class IncidentsCsv {
         @Means("The causes that the text logs state, each with its file and line.") List<String> causes,
         @Means("When its node went down or became unreachable, if the files show that. Otherwise the time of its first "
             + "record.") Optional<String> began,
-        @Means("The ids of the brokers and controllers that an UNRECORDED fault or a break affected.")
+        @Means("The ids of the brokers and controllers that an UNRECORDED fault or a break affected, or that a leader "
+                          + "waited for.")
         List<Integer> unrecordedNodes) {
     }
 
@@ -114,6 +117,13 @@ public final class IncidentsCsv {
             others.add(new Other(FaultFilter.Own.STALLED_VOTER_CHANGE.name(), stall.record().timestamp(),
                 stall.isOngoing() ? -1 : stall.until(), stall.record().offset(), untilOffset, stall.isFinal(), List.of(),
                 StallWords.outage(stall), List.of()));
+        }
+        for (LateSpell spell : cluster.late()) {
+            long until = spell.isOngoing() ? -1 : spell.time().until();
+            Branch main = cluster.cluster().main().orElseThrow();
+            others.add(new Other(FaultFilter.Own.LATE_COMMITS.name(), spell.time().from(), until, spell.offset(),
+                until < 0 ? OptionalLong.empty() : OptionalLong.of(new LogEnds(cluster.cluster(), main).at(until)),
+                main.isProven(spell.offset()), List.of(), LateWords.outage(spell), spell.followers()));
         }
         return others;
     }

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import kraftaudit.audit.facts.trouble.StatedCause;
 import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.Product;
@@ -17,6 +18,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
@@ -29,13 +31,14 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
      */
     public record ClusterIncidents(String clusterId, AnswersDocument.CoverageAnswer coverage, boolean assumedMinIsr,
         List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded, Optional<List<BreakEntry>> breaks,
-        Optional<List<StallEntry>> stalls) {
+        Optional<List<StallEntry>> stalls, Optional<List<LateEntry>> lateCommits) {
         public static ClusterIncidents of(ChosenIncidents cluster) {
             return new ClusterIncidents(cluster.clusterId(), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
                 cluster.assumedMinIsr(), entries(cluster),
                 Optional.of(cluster.unrecorded().stream().map(UnrecordedFault::of).toList()),
                 Optional.of(cluster.breaks().keySet().stream().map(one -> BreakEntry.of(cluster.clusterId(), one)).toList()),
-                Optional.of(cluster.stalls().stream().map(StallEntry::of).toList()));
+                Optional.of(cluster.stalls().stream().map(StallEntry::of).toList()),
+                Optional.of(cluster.late().stream().map(LateEntry::of).toList()));
         }
     }
 
@@ -51,6 +54,21 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
             return new StallEntry(stall.record().offset(), stall.record().epoch(), Times.iso(stall.record().timestamp()),
                 Times.iso(stall.isOngoing() ? -1 : stall.until()), stall.waitsFor(), StallWords.outage(stall),
                 StallWords.evidence(stall));
+        }
+    }
+
+    /**
+     * A time in which the quorum committed late or not at all.
+     *
+     * @param until    null if it is ongoing
+     * @param waitsFor ids of the followers
+     */
+    public record LateEntry(long offset, int epoch, int leader, Optional<String> from, Optional<String> until, long longestWaitMs,
+                            List<Integer> waitsFor, String summary, String evidence) {
+        static LateEntry of(LateSpell spell) {
+            return new LateEntry(spell.offset(), spell.epoch(), spell.leader(), Times.iso(spell.time().from()),
+                Times.iso(spell.isOngoing() ? -1 : spell.time().until()), spell.longest(), spell.followers(),
+                LateWords.outage(spell), LateWords.evidence(spell));
         }
     }
 

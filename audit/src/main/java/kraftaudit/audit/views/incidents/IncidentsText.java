@@ -8,6 +8,7 @@ import kraftaudit.audit.facts.words.CourseWords;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.IncidentFactSheet;
 import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.RoutineWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
@@ -18,6 +19,7 @@ import kraftaudit.audit.verdict.answers.Overview;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.watermark.Stall;
 
 /** Incidents for people. */
@@ -43,7 +45,7 @@ public final class IncidentsText {
         if (unrecorded.isEmpty()) {
             none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";
         }
-        int count = chosen.breaks().size() + chosen.stallsByThemselves().size() + incidents.size();
+        int count = chosen.breaks().size() + chosen.stallsByThemselves().size() + chosen.late().size() + incidents.size();
         page.line(0, 2, (count == 0 ? none : English.count(count, "incident")) + chosenBy + (count > 1 ? ", worst first." : "."));
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
         int rank = 0;
@@ -69,6 +71,14 @@ public final class IncidentsText {
         }
         for (Stall stall : chosen.stallsByThemselves()) {
             stall(page, ++rank, stall);
+        }
+        for (LateSpell spell : chosen.late()) {
+            page.blank().line(0, 3, ++rank + "  " + LateWords.outage(spell));
+            fact(page, "Began", TimeWords.second(spell.time().from()) + ", metadata offset " + Names.number(spell.offset()));
+            fact(page, spell.isOngoing() ? "Ongoing" : "Lasted", spell.isOngoing() ? "at the end of the log"
+                : TimeWords.lasted(spell.time().millis()));
+            fact(page, "Why", String.join(" ", LateWords.why(spell)));
+            fact(page, "Evidence", LateWords.evidence(spell));
         }
         for (Incident incident : incidents.subList(worse.size(), incidents.size())) {
             incident(page, ++rank, incident, chosen, details);

@@ -23,7 +23,8 @@ record Troubles(List<Interval> times) {
             .map(incident -> Interval.at(incident.began()).with(Interval.at(incident.until().timestamp())));
         Stream<Interval> faults = histories.chronicle().faults().stream().filter(fault -> fault.cause() != CauseKind.STOPPED)
             .map(histories::interval);
-        Stream<Interval> stalls = StallOutages.of(analysis).stream().map(StallOutages::during);
+        Stream<Interval> stalls = Stream.concat(StallOutages.of(analysis).stream().map(StallOutages::during),
+            StallOutages.late(analysis).stream().map(StallOutages::during));
         Stream<Interval> breaks = analysis.lineage().breaks().stream()
             .map(event -> event.kind().isSuccession() ? event.during().with(event.undoneTime()) : event.during());
         return new Troubles(Stream.of(incidents, faults, stalls, breaks).flatMap(Function.identity()).toList());

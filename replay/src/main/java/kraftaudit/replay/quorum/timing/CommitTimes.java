@@ -57,6 +57,7 @@ public final class CommitTimes {
     private final Set<WrittenChange> committed = new HashSet<>();
     private final Map<OptionalInt, Long> thresholds = new ConcurrentHashMap<>();
     private final EpochWaits waits;
+    private final Optional<BlockedEnd> blockedEnd;
     private final Bounds bounds;
 
     private CommitTimes(QuorumEvidence quorum, Branch branch) {
@@ -78,6 +79,7 @@ public final class CommitTimes {
         leaders = Leaders.all(quorum, branch);
         clocks = new LeaderClocks(cluster, branch, witnesses, epoch -> leaderOf(OptionalInt.of(epoch)));
         waits = new EpochWaits(quorum, branch, this, records, witnesses);
+        blockedEnd = BlockedEnd.of(quorum, branch, this, records);
         bounds = readBounds();
     }
 
@@ -89,7 +91,7 @@ public final class CommitTimes {
         }
         List<AtMost> upper = new ArrayList<>(verdicts.present().hold().stream().toList());
         witnesses.stream().flatMap(Witness::resignations).flatMap(line -> afterResignation(line).stream()).forEach(upper::add);
-
+        blockedEnd.map(BlockedEnd::bound).ifPresent(upper::add);
         List<Long> offsets = new ArrayList<>(verdicts.unprovenChanges());
         List<ChangeBounds> ofCommitted = new ArrayList<>();
         for (Step<VoterSet> step : branch.state().voters().steps()) {
@@ -229,6 +231,15 @@ public final class CommitTimes {
 
     long highestLoggedIn(int epoch) {
         return witnesses.stream().mapToLong(witness -> witness.highestIn(epoch)).max().orElse(0);
+    }
+
+    Optional<BlockedEnd> blockedEnd() {
+        return blockedEnd;
+    }
+
+    boolean hasResigned(int epoch) {
+        return witnesses.stream().flatMap(Witness::resignations)
+            .anyMatch(line -> ((RaftMessage.Left) line.message()).epoch() == epoch);
     }
 
     EpochWaits waits() {

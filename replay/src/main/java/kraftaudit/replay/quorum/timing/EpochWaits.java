@@ -13,6 +13,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.sightings.CheckedZones;
+import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Waits;
 import kraftaudit.replay.quorum.watermark.Waits.Wait;
 
@@ -28,6 +29,7 @@ final class EpochWaits {
     private final long fetchBytes;
     private final Map<Integer, LoggedWaits> logs = new HashMap<>();
     private final StuckFollowers followers = new StuckFollowers();
+    private final Map<Integer, Waits> backlogs = new ConcurrentHashMap<>();
     private final Map<Integer, Waits> possible = new ConcurrentHashMap<>();
 
     EpochWaits(QuorumEvidence quorum, Branch branch, CommitTimes evidence, RecordTimes records, List<Witness> witnesses) {
@@ -93,8 +95,20 @@ final class EpochWaits {
         idle(epoch).forEach(idle -> waits.add(new Wait(idle.from() - LoggedWaits.USUAL_PERIOD_MS,
             idle.until() + LoggedWaits.USUAL_PERIOD_MS)));
         waits.addAll(new Waits(hints(epoch).stream().map(hint -> hint.asWait(timeout)).toList()).joined());
-        waits.addAll(Backlog.of(pieces.getOrDefault(epoch, List.of()), fetchBytes, timeout));
+        waits.addAll(backlog(epoch).all());
         return new Waits(waits);
+    }
+
+    /** The waits that the size of the batches allows. */
+    Waits backlog(int epoch) {
+        return backlogs.computeIfAbsent(epoch,
+            first -> new Waits(Backlog.of(pieces.getOrDefault(epoch, List.of()), fetchBytes, timeout(epoch))));
+    }
+
+    /** Whether writes from well before a time were, or may have been, still waiting well after it. */
+    boolean wasBehind(int epoch, long time) {
+        Waits waits = asLogged(epoch).isEmpty() ? backlog(epoch) : new Waits(asLogged(epoch));
+        return waits.overAt(time + Bounds.SLOWEST_FETCH_MS) < time - Bounds.SLOWEST_FETCH_MS;
     }
 
     long timeout(int epoch) {

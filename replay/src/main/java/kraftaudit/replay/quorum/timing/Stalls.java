@@ -24,7 +24,7 @@ import kraftaudit.replay.quorum.watermark.Watermarks;
  */
 public final class Stalls {
     /** A shorter wait is not worth an incident. Kafka's default session of a broker lasts nine seconds. */
-    private static final long SHORTEST_OUTAGE_MS = 5000;
+    static final long SHORTEST_OUTAGE_MS = 5000;
 
     /** By the offset of the record. */
     private final NavigableMap<Long, Stall> stalls = new TreeMap<>();
@@ -76,6 +76,10 @@ public final class Stalls {
             List<Integer> waitsFor = stall.waitsFor().isEmpty() ? ids(lateVoters(times, stall)) : stall.waitsFor();
             return Optional.of(new Stall(record, before, after, stall.highWatermark(), waitsFor, stall.isFinal(), stall.sign(),
                 stall.line(), until, false, stall.nextElection()));
+        }
+        if (times.waits().wasBehind(record.epoch(), record.timestamp())) {
+            // Earlier records were still being committed, so the change only waited its turn.
+            return Optional.empty();
         }
         return times.bounds().lastBelow(record.offset()).map(hold -> new Stall(record, before, after, hold.highWatermark(),
             ids(times.lateVoters(change, until)), verdict.isFinal(), hold.sign(), hold.line(), until, false, Optional.empty()));

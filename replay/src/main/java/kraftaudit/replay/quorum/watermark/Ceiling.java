@@ -63,7 +63,7 @@ public final class Ceiling {
     }
 
     /** Whether no file shows records of a later epoch. */
-    boolean isLastEpoch(int epoch, VoterSet voters) {
+    public boolean isLastEpoch(int epoch, VoterSet voters) {
         boolean isLast = cluster.copies().stream().allMatch(copy -> copy.held().lastEpoch().orElse(-1) <= epoch);
         return isLast && !LaterRecords.areLikely(cluster, Optional.of(voters));
     }

@@ -34,7 +34,9 @@ public record Stall(Cause record, VoterSet before, VoterSet after, long highWate
         /** So many new voters lack the record, and cannot be reached by its leader, that the others are no majority. */
         UNREACHABLE_VOTERS,
         /** The voters that completed the majority logged the record late. */
-        LATE_VOTERS
+        LATE_VOTERS,
+        /** So many voters were stopped, or fetched without getting further, that the others are no majority. */
+        STUCK_VOTERS
     }
 
     public Stall {

@@ -2,6 +2,7 @@ package kraftaudit.replay.quorum.watermark;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import kraftaudit.reader.batch.Sorted;
@@ -26,6 +27,11 @@ public final class Waits {
                 rising.add(wait);
             }
         }
+    }
+
+    /** Without those that lie within another one. */
+    public List<Wait> all() {
+        return Collections.unmodifiableList(rising);
     }
 
     /** The time of the last writes that were no longer waiting at a time. */
