@@ -62,6 +62,7 @@ final class AccessTable {
         String note = (topic.isEmpty() ? "" : "for topic " + topic + " ") + principal.map(name -> "for " + name + " ").orElse("")
             + (atEnd ? "at the end of the log. " : "at high watermark " + Names.number(cursor) + ". ")
             + String.join(" ", access.unknownNames());
-        return new RowTable.Rows<>(access.spans().stream().map(span -> AccessRow.of("", span)).toList(), note.strip());
+        return new RowTable.Rows<>(access.spans().stream().map(span -> AccessRow.of("", span, access.isCommitted().test(span)))
+                .toList(), note.strip());
     }
 }

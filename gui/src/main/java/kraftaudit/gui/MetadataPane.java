@@ -114,7 +114,7 @@ final class MetadataPane extends VBox {
             if (out.length() < LONGEST) {
                 out.append(part);
             }
-        }, Style.PLAIN, false).write(fold.state(), wanted);
+        }, Style.PLAIN, false, Long.MAX_VALUE).write(fold.state(), wanted);
     }
 
     private String difference(Optional<Branch> branch, long from, long to, String words) throws IOException {

@@ -135,7 +135,7 @@ final class Disks {
             if (!state.open) {
                 Batch last = node.log.batchAt(end - 1).orElseThrow();
                 int version = node.log.kraftVersionAt(end - 1);
-                node.parts.add(new Checkpoint(end, last.epoch, last.time, version, version == 0 ? Optional.empty()
+                node.parts.add(new Checkpoint(end, last.epoch, last.time, cluster.time(), version, version == 0 ? Optional.empty()
                         : node.log.latestVotersBelow(end).map(Map.Entry::getValue), state.loadedFrom(end),
                         node.log.lineage().upTo(end)));
                 if (!node.log.latestVotersBelow(end).map(Map.Entry::getValue).equals(node.log.votersAt(end - 1))) {

@@ -54,7 +54,14 @@ public record Reconfiguration(OptionalLong timestamp, OptionalLong offset, Optio
         LOST,
         /** The leader gave it up before it wrote anything. */
         ABORTED,
-        UNDECIDED
+        UNDECIDED,
+        /** It was written, and waits for a majority of the new voters. The old ones are still the committed voters. */
+        STALLED;
+
+        /** Whether it can still be committed, as far as the files show. */
+        public boolean isPending() {
+            return this == UNDECIDED || this == STALLED;
+        }
     }
 
     /** Where it is known from. Text has no checksum, so an outcome from a text log is not proven. */

@@ -93,15 +93,18 @@ final class StateCommand extends CaptureCommand {
         Wanted shown = wanted.wanted();
         if (format.format() != FormatOption.Format.TEXT) {
             tellOfMissing(missing);
-            fold.state().entities().filter(shown::wants).forEach(entity -> rows.addAll(StateRow.of(cluster, entity)));
+            fold.state().entities().filter(shown::wants)
+                    .forEach(entity -> rows.addAll(StateRow.of(cluster, entity, moment.committedEnd())));
             return;
         }
-        Page page = new Page(output().style()).line(0, 2, Words.cluster(cluster) + " at high watermark " + fold.position()
+        Page page = new Page(output().style()).line(0, 2, Words.cluster(cluster) + " at high watermark "
+            + (moment.committedEnd() < Math.min(fold.position(), moment.highWatermark()) ? moment.committedEnd() + " to " : "")
+                    + fold.position()
             + (time.isEmpty() ? "" : ", " + OutageText.time(time.getAsLong())));
         missing.forEach(sentence -> page.line(0, 2, sentence));
         MomentNotes.leavesOut(at, cluster).ifPresent(sentence -> page.line(0, 2, sentence));
         out.print(page);
-        if (!new StateText(cluster, out::print, output().style(), details).write(fold.state(), shown)) {
+        if (!new StateText(cluster, out::print, output().style(), details, moment.committedEnd()).write(fold.state(), shown)) {
             Page nothing = new Page(output().style()).line(0, 2, fold.isComplete()
                 && !inZooKeeper
                 ? "Nothing there matches these options." : "Nothing that is known there matches these options.");

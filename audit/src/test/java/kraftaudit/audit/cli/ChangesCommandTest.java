@@ -135,9 +135,11 @@ class ChangesCommandTest {
     @Test
     void theStateKeepsTheRecordThatSetEachValue() {
         Ran ran = Ran.run("state", "--at", "00:05", "--format", "csv", "--name", "orders", folder.toString());
-        assertTrue(ran.lines().contains("\"\",config,topic orders,retention.ms,3600000,5,1,2026-12-01T00:02:00.000Z,UNPROVEN"),
+        assertTrue(ran.lines()
+            .contains("\"\",config,topic orders,retention.ms,3600000,5,1,2026-12-01T00:02:00.000Z,UNPROVEN,false"),
             ran.out());
-        assertTrue(ran.lines().contains("\"\",partition,orders-0,leader,none,7,1,2026-12-01T00:03:00.000Z,UNPROVEN"), ran.out());
+        assertTrue(ran.lines().contains("\"\",partition,orders-0,leader,none,7,1,2026-12-01T00:03:00.000Z,UNPROVEN,false"),
+                ran.out());
         assertTrue(Ran.run("state", folder.toString()).out().contains("Brokers")
             && !Ran.run("state", folder.toString()).out().contains("orders"));
     }

@@ -146,7 +146,7 @@ class GoldenTest {
                 .toArray(String[]::new);
             int code = CommandLineTool.run(args, new PrintWriter(out), new PrintWriter(err));
             // Only an answer for programs has to put its remarks on standard error.
-            assertTrue(err.toString().isEmpty() || command.contains("--format") && err.toString().contains("is undecided"),
+            assertTrue(err.toString().isEmpty() || command.contains("--format") && err.toString().contains("on them is marked"),
                 command + ": " + err);
             // Advice names the PATH as it was typed.
             String text = out.toString().replace("'" + folder + "'", "samples/" + sample)

@@ -45,7 +45,7 @@ class MistypedArgumentsTest {
         Ran minute = Ran.onLoaded(command, "--at", "09:44", "--format", "json", SAMPLE);
 
         assertEquals(Ran.onLoaded(command, "--at", "09:44:04", "--format", "json", SAMPLE).out(), minute.out());
-        assertEquals("kraft-audit: The log begins within that minute, so this answer is for 2026-12-30 09:44:04Z.\n",
-            minute.err());
+        assertEquals("kraft-audit: The log begins within that minute, so this answer is for 2026-12-30 09:44:04Z.",
+            minute.err().lines().findFirst().orElseThrow());
     }
 }

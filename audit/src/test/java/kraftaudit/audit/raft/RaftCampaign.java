@@ -17,7 +17,7 @@ public final class RaftCampaign {
     private static final int HISTORIES_PER_FALSE_OUTCOME = 1000;
     private static final int HISTORIES_PER_FALSE_OUTCOME_WITHOUT_LOGS = 150;
     private static final int HISTORIES_PER_WRONG_INTERVAL = 500;
-    private static final int SECONDS_PER_WRONG_ONE = 2000;
+    private static final int SECONDS_PER_WRONG_ONE_WITHOUT_LOGS = 10_000;
     private static final double NARROW_SHARE = 0.98;
 
     private RaftCampaign() {
@@ -37,9 +37,12 @@ public final class RaftCampaign {
         boolean holds = score.cases(Result.WRONG).isEmpty();
         for (Logs logs : Logs.values()) {
             holds &= printHistories(score, logs, count);
+            int wrong = 0;
             for (Kind kind : Kind.values()) {
-                holds &= printSeconds(score, logs, kind) || kind.holdsMajorityBack();
+                wrong += printSeconds(score, logs, kind);
             }
+            int seconds = score.count(Question.VOTERS_AT_A_TIME, logs, Result.values());
+            holds &= wrong <= (logs == Logs.NONE ? seconds / SECONDS_PER_WRONG_ONE_WITHOUT_LOGS : 0);
         }
         System.exit(holds ? 0 : 1);
     }
@@ -56,19 +59,19 @@ public final class RaftCampaign {
             score.count(Question.VOTERS_AT_A_TIME, logs, Result.OPEN, Result.OPEN_IN_A_WORKING_QUORUM), working,
             score.count(Question.VOTERS_AT_A_TIME, logs, Result.OPEN_IN_A_WORKING_QUORUM), narrow);
         int limit = logs == Logs.NONE ? HISTORIES_PER_FALSE_OUTCOME_WITHOUT_LOGS : HISTORIES_PER_FALSE_OUTCOME;
-        long unexpected = wrongIntervals.stream().filter(seed -> !Kind.of(seed).holdsMajorityBack()).count();
-        return falseOutcomes.size() * limit <= count && unexpected * HISTORIES_PER_WRONG_INTERVAL <= count
+        return falseOutcomes.size() * limit <= count && wrongIntervals.size() * HISTORIES_PER_WRONG_INTERVAL <= count
             && narrow >= NARROW_SHARE * working;
     }
 
-    private static boolean printSeconds(Score score, Logs logs, Kind kind) {
+    /** Returns how many seconds are wrong. */
+    private static int printSeconds(Score score, Logs logs, Kind kind) {
         int seconds = score.count(kind, Question.VOTERS_AT_A_TIME, logs, Result.values());
         int voters = score.count(kind, Question.VOTERS_AT_A_TIME, logs, Result.WRONG, Result.WRONG_AS_ASSUMED);
         int ranges = score.count(kind, Question.RANGE_OF_THE_HIGH_WATERMARK, logs, Result.WRONG, Result.WRONG_AS_ASSUMED);
         System.out.printf("    %s: of %d seconds, %d have a wrong range, %d of them with wrong voters; %d of %d are narrow%n",
             kind, seconds, ranges, voters, score.count(kind, Question.NARROW_RANGE, logs, Result.RIGHT),
             score.count(kind, Question.NARROW_RANGE, logs, Result.values()));
-        return Math.max(voters, ranges) * SECONDS_PER_WRONG_ONE <= seconds;
+        return Math.max(voters, ranges);
     }
 
     static Score judge(long first, int count, LongFunction<Kind> kinds) throws Exception {

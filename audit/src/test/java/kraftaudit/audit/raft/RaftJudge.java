@@ -197,7 +197,7 @@ final class RaftJudge {
     }
 
     private Result resultOf(Reconfiguration change, OptionalLong commit) {
-        if (change.outcome() == Reconfiguration.Outcome.UNDECIDED) {
+        if (change.outcome().isPending()) {
             if (commit.isEmpty()) {
                 return Result.RIGHT;
             }

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import kraftaudit.audit.raft.Score.Logs;
 import kraftaudit.audit.raft.Score.Question;
 import kraftaudit.audit.raft.Score.Result;
@@ -33,9 +32,8 @@ class RaftJudgeTest {
             assertEquals(Set.of(), score.seedsWithFalseOutcome(logs), score::toString);
             int seconds = score.count(Question.VOTERS_AT_A_TIME, logs, Result.values());
             for (Question question : List.of(Question.VOTERS_AT_A_TIME, Question.RANGE_OF_THE_HIGH_WATERMARK)) {
-                int wrong = Stream.of(Kind.values()).filter(kind -> !kind.holdsMajorityBack())
-                    .mapToInt(kind -> score.count(kind, question, logs, Result.WRONG_AS_ASSUMED)).sum();
-                assertTrue(wrong * 2000 <= seconds, score::toString);
+                int wrong = score.count(question, logs, Result.WRONG_AS_ASSUMED);
+                assertTrue(logs == Logs.NONE ? wrong * 2000 <= seconds : wrong == 0, score::toString);
             }
             int working = score.count(Question.NARROW_RANGE, logs, Result.values());
             assertTrue(score.count(Question.NARROW_RANGE, logs, Result.RIGHT) >= 0.98 * working, score::toString);

@@ -1,6 +1,7 @@
 package kraftaudit.replay.quorum;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,8 @@ import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.replay.quorum.timing.Commit;
+import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.TookEffect;
 
 /**
@@ -134,6 +137,13 @@ public final class TimeJudge {
             }
             if (effect.get().skew().widest() > 0) {
                 count("widened intervals");
+                continue;
+            }
+            boolean hasWrongClock = CommitTimes.of(report.analysis().quorum(), report.cluster().main().orElseThrow()).widestSkew()
+                .widest() > 0;
+            if (hasWrongClock && effect.get().by().orElse(null) instanceof Commit.ByTimedWrites) {
+                // The lines of a follower with a wrong clock date nothing.
+                assertTrue(effect.get().until().orElseThrow() - effect.get().from().orElseThrow() < 3000);
                 continue;
             }
             count("prompt changes");

@@ -52,8 +52,10 @@ public record Committed(Certainty certainty, List<List<Integer>> candidates, Opt
         return provisos.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
+    /** Voters whose commit is proven are not proven for a time that rests on something weaker. */
     Committed timedBy(Optional<TimeBasis> basis) {
-        return new Committed(certainty, candidates, source, basis, provisos, since);
+        boolean isWeaker = certainty == Certainty.PROVEN && basis.orElse(TimeBasis.LATER_RECORD) != TimeBasis.LATER_RECORD;
+        return new Committed(isWeaker ? Certainty.COMMITTED : certainty, candidates, source, basis, provisos, since);
     }
 
     Committed inEffectBy(long time) {

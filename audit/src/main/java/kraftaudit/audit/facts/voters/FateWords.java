@@ -51,6 +51,9 @@ final class FateWords {
         } else if (change.isLost()) {
             return Outcome.LOST;
         }
+        if (change.fate() instanceof Fate.Stalled) {
+            return Outcome.STALLED;
+        }
         return change.fate() instanceof Fate.Aborted ? Outcome.ABORTED : Outcome.UNDECIDED;
     }
 

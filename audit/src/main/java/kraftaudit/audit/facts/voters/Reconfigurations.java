@@ -125,7 +125,7 @@ public final class Reconfigurations {
         List<Reconfiguration> retries = IntStream.range(0, all.size())
             .filter(i -> i > place || all.get(i).epoch().orElse(-1) > lost.epoch().orElse(Integer.MAX_VALUE)).mapToObj(all::get)
             .filter(later -> achieves(later, lost)).toList();
-        return Stream.of(Outcome.COMMITTED, Outcome.UNDECIDED)
+        return Stream.of(Outcome.COMMITTED, Outcome.STALLED, Outcome.UNDECIDED)
             .flatMap(outcome -> retries.stream().filter(retry -> retry.outcome() == outcome)).findFirst();
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
@@ -15,6 +16,7 @@ import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Rows;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.table.GenerationPeriod;
+import kraftaudit.audit.verdict.table.StalledMoments;
 import kraftaudit.audit.views.access.AccessRow;
 import kraftaudit.audit.views.access.ClusterAccess;
 import kraftaudit.audit.views.changes.StateAt;
@@ -95,7 +97,10 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
                 boolean atEnd = account.isWhole() || account.lastHeld().orElse(-1) > account.analysis().last().offset();
                 Optional<ClusterState> state = atEnd ? account.analysis().orThrow().end()
                     : account.lastHeld().isPresent() ? fold.at(account.lastHeld().getAsLong()) : Optional.empty();
-                state.ifPresent(known -> known.entities().forEach(entity -> rows.addAll(StateRow.of(cluster, entity))));
+                OptionalLong time = atEnd ? OptionalLong.empty() : account.period().timeTo();
+                long committed = StalledMoments.committedEnd(account.analysis(), time);
+                state.ifPresent(known -> known.entities()
+                    .forEach(entity -> rows.addAll(StateRow.of(cluster, entity, committed))));
             }
         }
         rows.flush();

@@ -43,7 +43,7 @@ final class TruncatedChanges {
                 verdict.broken(Severity.NOTE, when, subject, "",
                     "was lost: " + change.summary() + "; " + change.evidence(),
                     assessed ? List.of(assess(analysis, change, written.subList(i + 1, written.size()))) : List.of());
-            } else if (change.outcome() == Reconfiguration.Outcome.UNDECIDED
+            } else if (change.outcome().isPending()
                     && Reconfigurations.undoing(change, analysis).isEmpty()) {
                 verdict.undecided("what became of " + subject + ", which only a text log shows");
             }

@@ -140,7 +140,7 @@ final class Doubts {
             .filter(VoterAnswer::nodesAreKnown).isPresent();
         Reconfigurations changes = Reconfigurations.of(analysis);
         return changes.lastRecord().flatMap(changes::changeOf)
-            .filter(change -> change.outcome() == Reconfiguration.Outcome.UNDECIDED)
+            .filter(change -> change.outcome().isPending())
             .filter(change -> !change.before().equals(change.after()) || !sameNodes)
             .filter(change -> SpanRows.supersededAt(history, change.offset().orElseThrow()).isEmpty())
             .map(change -> Assessment.of(Urgency.UNCERTAIN, Reconfiguration.class,

@@ -53,7 +53,8 @@ public record LastChange(String answer, Optional<Transition> change, String reas
             case COMMITTED -> "committed; written " + at;
             case LOST -> "LOST at offset " + change.offset() + "; still on " + English.and(change.holders())
                 + ", until a restart truncates it";
-            case UNDECIDED, ABORTED -> listed.reason().isEmpty() ? "UNPROVEN " + at + "; nothing here shows that it was committed"
+            case UNDECIDED, STALLED, ABORTED -> listed.reason().isEmpty()
+                    ? "UNPROVEN " + at + "; nothing here shows that it was committed"
                 : listed.reason() + "; written " + at;
         };
     }

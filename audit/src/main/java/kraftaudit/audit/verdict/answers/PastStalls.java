@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.history.StallOutages;
@@ -37,7 +36,7 @@ final class PastStalls {
         Stream<RootCause> faults = histories.chronicle().unrecorded().stream()
             .filter(fault -> !fault.lasts() && stall.waitsFor().contains(fault.node()))
             .filter(fault -> histories.interval(fault).overlaps(StallOutages.during(stall))).map(RootCause.OfFault::new);
-        boolean isOver = Reconfigurations.of(analysis).all().stream().noneMatch(change -> change.outcome() == Outcome.UNDECIDED
+        boolean isOver = Reconfigurations.of(analysis).all().stream().noneMatch(change -> change.outcome().isPending()
             && stall.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)));
         RootCause own = isOver ? RootCause.own(PastStalls.class, stall.record().offset()) : RootCause.own(Reconfiguration.class);
         return Assessment.of(isOver ? Urgency.OVER : Urgency.UNCERTAIN, own, StallWords.outage(stall))

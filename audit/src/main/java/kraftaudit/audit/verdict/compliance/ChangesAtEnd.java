@@ -72,7 +72,7 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
     private boolean isInProgress(Reconfiguration change) {
         boolean isAhead = change.offset().orElse(-1) >= end.highWatermark();
         return switch (change.outcome()) {
-            case ABORTED, UNDECIDED -> false;
+            case ABORTED, UNDECIDED, STALLED -> false;
             case COMMITTED -> isAhead && change.timestamp().isPresent();
             // It is only lost once a later leader has taken over.
             case LOST -> isAhead && change.epoch().stream().allMatch(its -> its >= end.epoch());

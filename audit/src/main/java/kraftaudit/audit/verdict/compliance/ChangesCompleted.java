@@ -57,7 +57,7 @@ final class ChangesCompleted implements PeriodControl {
         }
         Optional<Reconfiguration> retry = Reconfigurations.of(analysis).retryOf(change);
         if (retry.isPresent()) {
-            return retry.filter(one -> one.outcome() == Outcome.UNDECIDED).map(one -> OpenChanges.undecided(one, analysis));
+            return retry.filter(one -> one.outcome().isPending()).map(one -> OpenChanges.undecided(one, analysis));
         }
         String accept = LostChanges.id(change) + "=REASON";
         return Optional.of(Judgement.fail("A voter change was lost, and the copies show no successful retry: "

@@ -66,7 +66,7 @@ final class OneHistory implements PeriodControl {
         int voters = majority.voters().voters().size();
         String tooFew = (voters - missing.size()) + " of " + Names.count(voters, "voter") + ", which is not a majority.";
         Optional<Reconfiguration> open = whole.changes().stream()
-            .filter(change -> change.outcome() == Reconfiguration.Outcome.UNDECIDED)
+            .filter(change -> change.outcome().isPending())
             .filter(change -> change.offset().equals(OptionalLong.of(answer.span().from() - 1))).findFirst();
         if (open.isPresent() && majorities.votersWithout(majority.voters(), 0).isEmpty()) {
             return OpenChanges.undecided(open.get(), whole.cluster().analysis());

@@ -82,7 +82,7 @@ final class OpenChanges {
 
     /** A text log can reach further back than the metadata log, and then does not decide every old change. */
     private Optional<Ruling> undecided(Reconfiguration change, Extent written) {
-        if (change.outcome() != Reconfiguration.Outcome.UNDECIDED) {
+        if (!change.outcome().isPending()) {
             return Optional.empty();
         }
         long start = whole.coverage().rows().get(0).first().orElse(0);

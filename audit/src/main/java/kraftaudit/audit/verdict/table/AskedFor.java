@@ -19,8 +19,12 @@ import kraftaudit.replay.quorum.watermark.VoterAnswer;
  * @param highWatermark that of the main branch; empty for all
  * @param then          the answers of the branches, if a time was asked for
  */
-public record AskedFor(OptionalLong highWatermark, List<QuorumAnswer> then) {
-    public static final AskedFor ALL = new AskedFor(OptionalLong.empty(), List.of());
+public record AskedFor(OptionalLong highWatermark, List<QuorumAnswer> then, OptionalLong time) {
+    public static final AskedFor ALL = new AskedFor(OptionalLong.empty());
+
+    public AskedFor(OptionalLong highWatermark) {
+        this(highWatermark, List.of(), OptionalLong.empty());
+    }
 
     /** @param highWatermark where the main branch ended then, or one within the gap that has the time */
     public static AskedFor time(ClusterReport generation, long time, long highWatermark) throws IOException {
@@ -30,10 +34,10 @@ public record AskedFor(OptionalLong highWatermark, List<QuorumAnswer> then) {
         Optional<Outside> outside = onMain.flatMap(QuorumAnswer::outside);
         if (outside.isEmpty()) {
             return new AskedFor(OptionalLong.of(onMain.map(answer -> answer.highWatermark().atMost()).orElse(highWatermark)),
-                then);
+                then, OptionalLong.of(time));
         }
         boolean hasRow = outside.get() == Outside.GAP && !main.held().gaps().isEmpty();
-        return new AskedFor(OptionalLong.of(hasRow ? highWatermark : -1), then);
+        return new AskedFor(OptionalLong.of(hasRow ? highWatermark : -1), then, OptionalLong.of(time));
     }
 
     /** The answers of a cluster for the time, for the high watermark, or else for the present. */

@@ -1,20 +1,23 @@
 package kraftaudit.audit.verdict.table;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.replay.Branch;
+import kraftaudit.audit.print.Names;
+import kraftaudit.reader.batch.Batches;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.LogClock;
+import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.quorum.watermark.Stall;
 
-/** Finds the voter change that held, or may have held, the high watermark below the end of the log at a moment. */
+/** Finds what held, or may have held, the high watermark below the end of the log at a moment. */
 public final class StalledMoments {
     private StalledMoments() {
     }
@@ -35,26 +38,43 @@ public final class StalledMoments {
     }
 
     /**
-     * The offset of a voter change that had been written at a moment, but is not known to have been committed by then.
+     * The lower bound of the high watermark at a moment. An offset names the high watermark itself.
      *
      * @throws IOException if a file can no longer be read
      */
-    public static OptionalLong openChange(Analysis analysis, Moment moment) throws IOException {
+    public static long committedEnd(Analysis analysis, Moment moment) throws IOException {
+        OptionalLong time = lastMillisecond(analysis.cluster(), moment);
+        return time.isEmpty() && !moment.equals(Moment.END) ? Long.MAX_VALUE : committedEnd(analysis, time);
+    }
+
+    /** The same at a time, or else at the end of the copies. */
+    public static long committedEnd(Analysis analysis, OptionalLong time) {
         CaptureHistory cluster = analysis.cluster();
-        OptionalLong time = lastMillisecond(cluster, moment);
-        if (cluster.main().isEmpty() || time.isEmpty() && !moment.equals(Moment.END)) {
-            return OptionalLong.empty();
+        if (cluster.main().isEmpty()) {
+            return 0;
         }
-        long logEnd = moment.highWatermark(cluster);
-        long uncommitted = ChangeVerdicts.ofMain(analysis.quorum()).orElseThrow().firstUncommitted();
-        if (uncommitted < logEnd || time.isEmpty()) {
-            return uncommitted < logEnd ? OptionalLong.of(uncommitted) : OptionalLong.empty();
+        CommitTimes times = CommitTimes.of(analysis.quorum(), cluster.main().get());
+        boolean isAtEnd = time.isEmpty() || time.getAsLong() > new LogClock(cluster, cluster.main().get()).end().orElse(0);
+        return (isAtEnd ? times.present() : times.at(time.getAsLong())).atLeast();
+    }
+
+    /**
+     * A sentence if records other than NoOps lie between the lower bound and the end of a state.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public static Optional<String> doubt(CaptureHistory cluster, long committedEnd, long end, boolean isOfTime)
+        throws IOException {
+        for (LogPieces.Piece piece : cluster.main().map(main -> LogPieces.of(cluster, main)).orElse(List.of())) {
+            long from = Math.max(committedEnd, piece.from());
+            long to = Math.min(end, piece.to());
+            if (from < to && Batches.open(piece.scan(), from, to).withoutNoOps().nextBatch()) {
+                return Optional.of("The records from offset " + Names.number(committedEnd) + " on "
+                    + (isOfTime ? "may not have been committed by then" : "are not known to be committed")
+                    + ", and what depends on them is marked. --at " + committedEnd + " leaves them out.");
+            }
         }
-        Branch main = cluster.main().get();
-        Cause last = main.state().voters().at(logEnd - 1).cause();
-        boolean isOpen = last.kind() == Cause.Kind.RECORD && last.offset() >= ChangeVerdicts.FIRST_BATCH_END
-            && CommitTimes.of(analysis.quorum(), main).at(time.getAsLong()).atLeast() <= last.offset();
-        return isOpen ? OptionalLong.of(last.offset()) : OptionalLong.empty();
+        return Optional.empty();
     }
 
     /** The last millisecond of a time, which includes a whole second; empty for an offset and for the end. */

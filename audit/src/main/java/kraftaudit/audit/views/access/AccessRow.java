@@ -35,16 +35,20 @@ public record AccessRow(
     @Means("What decides it, as a code such as SUPER_USER.") Ruling.Reason reason,
     @Means("What else the answer depends on. The command `explain conditions` describes each code.")
     List<Ruling.Condition> conditions,
-    List<DecidingAcl> acls) {
-    public static final Table<AccessRow> TABLE = Table.of(AccessRow.class).without("acls")
+    List<DecidingAcl> acls,
+    @Means(COMMITTED) boolean committed) {
+    private static final String COMMITTED = "Whether the decision is the same with only the records that are known to have been "
+        + "committed by then.";
+    public static final Table<AccessRow> TABLE = Table.of(AccessRow.class).without("acls").without("committed")
         .with("acl_ids", row -> row.acls().stream().map(DecidingAcl::id).toList(),
-            "The ids of the access rules that decide it.");
+            "The ids of the access rules that decide it.")
+        .with("committed", AccessRow::committed, COMMITTED);
 
     /** @param offset of its record; null if only a checkpoint shows it */
     public record DecidingAcl(String id, OptionalLong offset) {
     }
 
-    public static AccessRow of(String clusterId, AccessSpan span) {
+    public static AccessRow of(String clusterId, AccessSpan span, boolean committed) {
         AccessRequest request = span.request();
         Ruling ruling = span.ruling();
         return new AccessRow(Product.SCHEMA_VERSION, clusterId, request.principal(), request.host(),
@@ -53,6 +57,7 @@ public record AccessRow(
             AccessWords.because(span), request.resource().match(), span.from().highWatermark(),
             span.until().stream().mapToLong(AccessSpan.Point::highWatermark).findFirst(), span.status(), ruling.reason(),
             ruling.conditions(), ruling.acls().stream().map(acl -> new DecidingAcl(acl.id().toString(),
-                acl.created().checkpoint() ? OptionalLong.empty() : OptionalLong.of(acl.created().offset()))).toList());
+                acl.created().checkpoint() ? OptionalLong.empty() : OptionalLong.of(acl.created().offset()))).toList(),
+                        committed);
     }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
@@ -29,6 +30,7 @@ public final class AccessText {
     private final Style style;
     private final List<AccessSpan> ofResource = new ArrayList<>();
     private boolean clusterMayBeOpen;
+    private Predicate<AccessSpan> isCommitted;
 
     /** What the operations on one line have in common. */
     private record Line(Ruling.Decision decision, String who, String when, String because) {
@@ -42,6 +44,7 @@ public final class AccessText {
     /** @param when such as {@code " at the end of the log"} */
     public void write(ClusterAccess access, String when) {
         out.accept(new Page(style).line(0, 2, Words.cluster(access.analysis().cluster()) + ": access" + when).toString());
+        isCommitted = access.isCommitted();
         access.table().each(span -> {
             if (!ofResource.isEmpty() && !ofResource.get(0).request().resource().equals(span.request().resource())) {
                 flush();
@@ -73,14 +76,15 @@ public final class AccessText {
         ofResource.clear();
     }
 
-    private static Line line(AccessSpan span) {
+    private Line line(AccessSpan span) {
         long from = span.from().time();
         long until = span.until().map(AccessSpan.Point::time).orElse(-1L);
         String when = from < 0 ? When.text(", until ", until) : until < 0 ? When.text(", since ", from)
             : ", " + TimeWords.period(from, until) + " (" + TimeWords.lasted(Math.max(0, until - from)) + ")";
         String who = span.request().principal();
         return new Line(span.ruling().decision(), (who.equals(Acl.EVERYBODY) ? "everybody else (User:*)" : who)
-            + AclWords.from(span.request().host()), when, AccessWords.because(span));
+            + AclWords.from(span.request().host()), when + (isCommitted.test(span) ? "" : " (perhaps not committed yet)"),
+                    AccessWords.because(span));
     }
 
     private List<String> notes(ClusterAccess access) {

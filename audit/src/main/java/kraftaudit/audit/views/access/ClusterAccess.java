@@ -3,9 +3,12 @@ package kraftaudit.audit.views.access;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.Analysis;
@@ -18,18 +21,21 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.access.AccessQuery;
+import kraftaudit.replay.access.AccessRequest;
 import kraftaudit.replay.access.AccessSpan;
 import kraftaudit.replay.access.AccessSpan.Point;
 import kraftaudit.replay.access.AccessTable;
 import kraftaudit.replay.access.Authorizer;
 import kraftaudit.replay.access.Resource;
 import kraftaudit.replay.access.ResourceType;
+import kraftaudit.replay.access.Ruling;
 import kraftaudit.replay.access.Stages;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.state.Origin;
 
 /** Who could do what in one cluster, at a moment or in a period. */
-public record ClusterAccess(Analysis analysis, AccessQuery query, Authorizer authorizer, AccessTable table) {
+public record ClusterAccess(Analysis analysis, AccessQuery query, Authorizer authorizer, AccessTable table,
+                            Predicate<AccessSpan> isCommitted) {
     /** @param given settings that take precedence over those in the capture */
     public static ClusterAccess at(Analysis analysis, AccessQuery query, Authorizer given, Moment moment) throws IOException {
         CaptureHistory cluster = analysis.orThrow().cluster();
@@ -38,7 +44,18 @@ public record ClusterAccess(Analysis analysis, AccessQuery query, Authorizer aut
         long highWatermark = StalledMoments.at(analysis, moment).map(Stall::highWatermark)
             .orElse(present ? analysis.last().offset() + 1 : asked);
         Point point = new Point(highWatermark, moment.time(cluster).orElse(-1));
-        return of(analysis, query, given.over(Authorizer.of(analysis.settingsFiles(present))), point, Optional.empty());
+        Authorizer settings = given.over(Authorizer.of(analysis.settingsFiles(present)));
+        long committed = Math.min(highWatermark, StalledMoments.committedEnd(analysis, moment));
+        Predicate<AccessSpan> isCommitted = any -> true;
+        if (StalledMoments.doubt(cluster, committed, highWatermark, !present).isPresent()) {
+            // A deletion leaves no ACL to mark, so the decisions are compared with those at the lower bound.
+            Map<AccessRequest, Ruling.Decision> earlier = new HashMap<>();
+            table(analysis, query, settings, new Point(committed, point.time()), Optional.empty())
+                .each(span -> earlier.put(span.request(), span.ruling().decision()));
+            isCommitted = span -> earlier.get(span.request()) == span.ruling().decision();
+        }
+        return new ClusterAccess(analysis, query, settings, table(analysis, query, settings, point, Optional.empty()),
+            isCommitted);
     }
 
     /** A period without a beginning begins with the log. */
@@ -53,15 +70,18 @@ public record ClusterAccess(Analysis analysis, AccessQuery query, Authorizer aut
             since = since > 0 ? since : clock.timeAt(from);
             until = until < Long.MAX_VALUE || period.to() >= end ? until : clock.timeAt(period.to() - 1);
         }
-        return of(analysis, query, given.over(Authorizer.of(analysis.settingsFiles(false))),
-            new Point(from, since > 0 ? since : -1),
-            Optional.of(new Point(Math.min(end, period.to()), until == Long.MAX_VALUE ? -1 : until)));
+        Authorizer settings = given.over(Authorizer.of(analysis.settingsFiles(false)));
+        long committed = StalledMoments.committedEnd(analysis, Moment.END);
+        return new ClusterAccess(analysis, query, settings, table(analysis, query, settings, new Point(from, since > 0 ? since
+                : -1),
+            Optional.of(new Point(Math.min(end, period.to()), until == Long.MAX_VALUE ? -1 : until))),
+            span -> span.from().highWatermark() <= Math.max(from, committed));
     }
 
-    private static ClusterAccess of(Analysis analysis, AccessQuery query, Authorizer settings, Point from,
+    private static AccessTable table(Analysis analysis, AccessQuery query, Authorizer settings, Point from,
         Optional<Point> until) {
         Stages stages = new Stages(analysis.cluster(), analysis.acls(), analysis.coverage(), analysis.last(), from, until);
-        return new ClusterAccess(analysis, query, settings, new AccessTable(stages, settings, query));
+        return new AccessTable(stages, settings, query);
     }
 
     /** All rows. */
@@ -73,7 +93,7 @@ public record ClusterAccess(Analysis analysis, AccessQuery query, Authorizer aut
 
     public void write(Rows<AccessRow> rows) {
         String clusterId = Words.clusterId(analysis.cluster());
-        table.each(span -> rows.addAll(Stream.of(AccessRow.of(clusterId, span))));
+        table.each(span -> rows.addAll(Stream.of(AccessRow.of(clusterId, span, isCommitted.test(span)))));
     }
 
     /** Sentences about names in the query that the capture does not know. They get an answer, but may be mistyped. */

@@ -23,6 +23,7 @@ import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 
 /** Committed voters as text: ranges of high watermarks, the voters, and the proofs. */
@@ -139,7 +140,9 @@ public final class VotersText {
         rows.add(List.of("high watermark", "voters", "status", "recorded at", "proof"));
         spans.forEach(span -> rows.add(List.of(isLost(span) ? "never" : span.from() == span.to() ? Long.toString(span.from())
             : span.from() + " to " + span.to(),
-            span.voters().map(Words::ids).orElse("unknown"), status(span) + QuorumWords.provenTo(watermarks, span),
+            span.voters().map(Words::ids).orElse("unknown"), watermarks.evenIfLost(span.to()).filter(VoterAnswer::stalled)
+                    .isPresent() ? "STALLED"
+                : status(span) + QuorumWords.provenTo(watermarks, span),
             recorded(span), proof(span))));
         return rows;
     }

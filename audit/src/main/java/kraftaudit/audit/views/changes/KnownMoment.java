@@ -7,7 +7,6 @@ import java.util.OptionalLong;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.words.StallWords;
-import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.table.StalledMoments;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -22,8 +21,13 @@ import kraftaudit.replay.quorum.watermark.Stall;
  *
  * @param time    the moment in milliseconds since 1970, if it was given as a time and the state is that of this time
  * @param instead why it is not the state of the moment that was asked for; empty if it is
+ * @param committedEnd the records from here on are not known to have been committed at that moment
  */
-public record KnownMoment(long highWatermark, OptionalLong time, Optional<String> instead) {
+public record KnownMoment(long highWatermark, OptionalLong time, Optional<String> instead, long committedEnd) {
+    private KnownMoment(long highWatermark, OptionalLong time, Optional<String> instead) {
+        this(highWatermark, time, instead, highWatermark);
+    }
+
     /**
      * Like {@link #of}, but while a voter change was stalled, it leaves out the records that waited behind that change.
      *
@@ -35,15 +39,13 @@ public record KnownMoment(long highWatermark, OptionalLong time, Optional<String
         if (stall.isPresent()) {
             return new KnownMoment(stall.get().highWatermark(), written.time(), Optional.of(StallWords.leftOut(stall.get())));
         }
-        OptionalLong open = written.instead().isPresent() ? OptionalLong.empty() : StalledMoments.openChange(analysis, at);
-        return open.isPresent() ? written.notingOpenChange(open.getAsLong()) : written;
-    }
-
-    /** The state has all that was written. An open voter change must not pass for a committed one there. */
-    private KnownMoment notingOpenChange(long offset) {
-        String doubt = time.isPresent() ? " may not have taken effect by then" : " is undecided";
-        return new KnownMoment(highWatermark, time, Optional.of("The voter change at offset " + Names.number(offset) + doubt
-            + ", so the records from there on may not be committed. --at " + offset + " leaves them out."));
+        if (written.instead().isPresent()) {
+            return written;
+        }
+        long end = written.highWatermark();
+        long committed = Math.min(end, StalledMoments.committedEnd(analysis, at));
+        return new KnownMoment(end, written.time(),
+            StalledMoments.doubt(analysis.cluster(), committed, end, written.time().isPresent()), committed);
     }
 
     /**

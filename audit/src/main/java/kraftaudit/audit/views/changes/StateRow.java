@@ -25,11 +25,12 @@ public record StateRow(
     int schemaVersion, String clusterId, String kind, String name, String attribute,
     @Means("The value at the end of the period.") String value,
     @Means("The record that set the value; empty if only a checkpoint shows it.") OptionalLong offset,
-    OptionalInt epoch, Optional<String> timestamp, Status status) {
+    OptionalInt epoch, Optional<String> timestamp, Status status,
+    @Means("Whether the high watermark is known to have passed that record at that moment.") boolean committed) {
     public static final Table<StateRow> TABLE = Table.of(StateRow.class);
 
     /** A row for each attribute. A value that the capture does not show is {@code unknown} and UNPROVEN. */
-    public static Stream<StateRow> of(CaptureHistory cluster, Entity entity) {
+    public static Stream<StateRow> of(CaptureHistory cluster, Entity entity, long committedEnd) {
         return IntStream.range(0, entity.size()).filter(i -> entity.value(i) != Value.NONE).mapToObj(i -> {
             Origin origin = entity.origin(i);
             boolean exact = !origin.checkpoint();
@@ -38,7 +39,7 @@ public record StateRow(
                 exact ? OptionalLong.of(origin.offset()) : OptionalLong.empty(),
                 exact ? OptionalInt.of(origin.epoch()) : OptionalInt.empty(),
                 exact ? Times.iso(origin.timestamp()) : Optional.empty(), exact ? cluster.status(origin.offset(), origin.epoch())
-                : entity.value(i).isGiven() ? Status.PROVEN : Status.UNPROVEN);
+                : entity.value(i).isGiven() ? Status.PROVEN : Status.UNPROVEN, !exact || origin.offset() < committedEnd);
         });
     }
 }

@@ -40,13 +40,16 @@ public final class StateText {
     private final Consumer<String> out;
     private final Style style;
     private final boolean details;
+    /** Values that were set from this offset on are marked. */
+    private final long committedEnd;
 
     /** @param details whether every value gets a row of its own */
-    public StateText(CaptureHistory cluster, Consumer<String> out, Style style, boolean details) {
+    public StateText(CaptureHistory cluster, Consumer<String> out, Style style, boolean details, long committedEnd) {
         this.cluster = cluster;
         this.out = out;
         this.style = style;
         this.details = details;
+        this.committedEnd = committedEnd;
     }
 
     /**
@@ -154,8 +157,9 @@ public final class StateText {
 
     private List<String> row(Entity entity, Origin origin, String value) {
         Status status = origin.checkpoint() ? Status.PROVEN : cluster.status(origin.offset(), origin.epoch());
+        String doubt = origin.checkpoint() || origin.offset() < committedEnd ? "" : " (perhaps not committed yet)";
         return List.of(origin.checkpoint() ? "before " + (origin.offset() + 1) : Long.toString(origin.offset()),
             origin.checkpoint() ? "" : Times.local(origin.timestamp()).orElse("no time"), entity.name(),
-            value + (status == Status.PROVEN ? "" : " (" + status + ")"));
+            value + (status == Status.PROVEN ? doubt : " (" + status + ")"));
     }
 }

@@ -35,7 +35,8 @@ public record HistoryRow(
     Optional<List<Integer>> committedVoters,
     @Means("What changed at the beginning of the row, or which change was attempted.") String change,
     @Means("COMMITTED; LOST if the change was written and then discarded; ABORTED if Kafka gave up before writing it; "
-        + "UNDECIDED; SPLIT if there are two histories; NOT_EXAMINED if the copies lack this part of the log; CHANGING for "
+        + "UNDECIDED; STALLED if it waits for the new voters; SPLIT if there are two histories; NOT_EXAMINED if the "
+            + "copies lack this part of the log; CHANGING for "
         + "the interval in which new voters took effect, so that either set can have been the committed one. A change that "
         + "was committed only after the period is UNDECIDED.") Outcome outcome,
     @Means("The metadata.version in force, such as 4.4-IV2.") Optional<String> metadataVersion,
@@ -49,7 +50,7 @@ public record HistoryRow(
     Optional<Stalled> stall) {
 
     /** What became of the voters or the change in a row. A restore or a wipe is LOST, and {@code event} says which. */
-    public enum Outcome { COMMITTED, LOST, ABORTED, UNDECIDED, SPLIT, NOT_EXAMINED, CHANGING }
+    public enum Outcome { COMMITTED, LOST, ABORTED, UNDECIDED, SPLIT, NOT_EXAMINED, CHANGING, STALLED }
 
     /** How long the voter change of a row kept the quorum from committing. */
     public record Stalled(
@@ -162,6 +163,7 @@ public record HistoryRow(
     private static Outcome outcome(VoterAnswer answer) {
         return switch (answer.certainty()) {
             case SPLIT -> Outcome.SPLIT;
+            case STALLED -> Outcome.STALLED;
             case PROVEN, COMMITTED -> Outcome.COMMITTED;
             case AS_FORMATTED, AS_STATED -> answer.isProven() ? Outcome.COMMITTED : Outcome.UNDECIDED;
             default -> Outcome.UNDECIDED;

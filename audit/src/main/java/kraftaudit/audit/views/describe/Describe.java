@@ -3,15 +3,20 @@ package kraftaudit.audit.views.describe;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.voters.ProvisoWords;
 import kraftaudit.audit.facts.voters.Standing;
+import kraftaudit.reader.event.VersionRange;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -29,7 +34,6 @@ import kraftaudit.replay.quorum.changes.Transitions;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.quorum.watermark.LogEnds;
-import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 
@@ -113,22 +117,13 @@ public final class Describe {
         return history.branches().stream().mapToLong(Branch::knownEnd).max().orElse(0);
     }
 
-    /**
-     * The high watermark is the one that a leader is proven to have exposed. If the voters have changed since, or a leader has
-     * logged where a stall holds it, it is the end of the committed log.
-     */
+    /** The high watermark is the lower bound of its range. Nothing ties a checkpoint ahead of the log to the records. */
     private Description now(QuorumAnswer present) {
         QuorumAnswer.HighWatermark range = present.highWatermark();
         OptionalInt epoch = present.leader().stream().mapToInt(QuorumAnswer.Leadership::epoch).findFirst();
-        // Nothing ties a checkpoint ahead of the log to the records.
         boolean isCheckpointAhead = branch.isMain() && branch.provenEnd() < history.provenEnd();
-        long end = isCheckpointAhead ? branch.provenEnd() : Math.min(watermarks.verdicts().endOfPresentVoters(),
-            branch.knownEnd());
-        boolean isOutdated = !span(range.proven()).flatMap(VoterSpan::voters).equals(span(end).flatMap(VoterSpan::voters));
-        long byRecords = isOutdated ? end : range.proven();
-        long highWatermark = present.stall().filter(Stall::isExact).map(Stall::highWatermark).orElse(byRecords);
-        long reached = Math.max(range.proven(), Math.min(branch.knownEnd(), watermarks.verdicts().present().atLeast()));
-        Description.Committed committed = emptyUntilExposed(epoch, isCheckpointAhead ? range.proven() : reached)
+        long highWatermark = Math.min(range.atLeast(), isCheckpointAhead ? branch.provenEnd() : branch.knownEnd());
+        Description.Committed committed = emptyUntilExposed(epoch, isCheckpointAhead ? range.proven() : highWatermark)
             .<Description.Committed>map(Description.Empty::new).orElseGet(() -> committed(highWatermark));
         return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, branch.knownEnd() - 1),
             OptionalLong.of(branch.knownEnd()));
@@ -144,18 +139,18 @@ public final class Describe {
         return current(branch, watermarks.evenIfLost(highWatermark).orElseThrow().lastAppended(highWatermark));
     }
 
-    /** The high watermark is the end of the log, unless a voter change was held up. The committed voters are those there. */
+    /** The high watermark is the upper bound of its range. While a change may have taken effect, the old voters are listed. */
     private Description atTime(long time, QuorumAnswer then) throws IOException {
         long logEnd = then.highWatermark().logEnd();
-        long atMost = then.highWatermark().atMost();
-        long highWatermark = branch.state().voters().at(logEnd - 1).offset() >= atMost ? atMost : Math.max(atMost, logEnd);
+        long atLeast = then.highWatermark().atLeast();
+        boolean isOpen = then.committed().candidates().size() > 1 && span(atLeast).flatMap(VoterSpan::voters).isPresent();
+        long highWatermark = then.highWatermark().atMost();
         Description.Current current = currentAt(Math.max(logEnd, highWatermark));
         if (current.voters().isPresent() && then.currentVoters().isEmpty()) {
             current = new Description.Current(Optional.empty(), false, "the nodes' clocks differ, and a change was written then");
+        } else if (then.change().filter(change -> change.state() == QuorumAnswer.Change.State.LOST).isPresent()) {
+            current = lost(current, then.change().get().to());
         }
-        // While a change may have taken effect, the old voters are the last ones that are known to be committed.
-        long atLeast = then.highWatermark().atLeast();
-        boolean isOpen = then.committed().candidates().size() > 1 && span(atLeast).flatMap(VoterSpan::voters).isPresent();
         Description plain = description(OptionalLong.of(highWatermark), highWatermark, branch.held().epochAt(logEnd - 1),
             committed(isOpen ? atLeast : highWatermark), current, OptionalLong.empty());
         if (then.leader().isEmpty()) {
@@ -176,6 +171,15 @@ public final class Describe {
                 current(tail.get(), new LogEnds(history, tail.get()).at(time) - 1), OptionalLong.empty());
         }
         return plain;
+    }
+
+    /** The voters of a change that was truncated later. Only its node ids are known. */
+    private static Description.Current lost(Description.Current before, List<Integer> ids) {
+        Map<Integer, Voter> known = before.voters().stream().flatMap(set -> set.voters().stream())
+            .collect(Collectors.toMap(Voter::id, voter -> voter, (first, second) -> first));
+        return new Description.Current(Optional.of(new VoterSet(ids.stream().map(id -> known.getOrDefault(id,
+            new Voter(id, DirectoryId.ZERO, List.of(), new VersionRange(0, 1)))).toList())), false,
+                    "a change that was lost later");
     }
 
     /** What a later leader or a checkpoint proves may have been committed only after that time. */
@@ -203,7 +207,7 @@ public final class Describe {
             status.equals(Optional.of(Status.PROVEN)) ? branch.proofsOf(highWatermark - 1) : List.of(), bounds, epoch, leader,
             committed, current,
             new DescribedNodes(history, branch, highWatermark, logEnd).of(current, leader, committed), logEnd,
-            Transitions.all(history, branch).stream().filter(t -> t.offset() >= highWatermark).toList());
+            Transitions.all(history, branch).stream().filter(t -> t.offset() >= highWatermark && t.isKnownChange()).toList());
     }
 
     // ---- the high watermark of the latest leader ----

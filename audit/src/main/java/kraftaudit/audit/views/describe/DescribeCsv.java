@@ -2,12 +2,15 @@ package kraftaudit.audit.views.describe;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Table.Within;
+import kraftaudit.audit.verdict.table.RangeColumns;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.QuorumAnswer;
 
 /**
  * {@code describe} as CSV: a row for each node of an answer, or one row with empty node columns if an answer names no node.
@@ -39,17 +42,23 @@ public final class DescribeCsv {
         .with(ANSWER, Row::answer)
         .withOptional(NODE, row -> row.node().map(node -> new Within<>(row.answer(), node)))
         .with("committed_source", row -> DescribeDocuments.source(row.answer()))
-        .with("note", row -> row.node().map(NodeState::note).filter(note -> !note.isEmpty()).orElseGet(() -> why(row.answer())));
+        .with("note", row -> row.node().map(NodeState::note).filter(note -> !note.isEmpty()).orElseGet(() -> why(row.answer())))
+        .withOptional(RangeColumns.TABLE, row -> RangeColumns.of(row.quorum(), row.described().time()));
 
     private DescribeCsv() {
     }
 
-    public record Row(Described described, Description answer, Optional<NodeState> node) {
+    public record Row(Described described, Description answer, QuorumAnswer quorum, Optional<NodeState> node) {
     }
 
     public static String render(List<Described> clusters, CsvForm form) {
         return TABLE.csv(form, clusters.stream().flatMap(described -> described.answers().stream()
-            .flatMap(answer -> Table.orNone(answer.nodes()).map(node -> new Row(described, answer, node)))));
+            .flatMap(answer -> rows(described, answer))));
+    }
+
+    private static Stream<Row> rows(Described described, Description answer) {
+        QuorumAnswer quorum = DescribedMoment.of(described, answer);
+        return Table.orNone(answer.nodes()).map(node -> new Row(described, answer, quorum, node));
     }
 
     private static boolean committed(Description answer, NodeState node) {

@@ -54,7 +54,7 @@ final class DescribeEvidence {
                 + VoterChangesText.what(change.change()) + " (outcome: "
                 + outcome(change, Watermarks.of(described.analysis().quorum(), quorum.branch().orElseThrow())).word() + ")");
         }
-        ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
+        ProofText.assumptions(page, 2, atEnd ? shown(answer, quorum) : shownFor(answer), described.strains());
         described.stopped().filter(any -> atEnd || !answer.exposed())
             .ifPresent(found -> VoterChangesText.stopped(page, 2, found));
         notes(page, answer, part);
@@ -95,6 +95,11 @@ final class DescribeEvidence {
             page.line(2, 6, "The files do not prove that the high watermark reached " + h + ". This is the answer if it did.");
         }
         shownFor(answer).forEach(proof -> evidence(page, proof));
+        long proven = answer.bounds().exposedEnd();
+        if (quorum.asked() == QuorumAnswer.Asked.PRESENT && 0 < proven && proven < answer.highWatermark()) {
+            page.line(2, 6, "They prove that the high watermark reached " + Names.number(proven) + ".");
+            ofProvenPart(answer, quorum).forEach(proof -> evidence(page, proof));
+        }
     }
 
     private static void evidence(Page page, Proof proof) {
@@ -121,8 +126,15 @@ final class DescribeEvidence {
     }
 
     /** Every proof that is named in the text. */
-    private static List<Proof> shown(Description answer) {
-        return Stream.concat(shownFor(answer).stream(), answer.bounds().durableProofs().stream()).distinct().toList();
+    private static List<Proof> shown(Description answer, QuorumAnswer quorum) {
+        return Stream.of(shownFor(answer), ofProvenPart(answer, quorum), answer.bounds().durableProofs()).flatMap(List::stream)
+            .distinct().toList();
+    }
+
+    private static List<Proof> ofProvenPart(Description answer, QuorumAnswer quorum) {
+        return quorum.branch().filter(any -> answer.bounds().exposedEnd() > 0).stream()
+            .flatMap(branch -> branch.proofsOf(answer.bounds().exposedEnd() - 1).stream()).filter(proof -> proof.kind().exposed())
+            .toList();
     }
 
     private static void durable(Page page, Description answer) {

@@ -43,7 +43,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
             };
             case LOST -> Symbol.LOST;
             case ABORTED -> Symbol.ABORTED;
-            case UNDECIDED -> stall.isPresent() ? Symbol.STALLED : Symbol.UNDECIDED;
+            case UNDECIDED, STALLED -> stall.isPresent() ? Symbol.STALLED : Symbol.UNDECIDED;
         };
     }
 

@@ -149,7 +149,7 @@ final class FigureLanes {
 
     private static Optional<Status> status(Reconfiguration change) {
         return switch (change.outcome()) {
-            case COMMITTED, UNDECIDED -> Optional.of(change.isProven() ? Status.PROVEN : Status.UNPROVEN);
+            case COMMITTED, UNDECIDED, STALLED -> Optional.of(change.isProven() ? Status.PROVEN : Status.UNPROVEN);
             case LOST -> Optional.of(Status.LOST);
             case ABORTED -> Optional.empty();
         };

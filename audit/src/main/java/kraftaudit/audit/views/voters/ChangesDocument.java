@@ -40,7 +40,7 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
         @Means("The id of that voter's disk.") Optional<String> directoryId,
         @Means("The node ids of the voters before it; empty if they are unknown.") Optional<List<Integer>> votersBefore,
         @Means("The voters that it asked for, whatever its outcome.") Optional<List<Integer>> votersAfter,
-        @Means("COMMITTED, LOST, ABORTED or UNDECIDED.") Reconfiguration.Outcome outcome,
+        @Means("COMMITTED, LOST, ABORTED, STALLED or UNDECIDED.") Reconfiguration.Outcome outcome,
         @Means("METADATA_LOG, CHECKPOINT or TEXT_LOG. An outcome from a text log is not proven.")
         Reconfiguration.Source source,
         @Means("The record and its proof, or the files and lines, and what the outcome assumes.") String evidence,

@@ -28,6 +28,7 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.changes.Transition;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
+import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 
 /** The central table in JSON. Its rows, of the main branch and of the others, are also those of the CSV. */
@@ -42,7 +43,8 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
             + "taken effect; voter-changes.csv says when it was written.") Optional<String> from,
         @Means("The earliest time at which the next row can have begun.") Optional<String> until,
         OptionalLong highWatermarkFrom, OptionalLong highWatermarkTo,
-        @Means("The node ids of the voters; empty if they are unknown. The column outcome says whether they were committed.")
+        @Means("The node ids of the voters; empty if they are unknown. The column outcome says whether they were committed. "
+            + "A stalled change has the old voters here, and the new ones in appended_voters.")
         Optional<List<Integer>> committedVoters,
         @Means("PROVEN if the records below these high watermarks, that of the voters too, are final; otherwise UNPROVEN. "
             + "Empty if the voters are unknown, or known only from a setting. Lost records have no row.")
@@ -101,19 +103,21 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
         }
         Optional<VoterAnswer> voters = facts.map(Facts::voters);
         Optional<QuorumAnswer> then = voters.flatMap(answer -> at.thenOn(answer.branch()));
+        Optional<Stall> stall = voters.filter(VoterAnswer::stalled).flatMap(answer -> answer.verdict().stall());
         Optional<Integer> level = facts.flatMap(Facts::level);
         String note = then.filter(answer -> !answer.isProvenByRecords() && row.standing() == Standing.COMMITTED)
             .map(answer -> "at that time, the committed voters were " + AnswerWords.withReason(answer))
             .orElseGet(() -> QuorumWords.note(row));
         long until = row.until() < 0 ? -1 : Math.max(row.settled(), row.until());
         return new Row(table.cluster().clusterId(), Times.iso(row.settled()), Times.iso(until), row.first(), row.last(),
-            voters.flatMap(VoterAnswer::ids), voters.flatMap(VoterAnswer::status),
+            stall.map(held -> List.copyOf(held.before().ids())).or(() -> voters.flatMap(VoterAnswer::ids)),
+            voters.flatMap(VoterAnswer::status),
             voters.map(answer -> answer.proofs(row.last().orElseThrow())).orElse(List.of()), level,
             facts.flatMap(Facts::required), facts.flatMap(Facts::clusterId), row.result(), name(level), facts.map(Facts::check),
             voters.map(answer -> answer.span().source()), row.brokenRules(), note, voters.map(VoterAnswer::reached),
             voters.stream().flatMap(answer -> answer.branch().holders().stream()).sorted().toList(),
             then.filter(answer -> answer.committed().voters().isPresent()).flatMap(QuorumAnswer::change)
-                .map(QuorumAnswer.Change::to).or(row::appended),
+                .map(QuorumAnswer.Change::to).or(() -> stall.flatMap(any -> voters.flatMap(VoterAnswer::ids))).or(row::appended),
             voters.flatMap(VoterAnswer::actedOn), at.standing(row).word(),
             Generations.number(table.cluster().analysis(), row.from()));
     }

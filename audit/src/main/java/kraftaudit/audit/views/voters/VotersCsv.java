@@ -17,6 +17,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.table.AskedFor;
+import kraftaudit.audit.verdict.table.RangeColumns;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -58,7 +59,8 @@ public final class VotersCsv {
         .with("outcome", row -> row.standing().word(), "The outcome as the text reports show it, as in quorum.csv, or LOST.")
         .with("generation", row -> row.span().map(span -> Generations.numberAt(row.analysis(), span.to())))
         .with("cluster_id_check", Row::check, "As in `quorum-history.csv`. If it changes within the row, this is its worst "
-            + "result. With --at, it is the result at that high watermark.");
+            + "result. With --at, it is the result at that high watermark.")
+        .withOptional(RangeColumns.TABLE, Row::range);
 
     private VotersCsv() {
     }
@@ -66,7 +68,7 @@ public final class VotersCsv {
     /** @param span empty for a time outside the copies */
     public record Row(Analysis analysis, Optional<VoterSpan> span, Optional<Voter> voter, OptionalLong provenTo,
             Standing standing,
-        String check) {
+        String check, Optional<RangeColumns> range) {
         VoterSource source() {
             return span.map(VoterSpan::source).orElse(VoterSource.UNKNOWN);
         }
@@ -83,7 +85,7 @@ public final class VotersCsv {
         for (ClusterReport report : Rules.checkClusterIds(input)) {
             if (asked.isBeyondRows()) {
                 rows.add(new Row(report.analysis(), Optional.empty(), Optional.empty(), OptionalLong.empty(),
-                        Standing.NOT_EXAMINED, ""));
+                        Standing.NOT_EXAMINED, "", Optional.empty()));
             }
             rows.addAll(rows(report, span -> true, asked));
         }
@@ -101,6 +103,7 @@ public final class VotersCsv {
             Watermarks watermarks = Watermarks.of(report.analysis().quorum(), branch);
             SpanChecks checks = new SpanChecks(report, branch);
             OptionalLong at = asked.on(branch);
+            Optional<RangeColumns> range = asked.thenOn(branch).flatMap(answer -> RangeColumns.of(answer, asked.time()));
             for (VoterSpan span : watermarks.table().rows(at).stream().filter(wanted).toList()) {
                 long highWatermark = at.orElse(span.from());
                 boolean examined = span.voters().isPresent() || branch.held().epochAt(Math.max(0, highWatermark - 1)).isPresent();
@@ -110,7 +113,8 @@ public final class VotersCsv {
                 String check = isLost ? "" : checks.between(highWatermark, at.orElse(span.to()));
                 OptionalLong provenTo = watermarks.table().reachedTo(span);
                 Table.orNone(span.voters().map(VoterSet::voters).orElse(List.of()))
-                    .forEach(voter -> rows.add(new Row(report.analysis(), Optional.of(span), voter, provenTo, standing, check)));
+                    .forEach(voter -> rows.add(new Row(report.analysis(), Optional.of(span), voter, provenTo, standing, check,
+                            range)));
             }
         }
         return rows;

@@ -83,7 +83,8 @@ class WatermarkCasesTest {
     void aChangeThatCannotBeLostNeedNotHaveBeenCommitted() throws Exception {
         String stalled = stalledRemoval("stalled").toString();
         CSVRecord row = Ran.run("voters", "--stopped", "--table", "--at=296", "--format=csv", stalled).csv().get(0);
-        assertEquals(List.of("1;3", "PROVEN", "UNPROVEN"), Stream.of("committed_voters", "status", "reached").map(row::get)
+        assertEquals(List.of("1;2;3", "1;3", "UNPROVEN", "UNPROVEN"), Stream.of("committed_voters", "appended_voters", "status",
+                "reached").map(row::get)
             .toList());
         assertEquals("", Ran.run("voters", "--stopped", "--at=296", "--format=csv", stalled).csv().get(0).get("proven_to"));
         String first = Ran.run("voters", "--stopped", stalled).lines().get(0);
@@ -205,7 +206,7 @@ class WatermarkCasesTest {
 
     /** Leader 1 wrote the lost change at 20:06:59. In the split, leader 3 wrote nothing but its LeaderChange. */
     @ParameterizedTest
-    @CsvSource({"lost-voter-change, 20:06:59, 1, 52, 3, 4", "lost-voter-change, 20:07:30, null, null, 0, 3",
+    @CsvSource({"lost-voter-change, 20:06:59, 1, 52, 3, 4", "lost-voter-change, 20:07:30, null, null, 0, 4",
         "split-quorum, 07:48:45, 3, null, 0, 5"})
     void describeAtATime(String sample, String time, String leader, String highWatermark, int committed, int current)
         throws Exception {

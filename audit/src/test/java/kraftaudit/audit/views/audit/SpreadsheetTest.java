@@ -60,10 +60,10 @@ class SpreadsheetTest {
     /** The level that needs the record is at offset 8, and the record at offset 11. */
     @ParameterizedTest
     @CsvSource({"voters, FAIL", "voters --at 8, NOT_APPLICABLE", "voters --at 9, FAIL", "voters --at 12, PASS"})
-    void theLastColumnOfTheVotersIsTheClusterIdCheck(String command, String result) throws Exception {
+    void theVotersHaveTheClusterIdCheck(String command, String result) throws Exception {
         List<CSVRecord> rows = run(command, Samples.folder("made/later-batch").toString()).csv();
         CSVRecord last = rows.get(rows.size() - 1);
-        assertEquals(List.of(result, result), List.of(last.get("cluster_id_check"), last.get(last.size() - 1)));
+        assertEquals(result, last.get("cluster_id_check"));
     }
 
     @Test

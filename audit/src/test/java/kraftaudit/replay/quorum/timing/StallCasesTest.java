@@ -41,7 +41,7 @@ class StallCasesTest {
         assertTrue(answer.at("/stalledChange/durable").asBoolean());
 
         CSVRecord change = run(ADDITION, "voters", "--changes", "--format=csv", "--stopped").csv().get(0);
-        assertEquals(List.of("UNDECIDED", "true", ""), cells(change, "outcome", "stalled", "effective_from"));
+        assertEquals(List.of("STALLED", "true", ""), cells(change, "outcome", "stalled", "effective_from"));
         assertTrue(run(ADDITION, "check", "--expect-voters=1,2,3,4", "--stopped").out().startsWith("INCOMPLETE"));
     }
 
@@ -100,7 +100,7 @@ class StallCasesTest {
     @Test
     void theStateAtATimeNamesAChangeThatMayNotHaveTakenEffect() {
         assertHas(run("last-voter-stalls/without-text-logs", "state", "--at=17:21:40").flat(),
-            "may not have taken effect by then, so the records from there on may not be committed");
+            "may not have been committed by then, and what depends on them is marked");
     }
 
     /** The removal was written at 21:15:50, the log ends at 21:16:04, and the last controller stopped at 21:16:44. */

@@ -51,14 +51,14 @@ class StalledChangeTest {
     }
 
     @Test
-    void theStalledRecordIsStillProvenFinal() throws Exception {
+    void theStalledRecordIsFinalButItsVotersAreNotProven() throws Exception {
         assertEquals(77, described(run("stopped", "describe", "--format=json", "--stopped")).get("durableEnd").asLong());
         CSVRecord row = run("stopped", "voters", "--table", "--format=csv", "--at=47", "--stopped").csv().get(0);
-        assertEquals(List.of("PROVEN", "UNPROVEN", "stalled"), cells(row, "status", "reached", "outcome"));
+        assertEquals(List.of("UNPROVEN", "UNPROVEN", "stalled"), cells(row, "status", "reached", "outcome"));
     }
 
     @ParameterizedTest
-    @CsvSource({"stopped, --stopped, UNDECIDED, INCOMPLETE", "afterwards, --running, COMMITTED, PASS"})
+    @CsvSource({"stopped, --stopped, STALLED, INCOMPLETE", "afterwards, --running, COMMITTED, PASS"})
     void theChangeIsOnlyCompleteOnceItIsCommitted(String capture, String option, String outcome, String result) throws Exception {
         CSVRecord change = run(capture, "voters", "--changes", "--format=csv", option).csv().get(0);
         assertEquals(List.of("46", outcome, "true"), cells(change, "offset", "outcome", "stalled"));
@@ -166,7 +166,7 @@ class StalledChangeTest {
                 QuorumAt then = audit.quorumAt(audit.clusters().get(0), Instant.parse(poll[1])).get(0);
                 assertEquals(Optional.of(OLD_VOTERS), then.committedIds(), poll[1]);
                 assertEquals(Optional.of(List.of(1, 2)), then.currentIds(), poll[1]);
-                assertEquals(List.of("PROVEN", "STALLED", "TEXT_LOGS"),
+                assertEquals(List.of("COMMITTED", "STALLED", "TEXT_LOGS"),
                     List.of(then.certainty(), then.change().orElseThrow(), then.timeBasis().orElseThrow()), poll[1]);
                 assertEquals(OptionalLong.of(Long.parseLong(poll[4])), then.highWatermarkAtMost(), poll[1]);
             }

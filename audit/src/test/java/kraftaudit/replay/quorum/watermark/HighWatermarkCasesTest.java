@@ -127,7 +127,7 @@ class HighWatermarkCasesTest {
         assertTrue(65 <= atLeast && atLeast <= 77, answer::toString);
         assertEquals(78, answer.at("/quorum/highWatermarkAtMost").asLong());
         assertEquals("ACKNOWLEDGEMENTS", answer.at("/quorum/highWatermarkBasis").asText());
-        assertEquals(List.of(13L, 13L), List.of(answer.get("highWatermark").asLong(), answer.get("exposedEnd").asLong()));
+        assertEquals(List.of(atLeast, 13L), List.of(answer.get("highWatermark").asLong(), answer.get("exposedEnd").asLong()));
     }
 
     /** The last live high watermark was 81, and the dead voter has 81 records. */

@@ -70,6 +70,12 @@ public record Transition(Change change, Cause appended, OptionalInt leader, Stat
         return appended.offset();
     }
 
+    /** False for a checkpoint that is only the first to show a value. */
+    public boolean isKnownChange() {
+        return appended.kind() == Cause.Kind.RECORD || change instanceof Voters voters && voters.before().isPresent()
+            || change instanceof KRaftVersion level && level.before().isPresent();
+    }
+
     /** The node ids that it adds to the voters; empty unless it adds some and removes none. */
     public List<Integer> onlyAdded() {
         return ids(VoterDifference::removed).isEmpty() ? ids(VoterDifference::added) : List.of();

@@ -151,7 +151,10 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
 
     /** The weaker of the proofs for the voters record and for the one below the high watermark; empty if no record has them. */
     public Optional<Status> status() {
-        if (isElected()) {
+        if (stalled() && below == Status.PROVEN) {
+            // The records can no longer be lost, but these are not the committed voters.
+            return Optional.of(Status.UNPROVEN);
+        } else if (isElected()) {
             return Optional.of(below);
         }
         return span.status().map(ofRecord -> below == Status.PROVEN || ofRecord == Status.LOST ? ofRecord : below);
