@@ -65,6 +65,7 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-io.version>2.20.0</commons-io.version>
     <xz.version>1.12</xz.version>
     <zstd.version>1.6.0-2</zstd.version>
     <javafx.version>21.0.12</javafx.version>
@@ -163,6 +164,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <!-- Managed, so that Maven need not read the releases that other libraries name. -->
       <dependency>

@@ -4,6 +4,7 @@ module kraftaudit.reader {
     requires transitive com.fasterxml.jackson.databind;
     requires org.apache.commons.csv;
     requires org.apache.commons.compress;
+    requires org.apache.commons.io;
     requires org.yaml.snakeyaml;
     // Codecs that commons-compress uses only if they are there.
     requires org.tukaani.xz;

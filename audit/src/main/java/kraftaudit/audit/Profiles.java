@@ -1,10 +1,11 @@
 package kraftaudit.audit;
 
 import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,13 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kraftaudit.reader.identity.JsonTree;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.reader.stored.Jackson;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
 
@@ -29,9 +31,8 @@ public final class Profiles {
     private static final Set<String> KEYS = Set.of("name", "apiKey", "firstLevel", "schema", "provisional");
     private static final Pattern NUMBERS = Pattern.compile("key=([0-9]{1,4}),level=([1-9][0-9]{0,3})");
     private static final String AS_FOUND = "-as-found";
-    // Kafka's own message definitions have comments. An object mapper can read them too, but starting it takes a third of a
-    // short run.
-    private static final JsonFactory JSON = JsonFactory.builder().build().enable(JsonParser.Feature.ALLOW_COMMENTS);
+    /** Kafka's own message definitions have comments. */
+    private static final ObjectReader JSON = Jackson.MAPPER.reader().with(JsonParser.Feature.ALLOW_COMMENTS);
     private static final List<Profile> BUILT_IN = List.of(resource("kip-1262"), resource("kip-1262-draft"));
 
     private Profiles() {
@@ -140,7 +141,7 @@ public final class Profiles {
 
     /** The only value in a document; a missing node if the document is empty. */
     private static JsonNode document(JsonParser parser) throws IOException {
-        JsonNode document = JsonTree.next(parser);
+        JsonNode document = Objects.requireNonNullElse(JSON.<JsonNode>readTree(parser), MissingNode.getInstance());
         if (parser.nextToken() != null) {
             throw new JsonParseException(parser, "more text after the end of the document", parser.currentTokenLocation());
         }

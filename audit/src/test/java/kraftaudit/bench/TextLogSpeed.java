@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.Decompressed;
 
 /**
  * {@code logs} beside {@code sha256sum}, on one server.log that repeats a real one day after day. Each day has three starts, two

@@ -16,7 +16,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.production.Agenda;
-import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.Decompressed;
 
 /**
  * 1 GiB of text logs for the nodes of a generated week, in a file for each day. Each node starts as a real one did, and then

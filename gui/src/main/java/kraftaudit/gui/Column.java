@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
 import kraftaudit.audit.print.Times;
 
 /**
@@ -30,7 +29,7 @@ record Column<T>(String title, Function<T, String> text, Comparator<T> order, Fu
 
     /** @param time in milliseconds since 1970; negative if there is none */
     static <T> Column<T> time(String title, ToLongFunction<T> time) {
-        return new Column<>(title,  row -> time.applyAsLong(row) < 0 ? "" : TimeWords.second(time.applyAsLong(row)),
+        return new Column<>(title,  row -> time.applyAsLong(row) < 0 ? "" : Times.second(time.applyAsLong(row)),
             Comparator.comparingLong(time), row -> Times.iso(time.applyAsLong(row)), false);
     }
 

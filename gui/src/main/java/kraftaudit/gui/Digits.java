@@ -2,7 +2,6 @@ package kraftaudit.gui;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import kraftaudit.audit.print.TimeWords;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.print.Zone;
 import kraftaudit.gui.model.ClusterViewModel;
@@ -17,7 +16,7 @@ final class Digits {
         // With the date if the timeline spans several days.
         long time = model.cursorTime();
         boolean oneDay = date(model.whole().timeFrom()).equals(date(model.whole().timeTo()));
-        String clock = oneDay || !TimeWords.isTime(time) ? clock(time) : TimeWords.second(time);
+        String clock = oneDay || !Times.isTime(time) ? clock(time) : Times.second(time);
         return clock.isEmpty() || model.isCursorTimeKnown() ? clock : "about " + clock;
     }
 
@@ -27,6 +26,6 @@ final class Digits {
 
     /** The time of day, such as {@code 20:06:59Z}; empty for an unknown time. */
     static String clock(long timestamp) {
-        return TimeWords.isTime(timestamp) ? Times.clock(timestamp) : "";
+        return Times.isTime(timestamp) ? Times.clock(timestamp) : "";
     }
 }

@@ -7,7 +7,7 @@ import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.audit.VoterChangesText;
@@ -46,7 +46,7 @@ record EntryWords(String what, String when) {
         if (entry instanceof Entry.Happened happened) {
             Incident incident = happened.incident();
             return new EntryWords(English.sentences(List.of(IncidentWords.summary(incident))),
-                TimeWords.second(incident.began())
+                Times.second(incident.began())
                 + (incident.lasts() ? ", ongoing" : ", over after " + IncidentWords.duration(incident))
                 + (incident.status() != Status.UNPROVEN ? "" : ", " + word(incident.status())));
         }
@@ -72,7 +72,7 @@ record EntryWords(String what, String when) {
     }
 
     private static String line(long time, String rest) {
-        return Digits.clock(time).isEmpty() ? rest : TimeWords.second(time) + "  " + rest;
+        return Digits.clock(time).isEmpty() ? rest : Times.second(time) + "  " + rest;
     }
 
     /** Starts a sentence with a capital letter, but leaves names such as {@code node1} as they are. */

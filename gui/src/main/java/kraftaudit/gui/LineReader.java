@@ -14,6 +14,7 @@ import kraftaudit.audit.views.loglines.LinePosition;
 import kraftaudit.audit.views.loglines.LogLines;
 import kraftaudit.audit.views.loglines.MaskedLine;
 import kraftaudit.audit.views.loglines.Progress;
+import kraftaudit.reader.threads.SecondThread;
 
 /** Asks {@link LogLines} outside the window's thread. A new question cancels the one before it. */
 final class LineReader {
@@ -53,9 +54,7 @@ final class LineReader {
     }
 
     private static void start(Runnable work) {
-        Thread thread = new Thread(work, "read text logs");
-        thread.setDaemon(true);
-        thread.start();
+        SecondThread.daemons("read text logs").newThread(work).start();
     }
 
     /** From 0 to 1, in steps of a percent. It only has a meaning while a question is open. */

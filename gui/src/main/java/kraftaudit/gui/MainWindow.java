@@ -45,6 +45,7 @@ import kraftaudit.gui.model.Output;
 import kraftaudit.gui.model.Remembered;
 import kraftaudit.gui.model.Session;
 import kraftaudit.reader.archive.ArchiveLimits;
+import kraftaudit.reader.threads.SecondThread;
 
 /** The content of the window: the tool bar, a tab for each capture, the status line, and sheets on top. */
 final class MainWindow extends StackPane {
@@ -114,11 +115,7 @@ final class MainWindow extends StackPane {
 
     /** Runs work in order on one thread, with times in the zone of the window. */
     private static Executor worker(String name) {
-        ExecutorService thread = Executors.newSingleThreadExecutor(work -> {
-            Thread made = new Thread(work, name);
-            made.setDaemon(true);
-            return made;
-        });
+        ExecutorService thread = Executors.newSingleThreadExecutor(SecondThread.daemons(name));
         return work -> {
             ZoneId zone = Zone.current();
             thread.execute(() -> {

@@ -1,7 +1,7 @@
 package kraftaudit.gui;
 
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Viewport;
 
@@ -24,6 +24,6 @@ record Measure(Axis axis, double from, double to) {
             return Names.count(length(), "record") + ", " + Names.number(Math.round(from)) + " to "
                 + Names.number(Math.round(to));
         }
-        return TimeWords.lasted(length()) + ", " + TimeWords.period(Math.round(from), Math.round(to));
+        return Times.lasted(length()) + ", " + Times.period(Math.round(from), Math.round(to));
     }
 }

@@ -10,6 +10,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.reader.threads.SecondThread;
 
 /** Work that reads a capture on a thread of its own, shows its progress, and can be cancelled. */
 abstract class Reading<T> extends Task<T> implements CaptureLoader.Progress {
@@ -17,9 +18,7 @@ abstract class Reading<T> extends Task<T> implements CaptureLoader.Progress {
     private volatile long total = -1;
 
     final void start() {
-        Thread thread = new Thread(this, "load");
-        thread.setDaemon(true);
-        thread.start();
+        SecondThread.daemons("load").newThread(this).start();
     }
 
     /** Cancels the work, and deletes what it has left. */

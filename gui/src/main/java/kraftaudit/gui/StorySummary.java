@@ -20,7 +20,7 @@ import kraftaudit.audit.facts.words.CourseWords;
 import kraftaudit.audit.facts.words.IncidentFactSheet;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.nodefacts.NodeFact;
 import kraftaudit.audit.verdict.answers.NextCommand;
@@ -159,7 +159,7 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
     private void course(Paragraphs out, List<CourseWords.Step> steps) {
         out.heading("Timeline");
         out.list(steps, (list, step) -> {
-            list.link(TimeWords.second(step.at().timestamp()), () -> exploration.goTo(step.at().offset()));
+            list.link(Times.second(step.at().timestamp()), () -> exploration.goTo(step.at().offset()));
             list.text(IncidentWords.sentence(step.words()));
         });
     }
@@ -179,7 +179,7 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
         if (!changes.isEmpty()) {
             out.text(title + (lost ? ". The table of changes has all of them." : ", which does not prove a cause"), "small");
             out.list(changes, (list, change) -> list.link(
-                TimeWords.second(change.at().timestamp()) + "  " + ChangeWords.of(change),
+                Times.second(change.at().timestamp()) + "  " + ChangeWords.of(change),
                 () -> links.record(Locator.offset(holder(change), change.at().offset()))));
         }
     }

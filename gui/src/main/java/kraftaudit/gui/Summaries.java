@@ -10,7 +10,7 @@ import kraftaudit.audit.facts.words.CauseWords;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
@@ -166,7 +166,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
 
     private void impact(Paragraphs out, Excerpt.Impact impact) {
         Incident incident = impact.incident();
-        out.link(TimeWords.second(impact.from().timestamp()) + ": " + impact.words(),
+        out.link(Times.second(impact.from().timestamp()) + ": " + impact.words(),
             () -> exploration.tell(exploration.landmarks().storyOf(incident)));
         out.text(IncidentWords.sentence(incident.planned() ? IncidentWords.summary(incident) : IncidentWords.trigger(incident)),
             "small");
@@ -212,8 +212,8 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         if (item.isPlaced() && lane.isPresent() && exploration.model().whole().hasTimes()) {
             long from = (long) lane.get().from(item, Axis.TIME);
             long until = (long) lane.get().to(item, Axis.TIME);
-            out.fact("Time", item.kind().isMark() ? TimeWords.second(from)
-                : TimeWords.period(from, until) + " (" + TimeWords.lasted(until - from) + ")");
+            out.fact("Time", item.kind().isMark() ? Times.second(from)
+                : Times.period(from, until) + " (" + Times.lasted(until - from) + ")");
         }
         exploration.voterChanges().effectOf(item).ifPresent(field -> out.fact(field.name(), field.value()));
         lane.filter(any -> item.isPlaced()).ifPresent(its -> out.fact("In the log", its.where(item)));
@@ -239,11 +239,11 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         }
         replicas.forEach(out::text);
         out.list(partition.episodes(), (list, episode) -> {
-            list.link(TimeWords.second(episode.from().timestamp()) + ": " + PartitionEntry.words(episode.type()),
+            list.link(Times.second(episode.from().timestamp()) + ": " + PartitionEntry.words(episode.type()),
                 () -> links.record(Locator.offset("", episode.from().offset())));
             list.text(IncidentWords.sentence(CauseWords.of(episode.began())) + episode.ended()
                 .filter(end -> end.at().offset() > episode.from().offset())
-                .map(end -> " It ended after " + TimeWords.lasted(episode.milliseconds(partition.end())) + ": "
+                .map(end -> " It ended after " + Times.lasted(episode.milliseconds(partition.end())) + ": "
                     + CauseWords.of(end) + ".").orElse(episode.lasts() ? " It is ongoing when the log ends." : ""));
         });
         out.link("Show the history of this partition", () -> exploration.choose(Scope.partition(partition.name())));
@@ -252,7 +252,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
 
     private void change(Paragraphs out, ChangeEntry change) {
         out.add(Paragraphs.whole(change.words(), "strong"));
-        out.fact("Time", TimeWords.second(change.at().timestamp()));
+        out.fact("Time", Times.second(change.at().timestamp()));
         out.fact("Commit status", EntryWords.word(change.status()));
         if (change.at().checkpoint()) {
             out.text("Only a checkpoint shows this change. No copy holds its record.", "small");

@@ -12,7 +12,6 @@ import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Viewport;
@@ -131,7 +130,7 @@ final class Tables {
 
     private static String range(Viewport viewport) {
         if (viewport.axis() == Axis.TIME) {
-            return "from " + TimeWords.period((long) viewport.from(), (long) viewport.to());
+            return "from " + Times.period((long) viewport.from(), (long) viewport.to());
         }
         return "at high watermarks " + Names.number((long) viewport.from()) + " to " + Names.number((long) viewport.to());
     }

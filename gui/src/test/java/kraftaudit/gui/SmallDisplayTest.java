@@ -16,7 +16,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.print.Zone;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Axis;
@@ -160,7 +160,7 @@ class SmallDisplayTest {
             pane.showCard(TimelinePane.GUTTER + pane.model().x(20), TimelinePane.RULER + line.y() + line.height() / 2);
         });
         String card = opened.words("card");
-        assertTrue(card.contains(TimeWords.second(first.timestampTo()))
-            && card.contains(TimeWords.lasted(first.timestampTo() - first.timestampFrom())), card);
+        assertTrue(card.contains(Times.second(first.timestampTo()))
+            && card.contains(Times.lasted(first.timestampTo() - first.timestampFrom())), card);
     }
 }

@@ -14,7 +14,7 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Rows;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.GenerationPeriod;
 import kraftaudit.audit.views.access.AccessRow;
 import kraftaudit.audit.views.access.AccessText;
@@ -160,8 +160,8 @@ final class AccessCommand extends CaptureCommand {
             if (format.format() == FormatOption.Format.TEXT) {
                 print(share == shares.get(0) ? "" : "\n");
                 new AccessText(this::print, output().style()).write(access, isPeriod() ? period.given()
-                    : moment.equals(Moment.END) ? " at the end of the log" + When.text(", ", analysis.last().timestamp())
-                    : period.timeFrom().isPresent() ? When.text(" at ", period.timeFrom().getAsLong())
+                    : moment.equals(Moment.END) ? " at the end of the log" + Times.ifKnown(", ", analysis.last().timestamp())
+                    : period.timeFrom().isPresent() ? Times.ifKnown(" at ", period.timeFrom().getAsLong())
                     : " at high watermark " + moment.highWatermark(history));
             } else {
                 access.write(rows);

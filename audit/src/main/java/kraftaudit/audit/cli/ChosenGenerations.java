@@ -14,7 +14,7 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.describe.Describe;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.lineage.Break;
@@ -38,7 +38,8 @@ record ChosenGenerations(CaptureInput capture, Moment moment, List<String> notes
                 OptionalLong start = startWithin(moment, present.cluster());
                 if (start.isPresent() && capture.analyses().size() == 1) {
                     fixed = new Moment.Time(Instant.ofEpochMilli(start.getAsLong()), Duration.ofSeconds(1));
-                    notes.add("The log begins within that minute, so this answer is for " + When.text(start.getAsLong()) + ".");
+                    notes.add("The log begins within that minute, so this answer is for " + Times.ifKnown(start.getAsLong())
+                            + ".");
                 }
                 continue;
             }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -91,20 +90,17 @@ final class EachCapture {
      * @param told   called with the number of finished captures
      * @return in the given order
      */
-    static List<CaptureSummary> audit(List<Named> captures, int jobs, boolean csvRaw, Auditing auditing, IntConsumer told)
-        throws InterruptedException {
+    static List<CaptureSummary> audit(List<Named> captures, int jobs, boolean csvRaw, Auditing auditing, IntConsumer told) {
         ExecutorService workers = Executors.newFixedThreadPool(Math.min(jobs, captures.size()), SecondThread.daemons("audit"));
         try {
             List<Future<CaptureSummary>> running = captures.stream()
                 .map(capture -> workers.submit(() -> guarded(capture, csvRaw, auditing))).toList();
             List<CaptureSummary> summaries = new ArrayList<>();
             for (Future<CaptureSummary> future : running) {
-                summaries.add(future.get());
+                summaries.add(SecondThread.await(future));
                 told.accept(summaries.size());
             }
             return summaries;
-        } catch (ExecutionException cannotBe) {
-            throw new IllegalStateException(cannotBe.getCause());
         } finally {
             workers.shutdownNow();
         }

@@ -15,7 +15,7 @@ import org.apache.commons.csv.QuoteMode;
  * Control characters are escaped, as in every other format. An empty optional value is an empty cell, a constant has its name,
  * and a list is joined with semicolons. A cell with a semicolon is quoted, because LibreOffice splits there by default.
  */
-final class Cells {
+public final class Cells {
     private static final CSVFormat QUOTED = CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).get();
 
     private Cells() {
@@ -32,6 +32,13 @@ final class Cells {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The first cell of a row, for a table that is too long to be written cell by cell. */
+    public static String first(String text, boolean raw) {
+        StringBuilder line = new StringBuilder();
+        line(List.of(text), raw, !raw, line);
+        return line.toString().stripTrailing();
     }
 
     private static String cell(Object value, boolean raw) {

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.reader.text.ShortLog;
 import kraftaudit.reader.text.Shortener;
 import kraftaudit.written.Captures;

@@ -146,8 +146,8 @@ class PageTest {
         DateTimeFormatter formatter = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
         Random random = new Random(1);
-        LongStream.concat(LongStream.of(0, 1, 999, 86_399_999, 86_400_000, 951_827_696_789L, When.LAST),
-            random.longs(2000, 0, When.LAST + 1))
+        LongStream.concat(LongStream.of(0, 1, 999, 86_399_999, 86_400_000, 951_827_696_789L, Times.LAST),
+            random.longs(2000, 0, Times.LAST + 1))
             .forEach(time -> assertEquals(Optional.of(formatter.format(Instant.ofEpochMilli(time))), Times.iso(time)));
     }
 

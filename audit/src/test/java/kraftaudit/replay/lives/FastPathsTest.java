@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.written.Captures;

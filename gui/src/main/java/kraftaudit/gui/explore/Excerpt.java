@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.replicas.MessageLoss;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.replay.health.Episode;
@@ -129,7 +129,7 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
 
     private String words(Episode.Type type, List<Episode> alike) {
         long longest = alike.stream().mapToLong(episode -> episode.milliseconds(explorer.analysis().last())).max().orElse(0);
-        String length = (alike.size() == 1 ? " for " : " for up to ") + TimeWords.lasted(longest);
+        String length = (alike.size() == 1 ? " for " : " for up to ") + Times.lasted(longest);
         if (alike.stream().anyMatch(Episode::lasts)) {
             length += " so far, and ongoing when the log ends";
         }

@@ -17,7 +17,7 @@ import kraftaudit.audit.facts.replicas.Why;
 import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.state.Origin;
 
@@ -74,12 +74,12 @@ public record PartitionEntry(String name, Optional<Urgency> urgency, boolean rou
         }
         List<Episode> all = Episode.only(type, episodes);
         Optional<Episode> ongoing = all.stream().filter(Episode::lasts).findFirst();
-        String total = TimeWords.lasted(milliseconds(type));
+        String total = Times.lasted(milliseconds(type));
         if (all.size() == 1) {
             return " " + total + (ongoing.isPresent() ? " (ongoing)" : "");
         }
         return " " + all.size() + " times for a total of " + total
-            + ongoing.map(last -> " (ongoing for " + TimeWords.lasted(last.milliseconds(end)) + ")").orElse("");
+            + ongoing.map(last -> " (ongoing for " + Times.lasted(last.milliseconds(end)) + ")").orElse("");
     }
 
     /** Their kinds of trouble. That the last leader returned is only how an outage ended. */

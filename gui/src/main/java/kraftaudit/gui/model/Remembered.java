@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import kraftaudit.reader.identity.JsonTree;
+import kraftaudit.reader.stored.Jackson;
 
 /**
  * The settings that the window remembers. They are not important enough for an error message, so reading and writing never fail.
@@ -47,7 +47,7 @@ public record Remembered(List<List<Path>> recent, boolean dark, double textScale
     /** Reads the settings, or returns {@link #NOTHING} if that fails. */
     public static Remembered read(Path file) {
         try {
-            JsonNode json = JsonTree.first(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            JsonNode json = Jackson.MAPPER.readTree(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
             List<List<Path>> recent = new ArrayList<>();
             for (JsonNode together : json.path("recent")) {
                 List<Path> paths = new ArrayList<>();
@@ -73,7 +73,7 @@ public record Remembered(List<List<Path>> recent, boolean dark, double textScale
         json.put("dark", dark).put("textScale", textScale);
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            Output.write(file, (JsonTree.text(json) + "\n").getBytes(StandardCharsets.UTF_8), List.of());
+            Output.write(file, (json + "\n").getBytes(StandardCharsets.UTF_8), List.of());
         } catch (IOException | RuntimeException refused) {
             // The next start uses the settings of the first one.
         }

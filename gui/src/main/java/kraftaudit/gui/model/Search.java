@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.Locator;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.print.Zone;
 import kraftaudit.audit.views.timeline.ChangeFigure;
 import kraftaudit.audit.views.timeline.Figure;
@@ -100,7 +100,7 @@ public final class Search {
     private static Result result(StalledVoters stalled, Lane lane, Item item) {
         Optional<Figure> figure = lane.figure(item);
         if (figure.isPresent()) {
-            return Result.of(figure.get().title() + ", " + TimeWords.second(item.timestampFrom()), item);
+            return Result.of(figure.get().title() + ", " + Times.second(item.timestampFrom()), item);
         }
         Optional<Stall> stall = stalled.holdingBack(lane, item);
         if (stall.isPresent()) {

@@ -20,7 +20,7 @@ import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.gui.model.Session.Question;
-import kraftaudit.reader.identity.JsonTree;
+import kraftaudit.reader.stored.Jackson;
 import kraftaudit.replay.Status;
 
 /**
@@ -150,7 +150,7 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
             throw new IOException(file + " is too large for a session");
         }
         try {
-            JsonNode json = JsonTree.first(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            JsonNode json = Jackson.MAPPER.readTree(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
             if (!json.path("kind").asText().equals(KIND) || json.path("version").asInt() != VERSION) {
                 throw new IOException(file + " is not a session that this version can read");
             }

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileState;
 import kraftaudit.reader.capture.Unpacker;
@@ -120,11 +121,6 @@ public final class Archives implements AutoCloseable {
             } catch (ArchiveRefused refused) {
                 throw new IOException(refused.getMessage(), refused);
             }
-        }
-
-        @Override
-        public InputStream read(Path file) throws IOException {
-            return Decompressed.of(file);
         }
 
         @Override

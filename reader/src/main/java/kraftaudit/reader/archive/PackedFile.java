@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import kraftaudit.reader.ArchiveRefused;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.capture.TransitDamage;
 
@@ -123,7 +123,7 @@ final class PackedFile implements AutoCloseable {
         if (head.length < Packing.HEAD && Arrays.equals(head, new byte[head.length])) {
             return new ArchiveRefused(UnpackedFolder.EMPTY);
         }
-        return new ArchiveRefused(ByteOrderMark.of(head).isPresent() ? TransitDamage.ENCODING.description()
+        return new ArchiveRefused(ByteOrderMarks.of(head).isPresent() ? TransitDamage.ENCODING.description()
             : wrapped ? "a compressed file, but not an archive; unpack it first" : "not a zip, 7z or tar");
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import org.apache.commons.compress.archivers.tar.TarUtils;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.lz4.FramedLZ4CompressorInputStream;
@@ -104,7 +104,7 @@ enum Packing {
 
     /** Whether these bytes were an archive before something saved them as text. */
     static boolean isRecoded(byte[] head) {
-        String text = ByteOrderMark.of(head).isPresent() ? ByteOrderMark.decode(head) : "";
+        String text = ByteOrderMarks.of(head).isPresent() ? ByteOrderMarks.decode(head) : "";
         return text.contains("\0ustar") || text.matches("(?s)(PK\3\4|\037.\b|.7zXZ|\\(./.*\0|7z..'\034|BZh.1AY).*");
     }
 

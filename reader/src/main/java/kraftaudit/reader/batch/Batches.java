@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -18,7 +19,6 @@ import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.record.Cursor;
 import kraftaudit.reader.record.Decoder;
 import kraftaudit.reader.record.FieldVisitor;
-import kraftaudit.reader.record.JsonBytes;
 import kraftaudit.reader.record.Malformed;
 import kraftaudit.reader.record.MessageHead;
 import kraftaudit.reader.stored.StoredFiles;
@@ -262,9 +262,11 @@ public final class Batches {
         return afterSound ? OptionalLong.of(endOffset()) : endBefore;
     }
 
-    /** Appends bytes of the file as hexadecimal digits. */
-    public void hex(JsonBytes out, int position, int most) {
-        out.hex(bytes, position, most);
+    /** Bytes of the file as hexadecimal digits. */
+    public String hex(int position, int count) {
+        byte[] some = new byte[count];
+        bytes.get(position, some);
+        return HexFormat.of().formatHex(some);
     }
 
     private static IOException changed(Throwable cause) {

@@ -1,8 +1,6 @@
 package kraftaudit.reader.batch;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -20,10 +18,11 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.record.Cursor;
 import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
 import kraftaudit.reader.record.Malformed;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.reader.stored.Jackson;
 import kraftaudit.reader.stored.StoredFiles;
 
 /** Reads single records again with everything that their bytes say, for a user who selects one. Secrets stay masked. */
@@ -33,11 +32,6 @@ public final class RecordDetails {
 
     /** Longer values are cut if they are shown in one line. */
     private static final int LONGEST_SHOWN = 200;
-
-    /** Created only when the first record is shown, because that takes as long as reading a small log. */
-    private static final class Pretty {
-        private static final JsonMapper JSON = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
-    }
 
     private final Schemas schemas;
 
@@ -277,18 +271,16 @@ public final class RecordDetails {
     }
 
     private static String json(Batches record, Decoder decoder) {
-        JsonBytes json = new JsonBytes();
+        JsonText json = new JsonText();
         record.decode(decoder, json);
         try {
-            return Pretty.JSON.writeValueAsString(Pretty.JSON.readTree(json.toString()));
+            return Jackson.MAPPER.readTree(json.toString()).toPrettyString();
         } catch (JsonProcessingException tooDeep) {
             return json.toString();
         }
     }
 
     private static Bytes hex(Batches batches, long from, long to) {
-        JsonBytes hex = new JsonBytes();
-        batches.hex(hex, (int) from, (int) Math.min(Math.min(to, batches.readable()) - from, MOST_BYTES));
-        return new Bytes(from, hex.toString());
+        return new Bytes(from, batches.hex((int) from, (int) Math.min(Math.min(to, batches.readable()) - from, MOST_BYTES)));
     }
 }

@@ -7,7 +7,7 @@ import kraftaudit.reader.event.ClusterIdLookalikes;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Cursor;
 import kraftaudit.reader.record.Decoder;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 
@@ -54,7 +54,7 @@ public final class RecordPayload {
      * Appends the contents of the record as JSON, exactly as Kafka's own converter prints it, with secrets masked. Appends
      * nothing unless the outcome is {@link Decoder.Outcome#DECODED}.
      */
-    public Decoder.Outcome decode(JsonBytes out) {
+    public Decoder.Outcome decode(JsonText out) {
         outcome = record.decode(decoder, out);
         return outcome;
     }
@@ -72,9 +72,9 @@ public final class RecordPayload {
             || !record.isUsual() && (record.frame().headers != 0 || record.frame().keyLength > (record.isControl() ? 4 : 0));
     }
 
-    /** Appends up to {@code most} bytes of the message as hexadecimal digits. */
-    public void messageHex(JsonBytes out, int most) {
-        record.hex(out, record.messagePosition(), Math.min(most, record.messageLength()));
+    /** Up to {@code most} bytes of the message as hexadecimal digits. */
+    public String messageHex(int most) {
+        return record.hex(record.messagePosition(), Math.min(most, record.messageLength()));
     }
 
     /** Whether there can be {@link #notes} or a {@link #lookalike}. Very few records have any. */

@@ -219,7 +219,7 @@ public final class CaptureFinder {
                     return p.file(FileKind.SERVER_SETTINGS, "");
                 }
                 FileKind kind = anyFile ? renamed(named.kind(), FolderListing.nameOf(p.real())) : named.kind();
-                return SettingsByContent.recognised(TextLogFiles.recognised(p.file(kind, named.note()), p.unpacker()), true);
+                return SettingsByContent.recognised(TextLogFiles.recognised(p.file(kind, named.note())), true);
             }).sorted(BY_NAME).toList());
             if (found.stream().anyMatch(f -> anyFile ? f.kind().used() : isLog(f.kind()))) {
                 directories.add(new LogDirectory(FolderListing.nameOf(directory), found));

@@ -245,7 +245,7 @@ final class FolderWalk {
             return file.kind() == FileKind.ALMOST ? Rest.of(file, 1) : rest;
         }
         if (contents.isEmpty()) {
-            return Rest.of(SettingsByContent.recognised(TextLogFiles.recognised(file, path.unpacker()), false), 1);
+            return Rest.of(SettingsByContent.recognised(TextLogFiles.recognised(file), false), 1);
         }
         int before = directories.size();
         openArchives.push(contents.get());

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.LongConsumer;
 import kraftaudit.reader.stored.StoredFiles;
@@ -95,21 +94,7 @@ public final class Hashes {
         try {
             return reading.get();
         } finally {
-            ended(hashing);
-        }
-    }
-
-    private static void ended(FutureTask<Void> hashing) {
-        try {
-            hashing.get();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof RuntimeException stopped) {
-                throw stopped;
-            }
-            throw new IllegalStateException("hashing failed", failed.getCause());
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while a file was hashed", stopped);
+            SecondThread.await(hashing);
         }
     }
 

@@ -63,7 +63,7 @@ final class SettingsByContent {
         String text;
         try (InputStream in = StoredFiles.open(file.path())) {
             byte[] bytes = in.readNBytes(isStructured ? LONGEST : BEGINNING);
-            text = ByteOrderMark.of(bytes).isPresent() ? ByteOrderMark.decode(bytes)
+            text = ByteOrderMarks.of(bytes).isPresent() ? ByteOrderMarks.decode(bytes)
                 : new String(bytes, StandardCharsets.ISO_8859_1);
         } catch (IOException unreadable) {
             return file;

@@ -17,7 +17,7 @@ final class TextLogFiles {
     }
 
     /** The file as a text log if its content is one, otherwise unchanged. */
-    static CapturedFile recognised(CapturedFile file, Unpacker unpacker) {
+    static CapturedFile recognised(CapturedFile file) {
         boolean candidate = file.kind() == FileKind.FOREIGN || file.kind() == FileKind.ALMOST && file.offset().isEmpty();
         if (!candidate || file.length() == 0 || NO_TEXT.matcher(file.ownName()).matches()) {
             return file;
@@ -27,7 +27,7 @@ final class TextLogFiles {
             return file;
         }
         Sniffer.Verdict verdict;
-        try (InputStream in = unpacker.read(file.path())) {
+        try (InputStream in = Decompressed.of(file.path())) {
             if (isDocument) {
                 return Sniffer.holdsLog(in) ? file.as(FileKind.TEXT_LOG, "") : file;
             }

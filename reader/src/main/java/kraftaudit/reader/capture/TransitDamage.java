@@ -38,7 +38,7 @@ public enum TransitDamage {
     public static Optional<TransitDamage> signs(Path file) {
         try (InputStream in = StoredFiles.open(file)) {
             byte[] block = in.readNBytes(BLOCK);
-            if (ByteOrderMark.of(block).isPresent()) {
+            if (ByteOrderMarks.of(block).isPresent()) {
                 return Optional.of(ENCODING);
             }
             boolean lineEnd = false;

@@ -1,5 +1,6 @@
 package kraftaudit.reader.deployment;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.settings.Shape;
@@ -27,8 +28,8 @@ public final class InputFiles {
         }
 
         static Text of(String name, byte[] bytes) {
-            boolean isUtf16 = ByteOrderMark.of(bytes).orElse(ByteOrderMark.UTF_8) != ByteOrderMark.UTF_8;
-            return new Text(name, ByteOrderMark.decode(bytes), isUtf16);
+            boolean isUtf16 = ByteOrderMarks.of(bytes).orElse(StandardCharsets.UTF_8) != StandardCharsets.UTF_8;
+            return new Text(name, ByteOrderMarks.decode(bytes), isUtf16);
         }
     }
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -144,14 +143,7 @@ public final class Reader {
                 others.add(pool.submit(work));
             }
             work.run();
-            for (Future<?> other : others) {
-                other.get();
-            }
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while files were scanned", stopped);
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException("a scan failed", failed.getCause());
+            others.forEach(SecondThread::await);
         } finally {
             pool.shutdown();
         }

@@ -2,20 +2,16 @@ package kraftaudit.reader.identity;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
+import kraftaudit.reader.stored.Jackson;
 
 /**
  * Reads .kafka_cleanshutdown: empty up to Kafka 3.6, {@code {"version":0,"brokerEpoch":N}} since 3.7. Kafka lets Jackson map
  * it to a class with these two fields, which accepts {@code "13"} for 13, and ignores any other field.
  */
 final class CleanShutdownFile {
-    /** Only for values that are not plain numbers: starting it takes a tenth of a small audit. */
-    private static final class Mapper {
-        static final ObjectMapper JSON = new ObjectMapper();
-    }
 
     private CleanShutdownFile() {
     }
@@ -37,18 +33,18 @@ final class CleanShutdownFile {
     }
 
     private static OptionalLong brokerEpoch(String text, SmallFile file) {
-        try (JsonParser parser = JsonTree.parser(text)) {
+        try (JsonParser parser = Jackson.MAPPER.createParser(text)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 return OptionalLong.empty();
             }
             Long epoch = null;
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 String field = parser.currentName();
-                boolean plain = parser.nextToken() == JsonToken.VALUE_NUMBER_INT;
+                parser.nextToken();
                 if (field.equals("version")) {
-                    file.says(field, Integer.toString(plain ? parser.getIntValue() : Mapper.JSON.readValue(parser, int.class)));
+                    file.says(field, Integer.toString(Jackson.MAPPER.readValue(parser, int.class)));
                 } else if (field.equals("brokerEpoch")) {
-                    epoch = plain ? Long.valueOf(parser.getLongValue()) : Mapper.JSON.readValue(parser, Long.class);
+                    epoch = Jackson.MAPPER.readValue(parser, Long.class);
                     file.says(field, String.valueOf(epoch));
                 } else {
                     parser.skipChildren();

@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.reader.identity.FileReading.Kind;
 import kraftaudit.reader.identity.SmallFile.Refused;
+import kraftaudit.reader.stored.Jackson;
 
 /**
  * Reads quorum-state: one JSON object in one line. {@code data_version} decides about its fields (Kafka's
@@ -58,7 +59,7 @@ final class QuorumStateFile {
         }
         JsonNode tree;
         try {
-            tree = JsonTree.first(line);
+            tree = Jackson.MAPPER.readTree(line);
         } catch (IOException malformed) {
             throw new Refused(OptionalInt.of(1), "", "a JSON object in the first line", notJson(file, line));
         }
@@ -191,12 +192,12 @@ final class QuorumStateFile {
     }
 
     private static String text(JsonNode node) {
-        return SmallFile.shorten(JsonTree.text(node));
+        return SmallFile.shorten(node.toString());
     }
 
     /** Finds what a parsed tree does not show: repeated fields, and anything after the object. */
     private static void repetitionAndRest(SmallFile file, String line, BufferedReader reader) {
-        try (JsonParser parser = JsonTree.parser(line)) {
+        try (JsonParser parser = Jackson.MAPPER.createParser(line)) {
             Set<String> seen = new HashSet<>();
             int depth = 0;
             do {
@@ -243,6 +244,6 @@ final class QuorumStateFile {
         } else {
             node.put(VOTED_DIRECTORY, state.votedDirectoryId().orElse(DirectoryId.ZERO).toString());
         }
-        return JsonTree.text(node.put(VERSION, state.dataVersion()));
+        return node.put(VERSION, state.dataVersion()).toString();
     }
 }

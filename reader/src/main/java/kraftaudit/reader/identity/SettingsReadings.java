@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.deployment.Deployments;
 import kraftaudit.reader.deployment.Described;
@@ -99,7 +99,7 @@ final class SettingsReadings {
 
     private static ServerSettings properties(CapturedFile file, SmallFile small) throws SmallFile.Refused {
         // Kafka reads it as Latin-1.
-        String text = ByteOrderMark.of(small.bytes()).isPresent() ? ByteOrderMark.decode(small.bytes())
+        String text = ByteOrderMarks.of(small.bytes()).isPresent() ? ByteOrderMarks.decode(small.bytes())
             : new String(small.bytes(), StandardCharsets.ISO_8859_1);
         Form form = Form.FILE;
         if (text.startsWith(MARK_OF_COLLECT)) {

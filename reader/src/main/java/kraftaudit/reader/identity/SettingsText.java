@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.settings.HarmlessKeys;
 
 /** Reads the text of a properties file as Kafka does. */
@@ -27,7 +27,7 @@ final class SettingsText {
      * @param file gets what is odd about the text
      */
     static Map<String, String> read(String text, SmallFile file) throws SmallFile.Refused {
-        if (ByteOrderMark.of(file.bytes()).isPresent() && SETTING.matcher(text.lines().findFirst().orElse("")).matches()) {
+        if (ByteOrderMarks.of(file.bytes()).isPresent() && SETTING.matcher(text.lines().findFirst().orElse("")).matches()) {
             file.wrong("", "no byte order mark", "a byte order mark, which Kafka takes for a part of the first key");
         }
         return properties(withoutSwallowedLines(text, file));

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.identity.FileReading.Kind;
@@ -83,10 +83,10 @@ final class SmallFile {
         if (bytes.length > LONGEST) {
             return notRead(file, "at most " + LONGEST + " bytes", "a longer file");
         }
-        if (ByteOrderMark.of(bytes).orElse(ByteOrderMark.UTF_8) == ByteOrderMark.UTF_8) {
+        if (ByteOrderMarks.of(bytes).orElse(StandardCharsets.UTF_8) == StandardCharsets.UTF_8) {
             return decode(file, new SmallFile(bytes), decoder);
         }
-        SmallFile text = new SmallFile(ByteOrderMark.decode(bytes).getBytes(StandardCharsets.UTF_8));
+        SmallFile text = new SmallFile(ByteOrderMarks.decode(bytes).getBytes(StandardCharsets.UTF_8));
         text.wrong("", "UTF-8", "UTF-16, as > writes it in PowerShell; Kafka cannot read that, so check the file on the node");
         return decode(file, text, decoder);
     }
@@ -97,7 +97,7 @@ final class SmallFile {
             return new FileReading<>(file, Optional.of(value), small.oddities, new TreeMap<>(small.says));
         } catch (Refused refused) {
             Oddity why = refused.oddity;
-            small.oddities.add(0, ByteOrderMark.of(small.bytes).isEmpty() ? why : new Oddity(why.kind(), why.line(), why.field(),
+            small.oddities.add(0, ByteOrderMarks.of(small.bytes).isEmpty() ? why : new Oddity(why.kind(), why.line(), why.field(),
                 why.expected(), why.found() + ", in a file that begins with a byte order mark"));
             return new FileReading<>(file, Optional.empty(), small.oddities, new TreeMap<>(small.says));
         }

@@ -2,6 +2,8 @@ package kraftaudit.reader.node;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -21,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.folder.ListedFolder;
@@ -139,10 +141,10 @@ final class FolderReading {
         if (!parsed) {
             flaws.add(new Flaw(bytes.length > LONGEST_SMALL_FILE ? Flaw.Type.UNREAD : Flaw.Type.MALFORMED, own, 0));
         }
-        Optional<ByteOrderMark> mark = ByteOrderMark.of(bytes);
+        Optional<Charset> mark = ByteOrderMarks.of(bytes);
         if (mark.isPresent() && !parsed) {
             flaws.add(new Flaw(Flaw.Type.BYTE_ORDER_MARK, own, 0));
-        } else if (mark.isPresent() && mark.get() != ByteOrderMark.UTF_8) {
+        } else if (mark.isPresent() && mark.get() != StandardCharsets.UTF_8) {
             flaws.add(new Flaw(Flaw.Type.UTF_16, own, 0));
         }
     }

@@ -249,11 +249,6 @@ public final class DecodedRecord extends FieldVisitor {
         }
     }
 
-    @Override
-    void restartObject(int mark) {
-        reset(mark);
-    }
-
     /** Adds a value that was read from the bytes just before the cursor. */
     private void add(byte kind, long number, int length) {
         add(kind, number, in.position() - length, length);
@@ -365,12 +360,6 @@ public final class DecodedRecord extends FieldVisitor {
     @Override
     void uuid(byte[] array, int index) {
         stretch(UUID, array, index, 16);
-    }
-
-    /** Words from the decoder never come from bytes of the record. */
-    @Override
-    void word(String text) {
-        add(MASKED, 0, 0);
     }
 
     @Override

@@ -19,19 +19,11 @@ public abstract class FieldVisitor {
     /** Forgets everything received since the mark. */
     abstract void reset(int mark);
 
-    /** Whether {@link #reset} can go back to a mark within an object. If not, it forgets everything. */
-    boolean canForget() {
-        return true;
-    }
-
     /** A message begins. Its cursor is always just after the field being reported. */
     void begin(Cursor in) {
     }
 
     abstract void startObject();
-
-    /** Forgets the fields of the innermost object, which started just before the mark. */
-    abstract void restartObject(int mark);
 
     abstract void endObject();
 
@@ -56,18 +48,6 @@ public abstract class FieldVisitor {
 
     abstract void number(double value);
 
-    /** A field with its number. */
-    void number(RecordSchema.Field field, long value) {
-        name(field);
-        number(value);
-    }
-
-    /** A field with its uuid. */
-    void uuid(RecordSchema.Field field, byte[] in, int index) {
-        name(field);
-        uuid(in, index);
-    }
-
     /** All elements of an array of 32-bit numbers. */
     void int32s(byte[] in, int index, int count) {
         for (int i = 0; i < count; i++) {
@@ -79,13 +59,8 @@ public abstract class FieldVisitor {
     /** A uuid of 16 bytes, printed as Kafka does. */
     abstract void uuid(byte[] in, int index);
 
-    /** Text that this program made: plain ASCII with nothing to escape. */
-    abstract void word(String text);
-
     /** A secret: {@code length} bytes of the array, none of which may be shown. */
-    void masked(byte[] in, int index, int length) {
-        word(Secrets.MASK);
-    }
+    abstract void masked(byte[] in, int index, int length);
 
     /**
      * Text from the log: {@code length} bytes of the array. Each byte that is not UTF-8 appears as {@code \xNN}.

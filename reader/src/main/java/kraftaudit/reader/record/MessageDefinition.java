@@ -1,9 +1,8 @@
 package kraftaudit.reader.record;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -12,14 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import kraftaudit.reader.stored.Jackson;
 
 /**
  * A record type from Kafka's message definitions: JSON with comments, the input of Kafka's own message generator. Only what
  * affects the encoding and Kafka's JSON output is kept.
- *
- * <p>The definition is read token by token instead of as a tree of nodes, and the code that makes the first layout avoids
- * lambdas and streams. An audit of a small log is short, and this saves the start of an object mapper and of Java's lambda
- * support.
  *
  * @param name     name of the message, such as {@code FeatureLevelRecord}
  * @param type     {@code metadata} for data records, {@code data} for the values of control records
@@ -31,7 +27,7 @@ import java.util.OptionalInt;
  */
 record MessageDefinition(String name, String type, OptionalInt apiKey, Versions versions, Versions flexible,
                          List<FieldDefinition> fields, Map<String, List<FieldDefinition>> structs) {
-    private static final JsonFactory JSON = JsonFactory.builder().build().enable(JsonParser.Feature.ALLOW_COMMENTS);
+    private static final ObjectReader JSON = Jackson.MAPPER.reader().with(JsonParser.Feature.ALLOW_COMMENTS);
 
     MessageDefinition {
         fields = List.copyOf(fields);
@@ -117,8 +113,10 @@ record MessageDefinition(String name, String type, OptionalInt apiKey, Versions 
 
     /** Reads one definition from a parser that is just before it. */
     static MessageDefinition read(JsonParser parser) throws IOException {
-        parser.nextToken();
-        if (!(tree(parser) instanceof Map<?, ?> top)) {
+        if (parser.nextToken() == null) {
+            throw new IllegalArgumentException("empty");
+        }
+        if (!(Jackson.MAPPER.readValue(parser, Object.class) instanceof Map<?, ?> top)) {
             throw new IllegalArgumentException("not a JSON object");
         }
         Map<String, List<FieldDefinition>> structs = new LinkedHashMap<>();
@@ -137,10 +135,11 @@ record MessageDefinition(String name, String type, OptionalInt apiKey, Versions 
         for (Object field : list(owner, "fields")) {
             Versions versions = Versions.parse(text(field, "versions"));
             Versions tagged = versions(field, "taggedVersions");
-            Object byDefault = map(field).get("default");
+            Optional<String> byDefault = Optional.of(map(field)).filter(own -> own.containsKey("default"))
+                .map(own -> String.valueOf(own.get("default")));
             fields.add(new FieldDefinition(name(field), text(field, "type"), versions, versions(field, "nullableVersions"),
                 tagged, tagged.isNone() ? -1 : number(field, "tag"),
-                byDefault == null ? Optional.empty() : Optional.of(byDefault.toString()), fields(field)));
+                byDefault, fields(field)));
         }
         return fields;
     }
@@ -179,14 +178,8 @@ record MessageDefinition(String name, String type, OptionalInt apiKey, Versions 
     /** Only letters and digits, which Kafka's generator demands too: names are printed without escaping. */
     private static String name(Object owner) {
         String name = text(owner, "name");
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            if ((c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && (i == 0 || c < '0' || c > '9')) {
-                throw new IllegalArgumentException("\"" + name + "\" is not a valid name");
-            }
-        }
-        if (name.isEmpty()) {
-            throw new IllegalArgumentException("a name is empty");
+        if (!name.matches("[a-zA-Z][a-zA-Z0-9]*")) {
+            throw new IllegalArgumentException(name.isEmpty() ? "a name is empty" : "\"" + name + "\" is not a valid name");
         }
         return name;
     }
@@ -202,29 +195,5 @@ record MessageDefinition(String name, String type, OptionalInt apiKey, Versions 
             // Reported below.
         }
         throw new IllegalArgumentException("\"" + key + "\" is " + text + ", not a number from 0 to " + Short.MAX_VALUE);
-    }
-
-    /** Objects become maps, arrays lists, and every other value its text. Jackson limits the depth. */
-    private static Object tree(JsonParser parser) throws IOException {
-        if (parser.currentToken() == JsonToken.START_OBJECT) {
-            Map<String, Object> map = new LinkedHashMap<>();
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                String name = parser.currentName();
-                parser.nextToken();
-                map.put(name, tree(parser));
-            }
-            return map;
-        }
-        if (parser.currentToken() == JsonToken.START_ARRAY) {
-            List<Object> list = new ArrayList<>();
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                list.add(tree(parser));
-            }
-            return list;
-        }
-        if (parser.currentToken() == null) {
-            throw new IllegalArgumentException("empty");
-        }
-        return parser.getText();
     }
 }

@@ -90,7 +90,7 @@ final class MessageReader {
         if (end - tagBuffer > 1) {
             if (struct.interleaved) {
                 in.moveTo(start);
-                out.restartObject(mark);
+                out.reset(mark);
             }
             for (Field field : struct.fields) {
                 if (field.tag >= 0) {
@@ -119,7 +119,7 @@ final class MessageReader {
         int at = in.index();
         int mark = out.mark();
         int count = in.uvarint("tagged fields");
-        boolean usual = count == 0 || count > 0 && count <= in.remaining() / 2 && out.canForget();
+        boolean usual = count == 0 || count > 0 && count <= in.remaining() / 2;
         int order = -1;
         int last = -1;
         for (int i = 0; i < count && usual; i++) {
@@ -136,9 +136,7 @@ final class MessageReader {
         }
         if (!usual) {
             in.moveTo(at);
-            if (out.canForget()) {
-                out.reset(mark);
-            }
+            out.reset(mark);
         }
         return usual;
     }
@@ -270,8 +268,9 @@ final class MessageReader {
             case UUID -> {
                 int at = in.index();
                 in.skip(16, field.name);
-                if (!tagged || !isZero(in.bytes(), at)) {
-                    out.uuid(field, in.bytes(), at);
+                if (!tagged || (Cursor.int64(in.bytes(), at) | Cursor.int64(in.bytes(), at + 8)) != 0) {
+                    out.name(field);
+                    out.uuid(in.bytes(), at);
                 }
             }
             case STRING -> string(field, in, out, tagged);
@@ -289,7 +288,8 @@ final class MessageReader {
 
     private static void number(Field field, long value, FieldVisitor out, boolean tagged) {
         if (!tagged || value != field.number) {
-            out.number(field, value);
+            out.name(field);
+            out.number(value);
         }
     }
 
@@ -300,7 +300,8 @@ final class MessageReader {
             absent(field, at, in, out, tagged);
             return;
         }
-        if (!tagged || field.nullByDefault || !same(in, length, field.text)) {
+        if (!tagged || field.nullByDefault || !Arrays.equals(in.bytes(), in.index(), in.index() + length, field.text, 0,
+                field.text.length)) {
             out.name(field);
             text(field, in, length, out);
         }
@@ -367,28 +368,6 @@ final class MessageReader {
             return !SettingValues.isKnownKey(text);
         }
         return field.secret == Secret.ALWAYS || !SettingValues.isHarmless(setting, text);
-    }
-
-    private static boolean isZero(byte[] bytes, int uuidAt) {
-        for (int i = uuidAt; i < uuidAt + 16; i++) {
-            if (bytes[i] != 0) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static boolean same(Cursor in, int length, byte[] text) {
-        if (length != text.length) {
-            return false;
-        }
-        byte[] bytes = in.bytes();
-        for (int i = 0; i < length; i++) {
-            if (bytes[in.index() + i] != text[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private void array(Field field, Cursor in, FieldVisitor out, boolean tagged) {

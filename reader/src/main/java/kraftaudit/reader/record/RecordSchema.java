@@ -116,7 +116,7 @@ public final class RecordSchema {
         final String name;
         /** The name in JSON. For a field of record batches Kafka prints only the size. */
         final String printed;
-        /** {@code ,"printed":} */
+        /** {@code "printed":} */
         final byte[] key;
         public final Kind kind;
         public final boolean array;
@@ -139,7 +139,7 @@ public final class RecordSchema {
             this.name = definition.name().substring(0, 1).toLowerCase(Locale.ROOT) + definition.name().substring(1);
             // Interned like constants, so that comparing equal names is fast.
             this.printed = (kind == Kind.RECORDS ? name + "SizeInBytes" : name).intern();
-            this.key = (",\"" + printed + "\":").getBytes(StandardCharsets.UTF_8);
+            this.key = ("\"" + printed + "\":").getBytes(StandardCharsets.UTF_8);
             this.kind = kind;
             this.array = definition.type().startsWith("[]");
             this.struct = struct;

@@ -2,7 +2,6 @@ package kraftaudit.reader.settings;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import kraftaudit.reader.stored.Jackson;
 
 /**
  * What a redacted copy has in place of a Compose file, a manifest or an env file: the conclusions that were drawn from it, as
@@ -133,7 +133,7 @@ public final class RedactedNodes {
     /** Empty if the text is damaged. */
     public static Optional<List<Node>> read(String text) {
         try {
-            return Optional.of(new ObjectMapper().readTree(text)).filter(JsonNode::isArray)
+            return Optional.of(Jackson.MAPPER.readTree(text)).filter(JsonNode::isArray)
                 .map(all -> all.valueStream().map(RedactedNodes::node).toList());
         } catch (JsonProcessingException | IllegalArgumentException damaged) {
             return Optional.empty();

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
@@ -117,7 +117,7 @@ public final class DirectoryFiles {
     /** Whether a small file of a log directory begins with a byte order mark. */
     public static boolean hasByteOrderMark(CapturedFile file) {
         try {
-            return ByteOrderMark.of(OpenFile.start(file.path(), Integer.BYTES)).isPresent();
+            return ByteOrderMarks.of(OpenFile.start(file.path(), Integer.BYTES)).isPresent();
         } catch (IOException unreadable) {
             return false;
         }

@@ -1,6 +1,5 @@
 package kraftaudit.reader.text;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonStreamContext;
@@ -11,6 +10,7 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.util.Optional;
 import java.util.OptionalInt;
+import kraftaudit.reader.stored.Jackson;
 
 /** Entries in a {@link JsonLayout} that do not each have a line: they follow each other directly, or are elements of a list. */
 final class JsonEntries implements Line.Source {
@@ -21,13 +21,13 @@ final class JsonEntries implements Line.Source {
     /** @param depth how deep the entries are nested; 1 if nothing surrounds them */
     JsonEntries(Reader text, int depth) throws IOException {
         this.in = new RecordReader(text);
-        this.parser = new JsonFactory().createParser(in);
+        this.parser = Jackson.MAPPER.createParser(in);
         this.depth = depth;
     }
 
     /** The depth of the innermost list element or document that has the first message. */
     static OptionalInt depth(String sample) {
-        try (JsonParser parser = new JsonFactory().createParser(new StringReader(sample))) {
+        try (JsonParser parser = Jackson.MAPPER.createParser(new StringReader(sample))) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token == JsonToken.FIELD_NAME && JsonLayout.MESSAGE.contains(parser.currentName())) {
                     JsonStreamContext entry = parser.getParsingContext();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.reader.stored.Jackson;
 
 /**
  * Reads an entry that is one JSON object. There is no common schema, so each part is looked up under its usual names, and
@@ -37,19 +37,14 @@ final class JsonLayout {
     private static final Pattern NOT_MESSAGE = Pattern.compile("(?i).*(thread|exception|throw|error|stack).*");
     private static final Pattern SECONDS = Pattern.compile("(.*)(?:[sS]econds|epochSecond)");
     private static final int DEEPEST_CAUSE = 32;
-
-    /** Starting it takes a sixth of a small audit, and most captures have no log in JSON. */
-    private static final class Mapper {
-        static final ObjectMapper JSON = new ObjectMapper();
-        static final ObjectReader WHOLE_LINE = JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    }
+    private static final ObjectReader WHOLE_LINE = Jackson.MAPPER.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private JsonLayout() {
     }
 
     /** The object at which a parser stands. */
     static JsonNode object(JsonParser parser) throws IOException {
-        return Mapper.JSON.readTree(parser);
+        return Jackson.MAPPER.readTree(parser);
     }
 
     /** Null if the line is not exactly one JSON object. */
@@ -58,7 +53,7 @@ final class JsonLayout {
             return null;
         }
         try {
-            JsonNode node = Mapper.WHOLE_LINE.readTree(line);
+            JsonNode node = WHOLE_LINE.readTree(line);
             return node.isObject() ? node : null;
         } catch (JsonProcessingException malformed) {
             return null;

@@ -1,6 +1,5 @@
 package kraftaudit.reader.text;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonStreamContext;
@@ -12,6 +11,7 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import kraftaudit.reader.stored.Jackson;
 
 /** An export in JSON, as one document or as one on each line. Kafka's text can be in any field or array, at any depth. */
 final class JsonRecords extends Records {
@@ -27,13 +27,13 @@ final class JsonRecords extends Records {
     }
 
     JsonRecords(Reader in, String field) throws IOException {
-        this.parser = new JsonFactory().createParser(in);
+        this.parser = Jackson.MAPPER.createParser(in);
         this.field = field;
     }
 
     /** The first place whose text begins an entry. */
     static Optional<String> field(Reader sample, Predicate<String> beginsEntry) {
-        try (JsonParser parser = new JsonFactory().createParser(sample)) {
+        try (JsonParser parser = Jackson.MAPPER.createParser(sample)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 boolean isText = token == JsonToken.VALUE_STRING && !parser.getParsingContext().inRoot();
                 if (isText && beginsEntry.test(parser.getText())) {

@@ -1,6 +1,5 @@
 package kraftaudit.reader.text;
 
-import java.io.PushbackReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +9,7 @@ import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import kraftaudit.reader.capture.ByteOrderMarks;
 
 /** The lines of UTF-8 or UTF-16 text, in bounded memory. Bytes that are not text become replacement characters. */
 final class Lines {
@@ -48,22 +48,16 @@ final class Lines {
         PushbackInputStream peeking = new PushbackInputStream(source, 4);
         byte[] head = peeking.readNBytes(4);
         peeking.unread(head);
-        PushbackReader text = new PushbackReader(new InputStreamReader(peeking, charset(Arrays.copyOf(head, 4))));
-        int first = text.read();
-        if (first >= 0 && first != '\ufeff') {
-            text.unread(first);
-        }
-        return text;
+        return new InputStreamReader(ByteOrderMarks.skipped(peeking), charset(Arrays.copyOf(head, 4)));
     }
 
+    /** A part of a file in UTF-16, such as its tail, has no mark. */
     private static Charset charset(byte[] head) {
-        if (head[0] == -1 && head[1] == -2 || head[0] > 0 && head[1] == 0 && head[2] > 0 && head[3] == 0) {
+        if (head[0] > 0 && head[1] == 0 && head[2] > 0 && head[3] == 0) {
             return StandardCharsets.UTF_16LE;
         }
-        if (head[0] == -2 && head[1] == -1 || head[0] == 0 && head[1] > 0 && head[2] == 0 && head[3] > 0) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return StandardCharsets.UTF_8;
+        boolean isBigEndian = head[0] == 0 && head[1] > 0 && head[2] == 0 && head[3] > 0;
+        return isBigEndian ? StandardCharsets.UTF_16BE : ByteOrderMarks.of(head).orElse(StandardCharsets.UTF_8);
     }
 
     /** How many lines were longer than {@link #LONGEST}. */

@@ -12,7 +12,7 @@ import java.util.List;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.record.Decoder;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Control;
 import kraftaudit.written.Damaging;
@@ -41,7 +41,7 @@ class RecordPayloadTest {
     }
 
     private static String payload(RecordPayload reader) {
-        JsonBytes out = new JsonBytes();
+        JsonText out = new JsonText();
         assertEquals(Decoder.Outcome.DECODED, reader.decode(out));
         return out.toString();
     }
@@ -71,7 +71,7 @@ class RecordPayloadTest {
         for (String found : List.of("0 bytes", "null")) {
             assertTrue(record.nextRecord());
             assertEquals(kraftaudit.reader.batch.Batches.NO_KEY, record.key());
-            assertEquals(Decoder.Outcome.UNDECODABLE, reader.decode(new JsonBytes()));
+            assertEquals(Decoder.Outcome.UNDECODABLE, reader.decode(new JsonText()));
             assertEquals(found, record.fault().orElseThrow().found());
         }
         assertTrue(record.nextRecord());
@@ -118,12 +118,12 @@ class RecordPayloadTest {
         assertEquals("{}", payload(reader));
         assertTrue(record.nextRecord());
         assertEquals(516, record.key());
-        assertEquals(Decoder.Outcome.UNKNOWN_TYPE, reader.decode(new JsonBytes()));
+        assertEquals(Decoder.Outcome.UNKNOWN_TYPE, reader.decode(new JsonText()));
         assertEquals((3 << 20) - 4, record.messageLength());
         assertTrue(record.nextRecord());
         assertEquals("{}", payload(reader));
         assertTrue(record.nextRecord());
-        assertEquals(Decoder.Outcome.UNDECODABLE, reader.decode(new JsonBytes()));
+        assertEquals(Decoder.Outcome.UNDECODABLE, reader.decode(new JsonText()));
         assertEquals("at most " + Decoder.LONGEST_VALUE + " bytes", record.fault().orElseThrow().expected());
         assertEquals((Decoder.LONGEST_VALUE + 97) + " bytes", record.fault().orElseThrow().found());
         assertTrue(record.nextRecord());
@@ -165,7 +165,7 @@ class RecordPayloadTest {
         }
         for (List<String> note : List.of(List.<String>of(), List.of("api key takes 3 bytes where 2 would do"))) {
             assertTrue(record.nextRecord());
-            assertEquals(Decoder.Outcome.UNKNOWN_TYPE, reader.decode(new JsonBytes()));
+            assertEquals(Decoder.Outcome.UNKNOWN_TYPE, reader.decode(new JsonText()));
             assertEquals(516, record.key());
             assertEquals(note, reader.notes());
         }
@@ -184,7 +184,7 @@ class RecordPayloadTest {
         payload(reader);
         assertEquals(List.of("the key has 5 bytes, not 4", "the key's version is 1, not 0"), reader.notes());
         assertTrue(record.nextRecord());
-        assertEquals(Decoder.Outcome.UNDECODABLE, reader.decode(new JsonBytes()));
+        assertEquals(Decoder.Outcome.UNDECODABLE, reader.decode(new JsonText()));
         assertTrue(record.nextRecord());
         payload(reader);
         assertEquals(List.of("version 3 is unknown, read as version 0, 1 byte left"), reader.notes());

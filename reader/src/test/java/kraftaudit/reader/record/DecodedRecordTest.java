@@ -56,7 +56,7 @@ class DecodedRecordTest {
         for (int i = 0; i < 500; i++) {
             byte[] damaged = DecoderOracleTest.damage(DecoderOracleTest.value(DecoderOracleTest.message(records, is),
                 is.version()), random);
-            JsonBytes printed = new JsonBytes();
+            JsonText printed = new JsonText();
             values.clear();
             Optional<String> refused = refused(damaged, printed);
             assertEquals(refused, refused(damaged, values), () -> DecoderOracleTest.hex(damaged));

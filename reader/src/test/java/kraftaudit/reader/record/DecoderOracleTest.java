@@ -73,7 +73,7 @@ class DecoderOracleTest {
             byte[] value = value(message, is.version);
             String expected = MetadataJsonConverters.writeJson(message, is.version).toString();
 
-            JsonBytes json = new JsonBytes();
+            JsonText json = new JsonText();
             assertEquals(Decoder.Outcome.DECODED, decoder.data(cursor(value), json), () -> hex(value));
             assertSamePrint(expected, json, value);
             assertEquals(is.type.id(), decoder.apiKey().orElseThrow());
@@ -84,14 +84,14 @@ class DecoderOracleTest {
     }
 
     /** The text must equal Kafka's byte for byte, except for the characters that are escaped for safety. */
-    private static void assertSamePrint(String expected, JsonBytes json, byte[] value) throws IOException {
+    private static void assertSamePrint(String expected, JsonText json, byte[] value) throws IOException {
         String ours = json.toString();
         assertEquals(tree(expected), tree(ours), () -> hex(value));
         assertEquals(expected, tree(ours).toString(), () -> hex(value));
-        if (expected.codePoints().noneMatch(Utf8::isUnsafe)) {
+        if (!JsonText.UNSAFE.matcher(expected).find()) {
             assertEquals(expected, ours, () -> hex(value));
         }
-        assertTrue(ours.codePoints().noneMatch(Utf8::isUnsafe), () -> ours);
+        assertTrue(!JsonText.UNSAFE.matcher(ours).find(), () -> ours);
     }
 
     static ObjectNode tree(String text) throws IOException {
@@ -136,7 +136,7 @@ class DecoderOracleTest {
             for (int j = 0; j < 4; j++) {
                 byte[] damaged = damage(value, random);
                 Optional<String> kafkas = kafkas(damaged);
-                JsonBytes json = new JsonBytes();
+                JsonText json = new JsonText();
                 try {
                     Decoder.Outcome outcome = decoder.data(cursor(damaged), json);
                     if (outcome != Decoder.Outcome.DECODED) {
@@ -154,7 +154,7 @@ class DecoderOracleTest {
                         assertEquals(tree(expected), withoutUnknownTags(ours), () -> hex(damaged));
                     }
                 } catch (Malformed malformed) {
-                    assertEquals(0, json.length());
+                    assertEquals(0, json.raw().length());
                     assertTrue(malformed.position() <= damaged.length, malformed::getMessage);
                     if (kafkas.isPresent()) {
                         stricter.add(malformed.field().startsWith("tag") || malformed.expected().startsWith("a tagged field of")
@@ -208,8 +208,8 @@ class DecoderOracleTest {
     }
 
     private Optional<Malformed> malformed(byte[] value) {
-        JsonBytes json = new JsonBytes();
-        json.raw('<');
+        JsonText json = new JsonText();
+        json.raw().append('<');
         try {
             decoder.data(cursor(value), json);
             return Optional.empty();
@@ -259,7 +259,7 @@ class DecoderOracleTest {
 
     private void control(ControlRecordType type, ApiMessage message, short version, JsonNode expected) throws IOException {
         byte[] value = body(message, version);
-        JsonBytes json = new JsonBytes();
+        JsonText json = new JsonText();
         assertEquals(Decoder.Outcome.DECODED, decoder.control(type.type(), cursor(value), json));
         assertSamePrint(expected.toString(), json, value);
         DecodedRecord values = new DecodedRecord();
@@ -269,7 +269,7 @@ class DecoderOracleTest {
         for (int length = Math.max(0, value.length - 40); length < value.length; length++) {
             Cursor cut = cursor(Arrays.copyOf(value, length));
             try {
-                decoder.control(type.type(), cut, new JsonBytes());
+                decoder.control(type.type(), cut, new JsonText());
                 fail("decodes when cut: " + hex(value));
             } catch (Malformed malformed) {
                 assertTrue(malformed.position() <= length);

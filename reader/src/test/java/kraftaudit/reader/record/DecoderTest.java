@@ -24,7 +24,7 @@ class DecoderTest {
     private static final String CLUSTER_ID = "17" + hex("kRaftAuditSampleClust0") + "00";
 
     private final Decoder decoder = new Decoder(Schemas.builtIn().with(SchemasTest.profile("kip-1262", 30)), true);
-    private final JsonBytes json = new JsonBytes();
+    private final JsonText json = new JsonText();
 
     private static String hex(String text) {
         return HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
@@ -36,13 +36,13 @@ class DecoderTest {
     }
 
     private String data(String hex) {
-        json.truncate(0);
+        json.raw().setLength(0);
         Outcome outcome = decoder.data(cursor(hex), json);
         return outcome == Outcome.DECODED ? json.toString() : outcome + json.toString();
     }
 
     private String control(int type, String hex) {
-        json.truncate(0);
+        json.raw().setLength(0);
         Outcome outcome = decoder.control(type, cursor(hex), json);
         return outcome == Outcome.DECODED ? json.toString() : outcome + json.toString();
     }
@@ -235,13 +235,7 @@ class DecoderTest {
                 bytes[1] &= (byte) 0xbf;
                 bytes[1] |= (byte) 0x80;
             }
-            ByteBuffer buffer = ByteBuffer.wrap(bytes);
-            boolean ours = true;
-            for (int at = 0; at < bytes.length && ours; ) {
-                int codePoint = Utf8.codePoint(bytes, at, bytes.length);
-                ours = codePoint != Utf8.INVALID;
-                at += ours ? Utf8.length(codePoint) : 0;
-            }
+            boolean ours = Utf8.isText(bytes, 0, bytes.length);
             boolean javas = Arrays.equals(bytes, new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
             assertEquals(javas, ours, () -> HexFormat.of().formatHex(bytes));
         }
@@ -265,7 +259,7 @@ class DecoderTest {
             {config("retention.ms", "05" + hex("1000")),
             "{\"resourceType\":4,\"resourceName\":\"1\",\"name\":\"retention.ms\",\"value\":\"1000\"}"}};
         for (String[] one : cases) {
-            json.truncate(0);
+            json.raw().setLength(0);
             assertEquals(Outcome.DECODED, masking.data(cursor(one[0]), json));
             assertEquals(one[1], json.toString());
         }
@@ -300,17 +294,17 @@ class DecoderTest {
 
     /** The contents of a message according to one schema; empty if it does not fit. */
     private String fitted(RecordSchema schema, Cursor message) {
-        JsonBytes json = new JsonBytes();
-        assertEquals(decoder.fits(schema, message, json), json.length() > 0);
+        JsonText json = new JsonText();
+        assertEquals(decoder.fits(schema, message, json), json.raw().length() > 0);
         return json.toString();
     }
 
     private static String decoded(Schemas schemas, String value) {
-        JsonBytes json = new JsonBytes();
+        JsonText json = new JsonText();
         try {
             new Decoder(schemas, true).data(cursor(value), json);
         } catch (Malformed malformed) {
-            assertEquals(0, json.length());
+            assertEquals(0, json.raw().length());
         }
         return json.toString();
     }

@@ -94,7 +94,7 @@ public final class RecordsOfRelease {
         value[1] = (byte) key;
         value[2] = (byte) version;
         System.arraycopy(body, 0, value, 3, body.length);
-        JsonBytes json = new JsonBytes();
+        JsonText json = new JsonText();
         try {
             Decoder.Outcome outcome = decoder.data(new Cursor().over(value, 0, value.length, 0), json);
             return outcome == Decoder.Outcome.DECODED ? json.toString() : outcome.toString();

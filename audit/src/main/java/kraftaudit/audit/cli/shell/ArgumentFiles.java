@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.SystemReason;
 
 /** Replaces {@code @FILE} by the arguments in that file. Unlike picocli's own reader, it knows encodings and has limits. */
@@ -69,7 +69,7 @@ public final class ArgumentFiles {
             throw new IOException(argument + ": " + SystemReason.of(failure), failure);
         }
         bytesLeft -= bytes.length;
-        String text = ByteOrderMark.decode(bytes);
+        String text = ByteOrderMarks.decode(bytes);
         if (bytesLeft < 0 || text.indexOf('\0') >= 0) {
             throw new IOException(argument + (bytesLeft < 0 ? ": more than " + MOST_BYTES + " bytes of arguments"
                 : ": expected text in UTF-8, or in UTF-16 with a byte order mark"));

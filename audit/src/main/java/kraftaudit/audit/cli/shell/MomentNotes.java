@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.period.Period;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,7 +43,8 @@ public final class MomentNotes {
                 offset(option.getKey(), moment, cluster, period).ifPresent(notes::add);
             } else if (given.size() == 1 && moment instanceof Moment.Clock clock
                 && LogSpan.of(cluster).filter(span -> span.repeats(clock)).isPresent()) {
-                notes.add(option.getKey() + " " + clock.clock() + " is taken as " + When.text(clock.time(cluster).orElseThrow())
+                notes.add(option.getKey() + " " + clock.clock() + " is taken as " + Times.ifKnown(clock.time(cluster)
+                        .orElseThrow())
                     + "; the log has earlier days too, which need a date.");
             }
         }

@@ -9,7 +9,7 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Quote;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.nodes.Interval;
@@ -101,12 +101,12 @@ public final class BreakWords {
                 + (event.fork().orElseThrow().byRecovery() ? ", in a recovery" : ", as it does after a restore from a backup");
             case WIPE -> "the log was wiped, and began again" + when(event);
             case RESTORE_OR_WIPE -> "the log was restored from a backup or wiped" + when(event);
-            case SPLIT -> controllers(event) + " led a second metadata log from " + TimeWords.second(event.time()) + end(event);
+            case SPLIT -> controllers(event) + " led a second metadata log from " + Times.second(event.time()) + end(event);
             case CLONE -> "the copies show two different metadata logs of " + controllers(event)
                 + ", as when a second cluster is started from a backup";
             case INTERLUDE -> "after a " + noun(event) + when(event) + ", " + controllers(event)
                 + " used another metadata log, until the earlier one was brought back at "
-                + TimeWords.second(event.during().last(), event.time());
+                + Times.second(event.during().last(), event.time());
             case LEFTOVER -> "the metadata log in " + event.sources().get(0)
                 + " is left over from an earlier setup with the same cluster id";
         };
@@ -186,20 +186,20 @@ public final class BreakWords {
             return " at an unknown time";
         }
         if (event.kind().isSuccession() && during.first() < during.last()) {
-            return " between " + TimeWords.second(during.first()) + " and " + TimeWords.second(during.last(), during.first());
+            return " between " + Times.second(during.first()) + " and " + Times.second(during.last(), during.first());
         }
-        return " at " + TimeWords.second(event.time());
+        return " at " + Times.second(event.time());
     }
 
     private static String end(Break event) {
-        return event.during().hasEnd() ? " until " + TimeWords.second(event.during().last(), event.time()) + " at the latest"
+        return event.during().hasEnd() ? " until " + Times.second(event.during().last(), event.time()) + " at the latest"
             : "";
     }
 
     private static String backup(Break event) {
         Break.Fork fork = event.fork().orElseThrow();
         return "offset " + Names.number(fork.offset())
-            + (fork.keptTime() < 0 ? "" : " (its state of " + TimeWords.second(fork.keptTime(), event.time()) + ")");
+            + (fork.keptTime() < 0 ? "" : " (its state of " + Times.second(fork.keptTime(), event.time()) + ")");
     }
 
     private static String controllers(Break event) {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -69,6 +69,6 @@ public record Lag(NodeCopy copy, long records, long since, long millis) {
 
     /** Such as {@code 264 records (2 min 10 s)}. */
     public String amount() {
-        return Names.count(records, "record") + " (" + TimeWords.lasted(millis) + ")";
+        return Names.count(records, "record") + " (" + Times.lasted(millis) + ")";
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.crash.Liveness;
@@ -99,7 +99,7 @@ public final class NodeTable {
 
     public List<NodeAtEnd> entries() {
         return end.nodes().stream().map(node -> new NodeAtEnd(node.id(), node.state().name(),
-            Optional.of(node.since()).filter(TimeWords::isTime).map(time -> ISO.format(Instant.ofEpochMilli(time))),
+            Optional.of(node.since()).filter(Times::isTime).map(time -> ISO.format(Instant.ofEpochMilli(time))),
             node.cause().name(), node.vote().name(), node.broker().name(), node.startup().map(start -> start.phase().name()),
             words(List.of(node)))).toList();
     }
@@ -156,7 +156,7 @@ public final class NodeTable {
     }
 
     private String since(long time) {
-        return TimeWords.isTime(time) ? " since " + TimeWords.second(time, endTime) : "";
+        return Times.isTime(time) ? " since " + Times.second(time, endTime) : "";
     }
 
     private static String needed(int voters) {

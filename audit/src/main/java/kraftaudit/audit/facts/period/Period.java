@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
@@ -125,8 +125,8 @@ public record Period(long from, long to, OptionalLong timeFrom, OptionalLong tim
     }
 
     private String bounds() {
-        String since = When.text(" from ", timeFrom.orElse(0) == 0 ? -1 : timeFrom.getAsLong());
-        String until = When.text(since.isEmpty() ? " until " : " to ", timeTo.orElse(-1));
+        String since = Times.ifKnown(" from ", timeFrom.orElse(0) == 0 ? -1 : timeFrom.getAsLong());
+        String until = Times.ifKnown(since.isEmpty() ? " until " : " to ", timeTo.orElse(-1));
         return since + until;
     }
 
@@ -134,7 +134,8 @@ public record Period(long from, long to, OptionalLong timeFrom, OptionalLong tim
     public static String covered(CaptureHistory history) {
         return history.main().map(Branch::held).filter(held -> !held.isEmpty())
             .map(held -> "It covers " + ofOffsets(held.startOffset(), held.endOffset()).text() + LogSpan.of(history)
-                .map(span -> When.text(", from ", span.start().toEpochMilli()) + When.text(" to ", span.end().toEpochMilli()))
+                .map(span -> Times.ifKnown(", from ", span.start().toEpochMilli()) + Times.ifKnown(" to ", span.end()
+                        .toEpochMilli()))
                 .orElse("") + ".").orElse("No copy holds a record of it.");
     }
 }

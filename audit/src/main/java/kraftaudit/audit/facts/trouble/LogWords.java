@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.catalogue.Cleaner;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
@@ -55,7 +55,7 @@ public final class LogWords {
         if (!time.isKnown()) {
             return "an unknown time";
         }
-        return time.utc().isPresent() ? TimeWords.second(time.millis())
+        return time.utc().isPresent() ? Times.second(time.millis())
             : AS_WRITTEN.format(Instant.ofEpochMilli(time.written()).atOffset(ZoneOffset.UTC));
     }
 
@@ -327,7 +327,7 @@ public final class LogWords {
             return phase(startup);
         }
         String toGo = startup.millisToGo().stream().filter(millis -> millis >= 1000)
-            .mapToObj(millis -> ", about " + TimeWords.lasted(millis) + " to go").findFirst().orElse("");
+            .mapToObj(millis -> ", about " + Times.lasted(millis) + " to go").findFirst().orElse("");
         return startup.loaded() + " of " + English.count(startup.logs(), "log") + (startup.recovers() ? " recovered" : " loaded")
             + toGo;
     }

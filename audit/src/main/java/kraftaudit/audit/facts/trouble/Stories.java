@@ -14,7 +14,7 @@ import java.util.function.Function;
 import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
@@ -79,7 +79,7 @@ public final class Stories {
 
     private static Tale froze(List<Standstill> all, String node) {
         List<String> each = all.stream().limit(MOST_LISTED)
-            .map(still -> "for " + TimeWords.lasted(still.millis()) + " at " + TimeWords.second(still.from())).toList();
+            .map(still -> "for " + Times.lasted(still.millis()) + " at " + Times.second(still.from())).toList();
         if (all.size() == 1) {
             return Tale.of(node + " froze " + each.get(0));
         }
@@ -229,7 +229,7 @@ public final class Stories {
     /** @param node what to call the node */
     public static Tale of(CutStarts cut, String node) {
         return Tale.of("something keeps ending " + node + " before it has finished starting",
-            "its last " + cut.ended().size() + " starts were each ended within " + TimeWords.lasted(cut.longest())
+            "its last " + cut.ended().size() + " starts were each ended within " + Times.lasted(cut.longest())
                 + ", the last one while " + LogWords.phase(cut.latest().startup().orElseThrow())
                 + " (" + cut.latest().ending().orElseThrow().line() + ")",
             "Kafka logged no fatal error, so that points to a probe or a time limit");

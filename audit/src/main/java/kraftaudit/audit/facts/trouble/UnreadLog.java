@@ -3,7 +3,7 @@ package kraftaudit.audit.facts.trouble;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.cluster.TextLogs;
 
 /** A text log whose unread part could show a lost voter change or a restore. */
@@ -52,7 +52,7 @@ public record UnreadLog(TextLogs.FileRead file) {
             case END_OF_LEADERSHIP -> "the lines from the end of its controller's time as leader";
             case ENDS_OF_LINES -> "the ends of its long lines";
         };
-        return record.time().isPresent() ? lines + " at " + TimeWords.second(record.time().getAsLong()) : lines;
+        return record.time().isPresent() ? lines + " at " + Times.second(record.time().getAsLong()) : lines;
     }
 
     /** A sentence. */

@@ -9,7 +9,7 @@ import kraftaudit.audit.facts.words.SignWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.quorum.Committed;
@@ -210,12 +210,12 @@ public final class AnswerWords {
     private static String assumption(Bounds.AtLeast bound) {
         String answered = "the followers got an answer to every fetch, and that the leader resigns without a majority";
         if (bound instanceof Bounds.Trailing trailing && trailing.term().kind() == Term.Kind.ONLY_VOTER) {
-            return "the only voter flushed each record within " + TimeWords.lasted(Bounds.SLOWEST_FETCH_MS);
+            return "the only voter flushed each record within " + Times.lasted(Bounds.SLOWEST_FETCH_MS);
         } else if (bound instanceof Bounds.Trailing trailing && trailing.term().kind() == Term.Kind.FETCHING) {
             long timeout = trailing.term().lag() / Term.FETCH_TIMEOUTS_OF_LAG;
             long longest = trailing.term().lastLag() / Term.FETCH_TIMEOUTS_OF_LAG;
-            return answered + " (fetch timeout " + TimeWords.lasted(timeout)
-                + (timeout < longest ? ", Kafka's default, but " + TimeWords.lasted(longest)
+            return answered + " (fetch timeout " + Times.lasted(timeout)
+                + (timeout < longest ? ", Kafka's default, but " + Times.lasted(longest)
                     + " for a leader's last records; add server.properties to confirm it)" : ")");
         } else if (bound instanceof Commit.ByMajority) {
             return "the followers fetched again right after they had logged the voter change";

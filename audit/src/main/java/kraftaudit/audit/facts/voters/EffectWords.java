@@ -7,7 +7,7 @@ import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.facts.words.SignWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.quorum.timing.Commit;
 import kraftaudit.replay.quorum.timing.FetchTimeout;
 import kraftaudit.replay.quorum.timing.TookEffect;
@@ -41,14 +41,14 @@ public final class EffectWords {
     /** Such as {@code by 09:44:23Z}. The date is left out if the named time has the same one. */
     public static String briefly(TookEffect effect, long named) {
         if (effect.until().isPresent()) {
-            return "by " + TimeWords.second(effect.until().getAsLong(), named);
+            return "by " + Times.second(effect.until().getAsLong(), named);
         }
-        return effect.from().isPresent() ? "after " + TimeWords.second(effect.from().getAsLong(), named) : "later";
+        return effect.from().isPresent() ? "after " + Times.second(effect.from().getAsLong(), named) : "later";
     }
 
     private static String exactly(long time, long named) {
         String millis = Long.toString(1000 + Math.floorMod(time, 1000)).substring(1);
-        return TimeWords.second(time, named).replaceFirst("(\\d\\d:\\d\\d:\\d\\d)", "$1." + millis);
+        return Times.second(time, named).replaceFirst("(\\d\\d:\\d\\d:\\d\\d)", "$1." + millis);
     }
 
     /** What the ends of the interval rest on. */
@@ -56,7 +56,7 @@ public final class EffectWords {
         List<String> clauses = new ArrayList<>();
         clauses.add(effect.by().map(EffectWords::shownBy).orElse("no file shows by when"));
         if (effect.skew().widest() > 0) {
-            clauses.add("the nodes' clocks differ by about " + TimeWords.lasted(effect.skew().widest()));
+            clauses.add("the nodes' clocks differ by about " + Times.lasted(effect.skew().widest()));
         }
         return String.join("; ", clauses);
     }
@@ -79,6 +79,6 @@ public final class EffectWords {
         FetchTimeout timeout = ((Commit.ByTimeout) commit).timeout();
         return "likely, because its leader would have resigned by then without a majority, with "
             + (timeout.isAssumed() ? "an assumed fetch timeout of at most " : "its fetch timeout of ")
-            + TimeWords.lasted(timeout.millis());
+            + Times.lasted(timeout.millis());
     }
 }

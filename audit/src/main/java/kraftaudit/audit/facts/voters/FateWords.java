@@ -15,7 +15,7 @@ import kraftaudit.audit.facts.words.SignWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Evidence;
@@ -36,7 +36,7 @@ final class FateWords {
         Effect effect = change.effect();
         String address = effect.voter().filter(voter -> effect.kind() == Effect.Kind.NEW_ADDRESS)
             .map(voter -> "; the new address is " + English.and(voter.endpoints())).orElse("");
-        return new Reconfiguration(change.timestamp().stream().filter(TimeWords::isTime).findFirst(), change.offset(),
+        return new Reconfiguration(change.timestamp().stream().filter(Times::isTime).findFirst(), change.offset(),
             change.epoch(), Reconfiguration.Kind.valueOf(effect.kind().name()),
             effect.voter().stream().mapToInt(Voter::id).findFirst(),
             effect.voter().map(Voter::directoryId).filter(id -> !id.isZero()), effect.before(), effect.after(), outcome(change),

@@ -4,7 +4,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.words.SignWords;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.quorum.Committed;
 import kraftaudit.replay.quorum.Proviso;
 import kraftaudit.replay.quorum.watermark.Outside;
@@ -18,7 +18,7 @@ public final class ProvisoWords {
         if (proviso instanceof Proviso.Plain plain) {
             return plain(plain);
         } else if (proviso instanceof Proviso.AsOf last) {
-            return "as of " + TimeWords.second(last.time()) + ", because no majority of the voters has a current copy";
+            return "as of " + Times.second(last.time()) + ", because no majority of the voters has a current copy";
         } else if (proviso instanceof Proviso.NoRecords none) {
             return why(none.where());
         } else if (proviso instanceof Proviso.NotNamed unnamed) {
@@ -31,9 +31,9 @@ public final class ProvisoWords {
             String source = list.isStatedByOperator() ? "--static-voters states " : "controller.quorum.voters is now ";
             return source + English.list(list.voters());
         } else if (proviso instanceof Proviso.ClocksDisagree clocks) {
-            return "the nodes' clocks differ by about " + TimeWords.lasted(clocks.skew().widest());
+            return "the nodes' clocks differ by about " + Times.lasted(clocks.skew().widest());
         } else if (proviso instanceof Proviso.AfterStall late) {
-            return "that change had stalled since " + TimeWords.second(late.written(), committed.since().orElse(-1));
+            return "that change had stalled since " + Times.second(late.written(), committed.since().orElse(-1));
         } else if (proviso instanceof Proviso.FetchedAgain fetched) {
             return "this assumes that " + SignWords.assumption(fetched.sign()).orElseThrow();
         } else if (proviso instanceof Proviso.Since since) {

@@ -1,7 +1,7 @@
 package kraftaudit.audit.facts.voters;
 
 import kraftaudit.audit.facts.words.SignWords;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
@@ -33,7 +33,7 @@ final class SourceWords {
         if (committed.source().orElseThrow().span().source() == VoterSource.STATIC) {
             return "static quorum";
         }
-        return committed.since().stream().filter(TimeWords::isTime).mapToObj(time -> "last set at " + TimeWords.second(time))
+        return committed.since().stream().filter(Times::isTime).mapToObj(time -> "last set at " + Times.second(time))
             .findFirst().orElse("");
     }
 
@@ -62,7 +62,7 @@ final class SourceWords {
             return "proven; in the checkpoint that ends at " + (record.offset() + 1);
         }
         return "proven; since high watermark " + (record.offset() + 1)
-            + (TimeWords.isTime(record.timestamp()) ? ", written " + TimeWords.second(record.timestamp()) : "");
+            + (Times.isTime(record.timestamp()) ? ", written " + Times.second(record.timestamp()) : "");
     }
 
     private static String ofStaticList(VoterAnswer source) {

@@ -9,7 +9,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.lineage.Break;
@@ -28,7 +28,7 @@ public final class VoterChangeWords {
     public static String written(Reconfiguration change, Transition record) {
         return "The change " + effect(change, record) + ". "
             + (record.leader().isPresent() ? "Controller " + record.leader().getAsInt() : "A leader") + " wrote it"
-            + When.text(" at ", record.appended().timestamp()) + " (metadata offset " + record.offset() + ").";
+            + Times.ifKnown(" at ", record.appended().timestamp()) + " (metadata offset " + record.offset() + ").";
     }
 
     private static String effect(Reconfiguration change, Transition record) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.LogEvent;
@@ -49,7 +49,7 @@ public final class AbsenceWords {
 
     /** Such as {@code at 10:00:00Z, node 1 was killed, and it is not back}. */
     public static String dated(Absence absence, Function<List<Integer>, String> names) {
-        return (absence.isMissedLate() ? "at or before " : "at ") + TimeWords.second(absence.from()) + ", "
+        return (absence.isMissedLate() ? "at or before " : "at ") + Times.second(absence.from()) + ", "
             + clauses(List.of(absence), names).get(0) + (absence.lasts() ? ", and it is not back" : "");
     }
 
@@ -65,7 +65,7 @@ public final class AbsenceWords {
         Optional<LogLine> reported = absence.reported().map(LogEvent::line);
         if (absence.cause() == CauseKind.FROZEN && reported.isEmpty() && absence.notice().pause().isPresent()) {
             return Optional.of("A controller writes to the metadata log even when it is idle, but "
-                + names.apply(List.of(absence.culprit())) + " wrote nothing for " + TimeWords.lasted(absence.frozenFor()
+                + names.apply(List.of(absence.culprit())) + " wrote nothing for " + Times.lasted(absence.frozenFor()
                 .orElseThrow()) + ", and then found that heartbeats were overdue (metadata offset "
                 + absence.notice().at().offset() + ").");
         }
@@ -221,7 +221,7 @@ public final class AbsenceWords {
         }
         String led = absence.lostTerm().isPresent() ? " while leading the quorum" : "";
         OptionalLong frozen = absence.frozenFor();
-        String length = frozen.isPresent() ? " for " + TimeWords.lasted(frozen.getAsLong()) : "";
+        String length = frozen.isPresent() ? " for " + Times.lasted(frozen.getAsLong()) : "";
         return switch (absence.cause()) {
             case FROZEN -> Optional.of("froze" + length + led);
             case CUT_OFF -> Optional.of("was cut off from the " + (led.isEmpty() ? "controllers" : "other nodes" + led));

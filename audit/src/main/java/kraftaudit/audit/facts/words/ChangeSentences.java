@@ -2,7 +2,7 @@ package kraftaudit.audit.facts.words;
 
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
@@ -80,7 +80,7 @@ public final class ChangeSentences {
 
     /** A value as text: times are shown as times, not in milliseconds. */
     public static String shown(String attribute, Value value) {
-        return value instanceof Value.Number time && attribute.endsWith("Timestamp") && TimeWords.isTime(time.number())
-            ? TimeWords.second(time.number()) : value.toString();
+        return value instanceof Value.Number time && attribute.endsWith("Timestamp") && Times.isTime(time.number())
+            ? Times.second(time.number()) : value.toString();
     }
 }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -42,7 +42,7 @@ public final class CourseWords {
             List<String> parts = new ArrayList<>();
             effects.forEach((effect, count) -> parts.add((parts.isEmpty() ? Names.count(count, "partition") : Names.number(count))
                 + " " + effect));
-            return new Step(cause.at(), CauseWords.of(cause) + (until - cause.time() > 1000 ? " until " + TimeWords.second(until,
+            return new Step(cause.at(), CauseWords.of(cause) + (until - cause.time() > 1000 ? " until " + Times.second(until,
                 cause.time()) : "")
                 + (parts.isEmpty() ? "" : ": " + String.join(", ", parts)));
         }

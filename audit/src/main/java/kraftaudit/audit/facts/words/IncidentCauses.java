@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -52,7 +52,7 @@ record IncidentCauses(Incident incident, Naming naming) {
             case LOST_CHANGES -> List.of(lostChanges());
             case NO_QUORUM_LEADER -> Stream.concat(told(Stream.empty()).stream(), restarts().stream()).toList();
             case ELECTION_STORM -> List.of("the quorum had " + incident.episodes().get(0).amount() + " elections in "
-                + TimeWords.lasted(incident.milliseconds()));
+                + Times.lasted(incident.milliseconds()));
             case VOTERS_BEHIND -> whyVotersAreBehind();
             case REPLICAS_OUT_OF_SYNC -> List.of(outOfSync());
             case STUCK_REASSIGNMENT -> List.of(stuck());
@@ -76,7 +76,7 @@ record IncidentCauses(Incident incident, Naming naming) {
             return Optional.empty();
         }
         long total = silences.stream().mapToLong(silence -> silence.milliseconds(incident.until())).sum();
-        String length = (silences.stream().anyMatch(silence -> silence.amount() > 0) ? "up to " : "") + TimeWords.lasted(total);
+        String length = (silences.stream().anyMatch(silence -> silence.amount() > 0) ? "up to " : "") + Times.lasted(total);
         return Optional.of("the quorum had no working leader for " + length
             + (silences.size() == 1 ? "" : " in total (" + silences.size() + " separate periods)"));
     }
@@ -245,7 +245,7 @@ record IncidentCauses(Incident incident, Naming naming) {
     }
 
     private String behind(Episode.Type type) {
-        return (incident.of(type).size() > 1 ? "up to " : "") + TimeWords.lasted(incident.of(type).get(0).amount());
+        return (incident.of(type).size() > 1 ? "up to " : "") + Times.lasted(incident.of(type).get(0).amount());
     }
 
     private String outOfSync() {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.facts.replicas.Replicas;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
@@ -34,12 +34,12 @@ public final class IncidentFactSheet {
                 + " came back and was elected again. Kafka calls that an unclean election, but only messages that were not yet "
                 + "on disk can be lost"));
         }
-        String lasted = TimeWords.lasted(incident.lasted()) + (IncidentParts.isIntermittent(incident) ? " (on and off)" : "");
+        String lasted = Times.lasted(incident.lasted()) + (IncidentParts.isIntermittent(incident) ? " (on and off)" : "");
         // A single record, such as a new registration, does not show how long the node was away.
         String after = incident.lasted() == 0 ? ""
             : ", after " + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + lasted;
         facts.add(incident.lasts() ? List.of("Ongoing", "it had lasted " + lasted + " by the end of the log")
-            : List.of("Ended", TimeWords.second(incident.until().timestamp(), from.timestamp()) + after + ": "
+            : List.of("Ended", Times.second(incident.until().timestamp(), from.timestamp()) + after + ": "
             + IncidentWords.end(incident)));
         List<String> before = new ArrayList<>(IncidentWords.before(incident, most));
         if (incident.before().size() > most) {
@@ -58,12 +58,12 @@ public final class IncidentFactSheet {
             case UNPROVEN -> "; its last records may be uncommitted";
             case LOST -> ", in records that the quorum discarded";
         };
-        String time = TimeWords.second(incident.began());
+        String time = Times.second(incident.began());
         String before = incident.beganEarlier() ? "at or before " : "";
-        if (time.equals(TimeWords.second(from.timestamp()))) {
+        if (time.equals(Times.second(from.timestamp()))) {
             return (from.checkpoint() ? "before " : before) + time + ", " + record;
         }
-        return before + time + " (first recorded at " + TimeWords.second(from.timestamp(), incident.began()) + ", " + record
+        return before + time + " (first recorded at " + Times.second(from.timestamp(), incident.began()) + ", " + record
             + ")";
     }
 
@@ -75,7 +75,7 @@ public final class IncidentFactSheet {
     }
 
     private static void reach(List<List<String>> facts, String name, Reach reach, int most) {
-        reach(facts, name, reach, reach.longest() == 0 ? "" : " for up to " + TimeWords.lasted(reach.longest()), most);
+        reach(facts, name, reach, reach.longest() == 0 ? "" : " for up to " + Times.lasted(reach.longest()), most);
     }
 
     private static void reach(List<List<String>> facts, String name, Reach reach, String length, int most) {

@@ -6,7 +6,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -129,7 +129,7 @@ final class IncidentStory {
             sayCauses(now);
         }
         Origin from = reach.from().orElseThrow();
-        say("the outage began " + (from.checkpoint() ? "before " : "at ") + TimeWords.second(from.timestamp())
+        say("the outage began " + (from.checkpoint() ? "before " : "at ") + Times.second(from.timestamp())
             + ", and was still going on at the end of the metadata log");
         if (!now.equals(clauses)) {
             say("over the whole incident, " + IncidentCauses.joined(clauses));
@@ -138,7 +138,7 @@ final class IncidentStory {
 
     private String beginning() {
         boolean earlier = incident.beganEarlier() || incident.from().checkpoint();
-        return (earlier ? "at or before " : "at ") + TimeWords.second(incident.began());
+        return (earlier ? "at or before " : "at ") + Times.second(incident.began());
     }
 
     private void withoutOutage() {
@@ -173,12 +173,12 @@ final class IncidentStory {
                 + causes.silence().orElseThrow());
         } else if (hasOneCause() && explained.isEmpty() && causes.silence().isPresent() && restart().isPresent()) {
             say(causes.silence().orElseThrow() + ", starting " + at + ", and " + clauses.get(0) + " at "
-                + TimeWords.second(restart().get(), from));
+                + Times.second(restart().get(), from));
         } else if (causes.silence().isEmpty() || hasOneCause()) {
             say(at + ", " + causes.all());
         } else {
             long silent = incident.of(Episode.Type.NO_QUORUM_LEADER).get(0).began().time();
-            say(causes.silence().orElseThrow() + ", starting at " + TimeWords.second(silent));
+            say(causes.silence().orElseThrow() + ", starting at " + Times.second(silent));
             sayCauses(clauses);
         }
         if (explained.isEmpty() && !incident.lasts() && incident.episodes().get(0).isOfBroker()
@@ -186,7 +186,7 @@ final class IncidentStory {
             if (incident.episodes().get(0).trigger().type() == Cause.Type.FENCED) {
                 say("the metadata log does not record the cause");
             }
-            say("the cluster was back to normal at " + TimeWords.second(incident.until().timestamp(), from));
+            say("the cluster was back to normal at " + Times.second(incident.until().timestamp(), from));
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.history.OutageLength;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -77,7 +77,7 @@ public final class IncidentWords {
         if (incident.type() != Incident.Type.UNCLEAN_ELECTION) {
             return course(incident);
         }
-        return sentence(unclean(incident) + " at " + TimeWords.second(incident.unclean().from().orElseThrow().timestamp())
+        return sentence(unclean(incident) + " at " + Times.second(incident.unclean().from().orElseThrow().timestamp())
             + ": " + trigger(incident)) + " " + sentence(loss)
             + (incident.outageLasts() ? " " + sentence(outage(incident)) : "")
             + (incident.outageLasts() && incident.status() == Status.UNPROVEN ? " " + IncidentStory.UNPROVEN : "");
@@ -132,7 +132,7 @@ public final class IncidentWords {
         }
         boolean repeated = IncidentParts.lastStretch(episodes, incident.until()).size() < episodes.size();
         return Optional.of(were(episodes, reach) + how + length(incident, reach, episodes.get(0).type())
-            + (repeated ? " at a time, on and off from " : ", starting at ") + TimeWords.second(silentSince.getAsLong()));
+            + (repeated ? " at a time, on and off from " : ", starting at ") + Times.second(silentSince.getAsLong()));
     }
 
     /** For how long the partitions of an outage were in it; empty if no time passed. */
@@ -142,7 +142,7 @@ public final class IncidentWords {
             return "";
         }
         String atLeast = outage.partitions() == 1 ? " for at least " : ", the longest for at least ";
-        return (length.isUpperBound() ? " for up to " : atLeast) + TimeWords.lasted(length.millis());
+        return (length.isUpperBound() ? " for up to " : atLeast) + Times.lasted(length.millis());
     }
 
     /** A partition that was offline does not also count as below min ISR. */
@@ -156,7 +156,7 @@ public final class IncidentWords {
         return Names.count(reach.partitions(), "partition") + Names.verb(reach.partitions(), "is", "are") + how
             + " when the log ends ("
             + (reach.partitions() == 1 ? "" : "the first ") + (from.checkpoint() ? "since before " : "since ")
-            + TimeWords.second(from.timestamp()) + ")";
+            + Times.second(from.timestamp()) + ")";
     }
 
     /** Such as {@code 306 partitions were offline for up to 11 min, starting at ...}. */
@@ -166,8 +166,8 @@ public final class IncidentWords {
         boolean alike = episodes.stream().allMatch(one -> reach.longest() - one.milliseconds(end) < 1000);
         boolean fenced = episodes.stream().anyMatch(OutageLength::isNoticedLate);
         String were = were(episodes, reach) + how;
-        String from = TimeWords.second(reach.from().orElseThrow().timestamp());
-        String longest = TimeWords.lasted(reach.longest());
+        String from = Times.second(reach.from().orElseThrow().timestamp());
+        String longest = Times.lasted(reach.longest());
         if (open && reach.longest() == 0) {
             return were + " at " + from;
         }
@@ -199,8 +199,8 @@ public final class IncidentWords {
         List<Episode> last = IncidentParts.lastStretch(all, incident.until());
         long catchUp = incident.until().timestamp() - incident.offline().until().orElseThrow().timestamp();
         return (last.size() < all.size() ? "There were several outages. " : "") + "The incident ended at "
-            + TimeWords.second(incident.until().timestamp())
-            + (catchUp > 1000 ? ", " + TimeWords.lasted(catchUp) + " after " : ", when ")
+            + Times.second(incident.until().timestamp())
+            + (catchUp > 1000 ? ", " + Times.lasted(catchUp) + " after " : ", when ")
             + IncidentCauses.joined(CauseWords.of(last.stream().flatMap(one -> one.ended().stream()), Naming.always(names)))
             + ".";
     }
@@ -219,14 +219,14 @@ public final class IncidentWords {
         long last = ends.stream().mapToLong(Cause::time).max().orElse(Long.MAX_VALUE);
         List<String> clauses = new ArrayList<>(CauseWords.of(ends.stream(), naming));
         if (incident.until().timestamp() - last > 1000) {
-            clauses.add("everything else recovered within " + TimeWords.lasted(incident.until().timestamp() - last));
+            clauses.add("everything else recovered within " + Times.lasted(incident.until().timestamp() - last));
         }
         return IncidentCauses.joined(clauses);
     }
 
     /** How long it lasted, or {@code ONGOING}. */
     public static String duration(Incident incident) {
-        return incident.lasts() ? "ONGOING" : TimeWords.lasted(incident.lasted()) + (mayBeLonger(incident) ? "+" : "");
+        return incident.lasts() ? "ONGOING" : Times.lasted(incident.lasted()) + (mayBeLonger(incident) ? "+" : "");
     }
 
     static boolean mayBeLonger(Incident incident) {
@@ -236,7 +236,7 @@ public final class IncidentWords {
     /** Such as {@code 4 min before: topic orders: retention.ms 1 → 2}, the most closely related first. */
     public static List<String> before(Incident incident, int most) {
         return incident.before().stream().limit(most).map(change ->
-            TimeWords.lasted(Math.max(0, incident.began() - change.at().timestamp()))
+            Times.lasted(Math.max(0, incident.began() - change.at().timestamp()))
             + " before: " + ChangeSentences.of(change)).toList();
     }
 

@@ -3,7 +3,7 @@ package kraftaudit.audit.facts.words;
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.quorum.timing.LateSpell;
 
 /** Turns a {@link LateSpell} into words. Every view takes them from here. */
@@ -16,10 +16,10 @@ public final class LateWords {
         long from = spell.time().from();
         if (spell.isOngoing()) {
             return "The quorum cannot commit: its leader has waited for " + awaited(spell) + " for at least "
-                + TimeWords.lasted(spell.longest()) + ", since " + TimeWords.second(from) + ".";
+                + Times.lasted(spell.longest()) + ", since " + Times.second(from) + ".";
         }
-        return "The quorum committed late from " + TimeWords.second(from) + " to " + TimeWords.second(spell.time().until(), from)
-            + ": a write waited for up to " + TimeWords.lasted(spell.longest()) + ".";
+        return "The quorum committed late from " + Times.second(from) + " to " + Times.second(spell.time().until(), from)
+            + ": a write waited for up to " + Times.lasted(spell.longest()) + ".";
     }
 
     /** Sentences on whom the leader waited for, and on what the files show about them. */

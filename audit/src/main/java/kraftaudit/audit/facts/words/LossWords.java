@@ -7,7 +7,7 @@ import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.replicas.Replicas;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.node.MessageCount;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
@@ -105,7 +105,7 @@ public final class LossWords {
                 + (discard.highWatermark() - 1) : "");
         }
         return offsets + ": " + count(messages.committed(), messages.all())
-            + (TimeWords.isTime(messages.firstTime()) && TimeWords.isTime(messages.lastTime())
-                ? " from " + TimeWords.period(messages.firstTime(), messages.lastTime()) : "");
+            + (Times.isTime(messages.firstTime()) && Times.isTime(messages.lastTime())
+                ? " from " + Times.period(messages.firstTime(), messages.lastTime()) : "");
     }
 }

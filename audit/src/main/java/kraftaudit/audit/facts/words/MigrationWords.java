@@ -3,7 +3,7 @@ package kraftaudit.audit.facts.words;
 import kraftaudit.audit.facts.replicas.Import;
 import kraftaudit.audit.facts.replicas.Migration;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 
 /** The migration from ZooKeeper in words. */
 public final class MigrationWords {
@@ -42,8 +42,8 @@ public final class MigrationWords {
 
     /** Since when, and what it waits for. */
     public static String progress(Migration migration) {
-        String since = migration.since().filter(at -> TimeWords.isTime(at.timestamp()))
-            .map(at -> (at.checkpoint() ? " since before " : " since ") + TimeWords.second(at.timestamp())).orElse("");
+        String since = migration.since().filter(at -> Times.isTime(at.timestamp()))
+            .map(at -> (at.checkpoint() ? " since before " : " since ") + Times.second(at.timestamp())).orElse("");
         String awaited = awaited(migration);
         return switch (migration.phase()) {
             case NOT_ENABLED -> "the controllers have run as a new cluster" + since + ", and ZooKeeper still controls " + awaited;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.health.Cause;
@@ -135,12 +135,12 @@ public final class RoutineWords {
             boolean single = last.type() != Incident.Type.FULL_SHUTDOWN && offline.stream().allMatch(one ->
                 one.state().replicaCount() == 1);
             parts.add((single ? Names.count(reach.topics().size(), "unreplicated topic") : topics(reach))
-                + " offline for up to " + TimeWords.lasted(reach.longest()));
+                + " offline for up to " + Times.lasted(reach.longest()));
         }
         if (!below.isEmpty() && last.type() != Incident.Type.FULL_SHUTDOWN) {
             Reach reach = Reach.of(below, last.until());
             parts.add(Names.count(reach.partitions(), "partition") + " below min ISR for up to "
-                + TimeWords.lasted(reach.longest()));
+                + Times.lasted(reach.longest()));
         }
         return parts;
     }

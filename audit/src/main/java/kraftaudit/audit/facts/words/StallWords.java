@@ -3,7 +3,7 @@ package kraftaudit.audit.facts.words;
 import java.util.List;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.VoterChange;
@@ -31,14 +31,14 @@ public final class StallWords {
             return English.sentences(List.of(clause(stall) + ", and is not committed", outlook(stall))) + ".";
         }
         String until = stall.nextElection().map(election -> " The voters stayed " + English.list(List.copyOf(
-            stall.before().ids())) + " until after the election at " + TimeWords.second(election.timestamp()) + ".").orElse("");
+            stall.before().ids())) + " until after the election at " + Times.second(election.timestamp()) + ".").orElse("");
         return English.sentences(List.of(subject(stall) + " stalled " + waited(stall) + ": " + evidence(stall))) + "." + until;
     }
 
     /** Such as {@code for at least 45 s without controller 1}. */
     public static String waited(Stall stall) {
         String without = stall.waitsFor().isEmpty() ? "" : " without " + Names.nodes("controller", stall.waitsFor());
-        return "for at least " + TimeWords.lasted(stall.lasted()) + without;
+        return "for at least " + Times.lasted(stall.lasted()) + without;
     }
 
     /** A clause on what shows the stall. */
@@ -53,7 +53,7 @@ public final class StallWords {
             case UNREACHABLE_VOTERS -> Names.nodes("controller", stall.waitsFor()) + Names.verb(stall.waitsFor().size(), "lacks",
                 "lack") + " it, and its leader could not connect" + line;
             case STUCK_VOTERS -> "too many voters were stopped or stuck";
-            case LATE_VOTERS -> "a majority only had it at " + TimeWords.second(stall.until(), stall.record().timestamp()) + line;
+            case LATE_VOTERS -> "a majority only had it at " + Times.second(stall.until(), stall.record().timestamp()) + line;
         };
     }
 
@@ -67,19 +67,19 @@ public final class StallWords {
     /** A sentence for an outage that the change helped to cause. */
     public static String cause(Stall stall) {
         if (!stall.tookMajority()) {
-            return English.sentences(List.of(subject(stall) + " at " + TimeWords.second(stall.record().timestamp()) + " stalled "
+            return English.sentences(List.of(subject(stall) + " at " + Times.second(stall.record().timestamp()) + " stalled "
                 + waited(stall))) + ".";
         }
-        return English.sentences(List.of(subject(stall) + " at " + TimeWords.second(stall.record().timestamp())
+        return English.sentences(List.of(subject(stall) + " at " + Times.second(stall.record().timestamp())
             + " is part of the cause: without " + Names.nodes("controller", stall.waitsFor()) + ", the new voters "
             + English.and(List.copyOf(stall.after().ids())) + " had no majority, and nothing was committed for at least "
-            + TimeWords.lasted(stall.lasted()))) + ".";
+            + Times.lasted(stall.lasted()))) + ".";
     }
 
     /** A sentence on the stall as an outage. */
     public static String outage(Stall stall) {
-        String length = "for at least " + TimeWords.lasted(stall.lasted());
-        String start = TimeWords.second(stall.record().timestamp());
+        String length = "for at least " + Times.lasted(stall.lasted());
+        String start = Times.second(stall.record().timestamp());
         if (stall.isOngoing()) {
             return "The quorum has committed nothing " + length + ", since " + start + ": " + clause(stall) + ".";
         }
@@ -90,9 +90,9 @@ public final class StallWords {
     public static String period(Stall stall) {
         long written = stall.record().timestamp();
         String text = stall.isOngoing()
-            ? clause(stall) + " since " + TimeWords.second(written) + ", and waits for " + awaited(stall)
-            : subject(stall) + " stalled from " + TimeWords.second(written) + " until at least "
-                + TimeWords.second(stall.until(), written) + ", because it waited for " + awaited(stall);
+            ? clause(stall) + " since " + Times.second(written) + ", and waits for " + awaited(stall)
+            : subject(stall) + " stalled from " + Times.second(written) + " until at least "
+                + Times.second(stall.until(), written) + ", because it waited for " + awaited(stall);
         return English.sentences(List.of(text, "nothing was committed in that time")) + ".";
     }
 

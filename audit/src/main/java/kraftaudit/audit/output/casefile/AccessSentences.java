@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.AclChange;
@@ -115,8 +115,8 @@ public final class AccessSentences {
     }
 
     public static String when(AclChange change) {
-        String time = When.text(change.at().timestamp());
-        return change.after().map(before -> "between " + When.text(before.timestamp()) + " and " + time + " (not covered)")
+        String time = Times.ifKnown(change.at().timestamp());
+        return change.after().map(before -> "between " + Times.ifKnown(before.timestamp()) + " and " + time + " (not covered)")
             .orElse(time);
     }
 

@@ -3,7 +3,7 @@ package kraftaudit.audit.output.casefile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.QuorumRow;
 
@@ -30,9 +30,9 @@ final class CoverageBar {
             svg.append("<rect x=\"" + Math.min(WIDTH - NARROWEST, place(row.from(), coverage)) + "\" width=\""
                 + width(row, coverage) + "\" height=\"14\" fill=\"" + (row.facts().isPresent() ? "#1f4e79" : "#f3d08a") + "\"/>");
         }
-        return Optional.of(svg + label(0, "start", TimeWords.second(coverage.from()))
+        return Optional.of(svg + label(0, "start", Times.second(coverage.from()))
             + label(WIDTH / 2, "middle", "The period: dark where it is covered, and light where it is not")
-            + label(WIDTH, "end", TimeWords.second(coverage.inclusive(coverage.until()))) + "</svg>");
+            + label(WIDTH, "end", Times.second(coverage.inclusive(coverage.until()))) + "</svg>");
     }
 
     private static long place(long time, HistoryCoverage coverage) {

@@ -14,7 +14,7 @@ import kraftaudit.audit.facts.voters.EffectWords;
 import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.print.HtmlPage;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.table.CoverageSentences;
@@ -38,7 +38,7 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
     static void lines(HtmlPage page, List<QuorumLine> lines) {
         List<List<String>> cells = new ArrayList<>(List.of(List.of("from", "high watermarks", "committed voters", "what changed",
             "outcome", "metadata.version", "cluster id check")));
-        lines.forEach(line -> cells.add(List.of(When.text(line.from()), line.highWatermarks(), line.voters(), line.change(),
+        lines.forEach(line -> cells.add(List.of(Times.ifKnown(line.from()), line.highWatermarks(), line.voters(), line.change(),
             line.outcome(), line.level(), line.check())));
         page.table("central", cells, List.of(), styles(lines));
         lines.stream().flatMap(line -> line.row().stream())
@@ -52,7 +52,7 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
     static void briefLines(HtmlPage page, List<QuorumLine> lines) {
         List<List<String>> cells = new ArrayList<>(List.of(List.of("from", "high watermarks", "voters", "what changed",
             "outcome")));
-        lines.forEach(line -> cells.add(List.of(When.text(line.from()), line.highWatermarks(), line.voters(), line.change(),
+        lines.forEach(line -> cells.add(List.of(Times.ifKnown(line.from()), line.highWatermarks(), line.voters(), line.change(),
             line.outcome() + (line.row().filter(QuorumRow::failsByProfile).isPresent() ? "; cluster id " + line.check() : ""))));
         page.table("central", cells, List.of(), styles(lines));
     }
@@ -87,7 +87,7 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
     static void changes(HtmlPage page, QuorumTable history, List<Reconfiguration> changes) {
         if (!changes.isEmpty()) {
             List<List<String>> rows = new ArrayList<>(List.of(List.of("time", "change", "voters", "outcome", "evidence")));
-            changes.forEach(one -> rows.add(List.of(When.text(one.timestamp().orElse(-1)),
+            changes.forEach(one -> rows.add(List.of(Times.ifKnown(one.timestamp().orElse(-1)),
                 one.summary(), QuorumWords.voters(one), QuorumWords.outcome(one) + BreakWords.undone(history.undoing(one)),
                 one.evidence() + history.effectOf(one)
                     .map(effect -> ". It took effect " + EffectWords.withEvidence(effect, one.timestamp().orElse(-1)))
@@ -143,7 +143,7 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
                 listed.add(partition);
                 String messages = analysis.replicas().areExamined() ? LossWords.of(List.of(election), analysis.replicas())
                     : "unknown without the partition folders";
-                rows.add(List.of(partition, When.text(election.from().timestamp()),
+                rows.add(List.of(partition, Times.ifKnown(election.from().timestamp()),
                     "unclean election of broker " + election.node(), messages));
             }
         }
@@ -152,7 +152,7 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
             if ((lost || diagnosis.urgency() == Urgency.ACT_NOW) && diagnosis.clusterId().equals(cluster.report().clusterId())) {
                 String cause = "see the diagnosis " + diagnosis.urgency().label();
                 diagnosis.partitions().stream().filter(listed::add).forEach(partition -> rows.add(List.of(partition,
-                    When.text(diagnosis.time().orElse(-1)), cause, lost ? "lost" : "at risk; they can still be saved")));
+                    Times.ifKnown(diagnosis.time().orElse(-1)), cause, lost ? "lost" : "at risk; they can still be saved")));
             }
         }
         rows.sort(Comparator.comparing(row -> row.get(0)));

@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.HtmlPage;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
@@ -149,7 +149,7 @@ final class IncidentChart {
         path("M" + LEFT + " " + y + "H" + RIGHT, "none", GREY);
         String day = "";
         for (long tick = (from / step + 1) * step; tick <= to; tick += step) {
-            String[] time = TimeWords.second(tick).split(" ");
+            String[] time = Times.second(tick).split(" ");
             path("M" + x(tick) + " " + y + "v5", "none", GREY);
             text(x(tick), y + 18, "middle", time[1]);
             if (!time[0].equals(day)) {

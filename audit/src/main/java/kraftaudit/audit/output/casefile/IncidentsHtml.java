@@ -9,7 +9,7 @@ import kraftaudit.audit.facts.words.IncidentFactSheet;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.HtmlPage;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.answers.Overview;
 import kraftaudit.replay.health.Incident;
 
@@ -33,7 +33,7 @@ final class IncidentsHtml {
             page.element("p", English.count(incidents.size(), "incident") + ", worst first"
                 + (incidents.size() > LISTED ? "; incidents.csv has those after the first " + LISTED + "." : "."));
             List<List<String>> rows = new ArrayList<>(List.of(List.of("began", "for", "what happened")));
-            incidents.stream().limit(LISTED).forEach(incident -> rows.add(List.of(TimeWords.second(incident.began()),
+            incidents.stream().limit(LISTED).forEach(incident -> rows.add(List.of(Times.second(incident.began()),
                 IncidentWords.duration(incident), IncidentWords.summary(incident))));
             page.table(rows, List.of());
         }
@@ -42,7 +42,7 @@ final class IncidentsHtml {
             page.open("article", incident.lasts() ? "lasts" : "");
             page.element("h4", (i + 1) + ". " + IncidentWords.sentence(IncidentWords.summary(incident))
                 + (incident.lasts() ? " It is ongoing." : ""));
-            if (TimeWords.isTime(incident.from().timestamp()) && TimeWords.isTime(incident.until().timestamp())) {
+            if (Times.isTime(incident.from().timestamp()) && Times.isTime(incident.until().timestamp())) {
                 page.open("figure").raw(new IncidentChart(incident, analysis.last()).svg()).close("figure");
             }
             page.facts(Stream.concat(IncidentFactSheet.of(incident, analysis.replicas(), NAMED).stream(),

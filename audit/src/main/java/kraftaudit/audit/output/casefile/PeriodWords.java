@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Kind;
@@ -28,7 +27,7 @@ public final class PeriodWords {
         }
         List<List<String>> rows = new ArrayList<>(List.of(List.of("from", "until", "offsets", "coverage")));
         for (Stretch stretch : account.stretches()) {
-            rows.add(List.of(When.text(stretch.from()), When.text(stretch.until()),
+            rows.add(List.of(Times.ifKnown(stretch.from()), Times.ifKnown(stretch.until()),
                 stretch.fromOffset().isEmpty() || stretch.untilOffset().orElse(0) <= stretch.fromOffset().getAsLong() ? ""
                     : stretch.fromOffset().getAsLong() + " to " + (stretch.untilOffset().getAsLong() - 1),
                 coverage(stretch) + (note(stretch).isEmpty() ? "" : ": " + note(stretch))));
@@ -53,10 +52,10 @@ public final class PeriodWords {
         if (missing.isEmpty() || missing.size() == account.stretches().size()) {
             return "The copies hold " + (missing.isEmpty() ? "every" : "NO") + " record of " + period + ".";
         }
-        boolean timed = missing.stream().allMatch(one -> TimeWords.isTime(one.from()) && TimeWords.isTime(one.until()));
+        boolean timed = missing.stream().allMatch(one -> Times.isTime(one.from()) && Times.isTime(one.until()));
         long ms = missing.stream().mapToLong(stretch -> Math.max(0, stretch.until() - stretch.from())).sum();
         return "Of " + period + ", " + (missing.size() == 1 ? "1 part is" : missing.size() + " parts are") + " NOT covered"
-            + (timed ? " (" + TimeWords.lasted(ms) + ")." : ".");
+            + (timed ? " (" + Times.lasted(ms) + ")." : ".");
     }
 
     static String note(Stretch stretch) {

@@ -15,8 +15,7 @@ import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.facts.words.SignWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.verdict.table.AskedPeriod;
@@ -63,7 +62,7 @@ public final class QuorumSentences {
         if (coverage.isComplete()) {
             return bounds + (wasGiven ? ". The copies cover all of it." : ". No period was given.");
         }
-        return bounds + ". The copies cover " + TimeWords.lasted(duration(coverage.examined())) + " ("
+        return bounds + ". The copies cover " + Times.lasted(duration(coverage.examined())) + " ("
             + CoverageSentences.share(coverage) + ").";
     }
 
@@ -83,26 +82,26 @@ public final class QuorumSentences {
                 + ". No copy has the records of that time.");
         }
         if (missing.size() <= DAYS_NAMED && missing.stream().allMatch(row -> row.from() >= 0 && row.until() >= 0)) {
-            return Optional.of(TimeWords.lasted(duration(missing)) + " in all: "
+            return Optional.of(Times.lasted(duration(missing)) + " in all: "
                 + English.list(missing.stream().map(QuorumSentences::days).toList()) + ". The table has the exact times.");
         }
         QuorumRow longest = missing.stream().reduce((a, b) -> duration(List.of(b)) > duration(List.of(a)) ? b : a).orElseThrow();
-        return Optional.of(missing.size() + " periods, " + TimeWords.lasted(duration(missing)) + " in all. The longest is "
+        return Optional.of(missing.size() + " periods, " + Times.lasted(duration(missing)) + " in all. The longest is "
             + stretch(longest) + ". The table lists each as \"not examined\".");
     }
 
     private static String days(QuorumRow row) {
-        String first = When.text(row.from()).split(" ")[0];
-        String last = When.text(row.until()).split(" ")[0];
-        return first + (first.equals(last) ? "" : " to " + last) + " (" + TimeWords.lasted(duration(List.of(row))) + ")";
+        String first = Times.ifKnown(row.from()).split(" ")[0];
+        String last = Times.ifKnown(row.until()).split(" ")[0];
+        return first + (first.equals(last) ? "" : " to " + last) + " (" + Times.lasted(duration(List.of(row))) + ")";
     }
 
     private String stretch(QuorumRow row) {
         if (row.from() < 0 || row.until() < 0) {
-            return row.from() < 0 ? "until " + TimeWords.second(row.until()) : "from " + When.text(row.from()) + " on";
+            return row.from() < 0 ? "until " + Times.second(row.until()) : "from " + Times.ifKnown(row.from()) + " on";
         }
         return CoverageSentences.times(row.from(), coverage.inclusive(row.until())) + " ("
-            + TimeWords.lasted(duration(List.of(row))) + ")";
+            + Times.lasted(duration(List.of(row))) + ")";
     }
 
     /** Who the voters were, and whether that is proven. A failure comes first. */
@@ -136,7 +135,7 @@ public final class QuorumSentences {
         }
         QuorumRow last = changes.get(changes.size() - 1);
         String text = changes.size() == 1 ? nodes(last) + (known.size() == examined.size() ? ", at every examined moment." : ".")
-            : nodes(last) + When.text(", last set at ", last.settled()) + ".";
+            : nodes(last) + Times.ifKnown(", last set at ", last.settled()) + ".";
         VoterAnswer latest = last.facts().orElseThrow().voters();
         boolean isStatic = latest.assumed() || latest.isElected() && !latest.isProven();
         String proof = latest.verdict().sign().map(sign -> " The change was committed: " + SignWords.evidence(sign) + ".")

@@ -1,13 +1,13 @@
 package kraftaudit.audit.output.evidence;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.reader.stored.Jackson;
 
 /**
  * What verifying needs of a manifest.json. Only fields that every release has written are read.
@@ -23,7 +23,7 @@ record StoredManifest(List<EvidenceFile> outputs, List<EvidenceFile> files, List
 
     /** @throws IOException if the file cannot be read, or is not the manifest of a case folder */
     static StoredManifest read(Path file) throws IOException {
-        JsonNode manifest = new ObjectMapper().readTree(file.toFile());
+        JsonNode manifest = Jackson.MAPPER.readTree(file.toFile());
         if (!manifest.path("outputs").isArray() || !manifest.path("files").isArray()) {
             throw new IOException("it does not list the files of a case folder");
         }

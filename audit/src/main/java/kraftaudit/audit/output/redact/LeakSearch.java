@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import kraftaudit.audit.views.loglines.ValueFinder;
-import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.Decompressed;
 
 /** Reads files of the copy back, and searches their names and bytes for removed values. */
 final class LeakSearch {

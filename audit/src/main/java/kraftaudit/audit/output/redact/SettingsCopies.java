@@ -23,7 +23,7 @@ import kraftaudit.audit.output.OutputRefused;
 import kraftaudit.audit.output.redact.Removals.Kind;
 import kraftaudit.audit.output.redact.Removals.Subject;
 import kraftaudit.audit.views.loglines.Masker;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -151,7 +151,7 @@ final class SettingsCopies {
             : RedactionMarks.SETTINGS + "settings\n");
         reading.oddities().stream().filter(oddity -> oddity.kind() == FileReading.Kind.WRONG).forEach(fault ->
             text.append(RedactionMarks.FAULT + String.join("\t", fault.field(), fault.expected(), fault.found()) + "\n"));
-        kept(reading.file(), settings, written(ByteOrderMark.decode(Files.readAllBytes(reading.file().path()))))
+        kept(reading.file(), settings, written(ByteOrderMarks.decode(Files.readAllBytes(reading.file().path()))))
             .forEach((key, value) -> text.append(escaped(key)).append('=').append(escaped(value)).append('\n'));
         return text.toString();
     }

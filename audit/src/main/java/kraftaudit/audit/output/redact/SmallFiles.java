@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.output.OutputRefused;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
@@ -61,7 +61,7 @@ final class SmallFiles {
         try (InputStream in = StoredFiles.open(file.path())) {
             bytes = in.readNBytes(LONGEST);
         }
-        boolean isWide = ByteOrderMark.of(bytes).filter(mark -> mark != ByteOrderMark.UTF_8).isPresent();
+        boolean isWide = ByteOrderMarks.of(bytes).filter(mark -> mark != StandardCharsets.UTF_8).isPresent();
         Charset wide = bytes.length > 0 && bytes[0] == -1 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE;
         Charset charset = isWide ? wide : StandardCharsets.ISO_8859_1;
         String text = eachLine(new String(bytes, charset), line -> harmless(line, file.kind()));

@@ -18,7 +18,7 @@ import kraftaudit.audit.facts.trouble.Tale;
 import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.KafkaCommand;
@@ -71,7 +71,7 @@ final class EndRules {
                 IncidentWords.sentence(found))
                 .about(List.of(broker)).affecting(partitions).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of(broker)))
                 .at(removal.map(Origin::timestamp).orElse(-1L))
-                .because(removal.map(at -> "The broker was unregistered at " + TimeWords.second(at.timestamp())
+                .because(removal.map(at -> "The broker was unregistered at " + Times.second(at.timestamp())
                     + " (metadata offset " + at.offset() + ").").stream().toList())
                 .because("Kafka does not move replicas by itself, so " + which + " will stay under-replicated.")
                 .needs(Action.of(Action.Type.ADMINISTER, "Move the replicas of broker " + broker + " to other brokers with "
@@ -191,7 +191,7 @@ final class EndRules {
     private static void reportLeftDown(Nodes nodes, NodeHistory node, Verdict verdict) {
         List<Integer> ids = List.of(node.id());
         long time = node.last().orElseThrow().from();
-        String found = nodes.name(ids) + " was shut down at " + TimeWords.second(time) + node.starting()
+        String found = nodes.name(ids) + " was shut down at " + Times.second(time) + node.starting()
             .map(process -> ", and its start at " + LogWords.time(process.first()) + " has not finished")
             .orElse(", and is still down while other nodes are running");
         Action next = node.starting().map(process -> Action.of(Action.Type.CHECK, ids, "Wait for the start to finish. If it does "
@@ -233,7 +233,7 @@ final class EndRules {
         List<Integer> ids = List.of(node.id());
         String since = node.starting().isPresent() ? ", and has not finished starting since "
             : ", and has not fetched the metadata log since ";
-        String found = AbsenceWords.clauses(List.of(absence), nodes::name).get(0) + since + TimeWords.second(absence.from());
+        String found = AbsenceWords.clauses(List.of(absence), nodes::name).get(0) + since + Times.second(absence.from());
         Action start = node.liveness().isKnownDown() ? Action.start(ids) : AbsenceSteps.askWhetherRunning(ids);
         List<Action> next = absence.isUnheard() ? AbsenceSteps.whileAway(absence, analysis)
             : List.of(start, AbsenceSteps.afterwards(absence));

@@ -21,7 +21,7 @@ import kraftaudit.audit.facts.words.CauseWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Assessment;
@@ -115,7 +115,7 @@ final class IncidentAssessments {
             return joined.as(Assessment.Role.CONSEQUENCE);
         }
         String summary = IncidentWords.sentence(English.and(AbsenceWords.clauses(faults, this::name)) + ", and "
-            + IncidentWords.summary(incident) + ", starting at " + TimeWords.second(incident.began()));
+            + IncidentWords.summary(incident) + ", starting at " + Times.second(incident.began()));
         return joined.saying(summary).as(Assessment.Role.CAUSE).inShort(List.of())
             .noting(AbsenceWords.evidence(faults.get(0), this::name).stream().toList());
     }
@@ -202,8 +202,8 @@ final class IncidentAssessments {
             boolean powerless = replaced.stream().anyMatch(absence -> absence.cause() == CauseKind.POWER_LOSS);
             how = powerless ? "lost power" : "was killed or lost power";
         }
-        String headline = "The whole cluster was down for up to " + TimeWords.lasted(until - from) + ", starting at "
-            + TimeWords.second(from) + ": every node " + how + ".";
+        String headline = "The whole cluster was down for up to " + Times.lasted(until - from) + ", starting at "
+            + Times.second(from) + ": every node " + how + ".";
         return incident.offline().isEmpty() ? List.of(headline)
             : List.of(headline, IncidentWords.sentence(IncidentWords.outage(incident)));
     }
@@ -335,7 +335,7 @@ final class IncidentAssessments {
     private Optional<String> changeBefore() {
         return incident.before().stream().findFirst().filter(this::isRelated).map(change -> "Someone changed "
             + Names.some(change.differences().stream().map(Difference::attribute)) + " on " + resource(change) + " at "
-            + TimeWords.second(change.at().timestamp()) + ", shortly before the incident began. That may be a coincidence.");
+            + Times.second(change.at().timestamp()) + ", shortly before the incident began. That may be a coincidence.");
     }
 
     private static String resource(Change change) {

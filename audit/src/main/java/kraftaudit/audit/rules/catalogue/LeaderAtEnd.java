@@ -19,7 +19,7 @@ import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
@@ -89,7 +89,7 @@ final class LeaderAtEnd {
             Assessment.of(Urgency.UNCERTAIN, Shared.FAILED_ELECTIONS, IncidentWords.sentence(found)).about(leader)
                 .because("A leader writes twice a second, unless metadata.max.idle.interval.ms turns that off.")
                 .needs(Action.of(Action.Type.CHECK, leader,
-                    "Check server.log around " + TimeWords.second(last.elected()) + "."))));
+                    "Check server.log around " + Times.second(last.elected()) + "."))));
     }
 
     private static boolean isNeverElected(QuorumAtEnd quorum) {
@@ -170,7 +170,7 @@ final class LeaderAtEnd {
         String what = causes.isEmpty() ? nodes.name(quorum.silent()) + " fell silent"
             : English.and(AbsenceWords.clauses(causes, nodes::name));
         String when = (causes.stream().allMatch(cause -> time - cause.from() < TOGETHER_MS) ? " at " : ", the last one at ")
-            + TimeWords.second(time);
+            + Times.second(time);
         Assessment deserted = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN,
                 "The quorum " + outage(analysis) + ": " + what + when + ".")
             .about(involved).at(time).needs(next).needs(afterKills(Histories.of(analysis), quorum.down()));
@@ -203,7 +203,7 @@ final class LeaderAtEnd {
             "The quorum has no leader: the controllers reach each other, but too slowly.")
             .joining(between).as(Assessment.Role.CAUSE).about(quorum.campaigning())
             .blaming(new Blame(CauseKind.SLOW_NETWORK, quorum.campaigning()))
-            .because("Since " + TimeWords.second(first) + " they have elected " + quorum.shortTerms().size() + " leaders, so "
+            .because("Since " + Times.second(first) + " they have elected " + quorum.shortTerms().size() + " leaders, so "
                 + "their addresses and credentials work. Each leader was lost again within seconds.")
             .because(IncidentWords.sentence(epochs(quorum)))
             .needs(Action.of(Action.Type.CHECK, quorum.campaigning(), "Look for delays in the network between the controllers, "
@@ -354,7 +354,7 @@ final class LeaderAtEnd {
         boolean together = alike.stream().allMatch(absence -> latest.from() - absence.from() < TOGETHER_MS);
         String who = nodes.name(alike.stream().map(Absence::node).toList()) + Names.verb(alike.size(), "was", "were");
         String how = latest.cause() == CauseKind.KILLED ? " killed" : " shut down";
-        String when = (latest.isMissedLate() ? " at or before " : " at ") + TimeWords.second(latest.from());
+        String when = (latest.isMissedLate() ? " at or before " : " at ") + Times.second(latest.from());
         return IncidentWords.sentence(who + how + (together ? "" : ", the last one") + when);
     }
 }

@@ -6,7 +6,7 @@ import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.replay.Branch;
@@ -36,8 +36,8 @@ final class Leftovers {
             + ", to learn about the present cluster.");
         return Assessment.of(Urgency.AT_RISK, Leftovers.class, BreakWords.sentence(event)).as(Assessment.Role.CAUSE_OF_ALL)
             .about(ids)
-            .because("That log ends at " + TimeWords.second(ended) + ", and the log in the other directories begins at "
-                + TimeWords.second(event.time(), ended) + ".")
+            .because("That log ends at " + Times.second(ended) + ", and the log in the other directories begins at "
+                + Times.second(event.time(), ended) + ".")
             .because("The two logs have no record in common. If the cluster was formatted again by mistake, only the old log has "
                 + "the original topics.")
             .needs(hold).needs(repeat);

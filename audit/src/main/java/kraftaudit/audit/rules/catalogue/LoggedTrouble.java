@@ -26,7 +26,7 @@ import kraftaudit.audit.facts.trouble.RecentErrors;
 import kraftaudit.audit.facts.trouble.Stories;
 import kraftaudit.audit.facts.trouble.Tale;
 import kraftaudit.audit.facts.trouble.Troubles;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Assessment.Role;
@@ -372,7 +372,7 @@ final class LoggedTrouble {
             .filter(change -> failed.utc().isPresent() && change.at().timestamp() <= failed.millis())
             .reduce((earlier, later) -> later).filter(change -> change.action() == kraftaudit.replay.state.Action.DELETED)
             .map(change -> "The credential of the user named " + change.entity().name() + " had been removed at "
-                + TimeWords.second(change.at().timestamp()) + " (metadata offset " + change.at().offset() + ").");
+                + Times.second(change.at().timestamp()) + " (metadata offset " + change.at().offset() + ").");
     }
 
     /** What the text log says, without any action. */

@@ -25,7 +25,7 @@ import kraftaudit.audit.facts.trouble.LogWords;
 import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Verdict;
@@ -206,12 +206,12 @@ final class RepeatedTrouble {
     }
 
     private static String once(Nodes nodes, Pattern pattern, Absence absence) {
-        String length = absence.frozenFor().isPresent() ? " for " + TimeWords.lasted(absence.frozenFor().getAsLong()) : "";
+        String length = absence.frozenFor().isPresent() ? " for " + Times.lasted(absence.frozenFor().getAsLong()) : "";
         boolean struckSeveral = pattern.nodes().size() > 1;
         boolean struckLeader = pattern.nodes().isEmpty();
         String who = nodes.name(struckSeveral ? pattern.nodes() : List.of(absence.node()));
         String what = absence.isHeldBack() ? AbsenceWords.HELD_BACK : verb(pattern);
-        String when = (absence.isMissedLate() ? " at or before " : " at ") + TimeWords.second(absence.from());
+        String when = (absence.isMissedLate() ? " at or before " : " at ") + Times.second(absence.from());
         return who + " " + what + length + (struckSeveral ? ", the first" : "") + when
             + (struckLeader ? " while leading the quorum." : ".");
     }
@@ -235,8 +235,8 @@ final class RepeatedTrouble {
         if (known.length < absences.size()) {
             return "";
         }
-        String shortest = TimeWords.lasted(known[0]);
-        String longest = TimeWords.lasted(known[known.length - 1]);
+        String shortest = Times.lasted(known[0]);
+        String longest = Times.lasted(known[known.length - 1]);
         if (!shortest.equals(longest)) {
             return ", for up to " + longest + " at a time";
         }
@@ -248,7 +248,7 @@ final class RepeatedTrouble {
         long first = absences.get(0).from();
         List<String> items = new ArrayList<>();
         for (Absence absence : absences.subList(0, Math.min(LISTED, absences.size()))) {
-            String time = items.isEmpty() ? TimeWords.second(first) : TimeWords.second(absence.from(), first);
+            String time = items.isEmpty() ? Times.second(first) : Times.second(absence.from(), first);
             items.add((ofOneNode ? "" : "to " + nodes.name(List.of(absence.node())) + " ")
                 + (ofOneNode && !items.isEmpty() ? "again " : "") + (absence.isMissedLate() ? "no later than " : "at ") + time);
         }

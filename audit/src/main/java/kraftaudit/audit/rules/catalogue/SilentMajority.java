@@ -10,7 +10,7 @@ import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
@@ -45,7 +45,7 @@ final class SilentMajority {
             .joining(sameAbsences(analysis, unexplained)).as(Assessment.Role.CAUSE).about(suspects)
             .blaming(new Blame(CauseKind.NOT_SHOWN, suspects)).at(analysis.last().timestamp())
             .because("An election needs " + Quorum.majorityOf(quorum.voters()) + " of the " + quorum.voters().size()
-                + " voters. The last metadata record is from " + TimeWords.second(analysis.last().timestamp()) + ".")
+                + " voters. The last metadata record is from " + Times.second(analysis.last().timestamp()) + ".")
             .needs(steps(analysis, asking, unexplained, down(quorum)));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(assessment));
     }

@@ -11,7 +11,7 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.trouble.LogTrouble;
 import kraftaudit.audit.facts.trouble.Troubles;
 import kraftaudit.audit.facts.words.IncidentWords;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
@@ -31,7 +31,7 @@ final class StuckBrokers {
         Nodes nodes = Nodes.of(analysis);
         for (Lag lag : Lag.of(analysis)) {
             List<Integer> ids = List.of(lag.node());
-            String found = "the metadata log of " + nodes.name(ids) + " ends at " + TimeWords.second(lag.since()) + ", "
+            String found = "the metadata log of " + nodes.name(ids) + " ends at " + Times.second(lag.since()) + ", "
                 + lag.amount() + " behind the others";
             Optional<LogEvent> complaint = Troubles.of(analysis).stream().filter(trouble -> isAbout(lag, trouble, analysis))
                 .map(trouble -> trouble.events().get(0)).findFirst();
@@ -39,7 +39,7 @@ final class StuckBrokers {
                 String line = complaint.get().line().toString();
                 verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(Assessment.of(Urgency.AT_RISK,
                         StuckBrokers.class, IncidentWords.sentence(nodes.name(ids) + " is online, but has not fetched the "
-                            + "metadata log since " + TimeWords.second(lag.since()))).about(ids).at(lag.since())
+                            + "metadata log since " + Times.second(lag.since()))).about(ids).at(lag.since())
                     .because("It is " + lag.amount() + " behind, so it does not know a new partition that it should lead. "
                         + "Another broker keeps failing to fetch from it (" + line + ").").shownBy(List.of(line))
                     .needs(listAllControllers(ids, analysis)).needs(Action.restart(ids))));

@@ -11,7 +11,7 @@ import kraftaudit.audit.facts.replicas.MessageLoss;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
@@ -97,7 +97,7 @@ final class UncleanElections {
     }
 
     private static String unclean(List<Episode> elections) {
-        return "an unclean leader election at " + TimeWords.second(elections.get(0).from().timestamp());
+        return "an unclean leader election at " + Times.second(elections.get(0).from().timestamp());
     }
 
     private String election(List<Episode> elections) {

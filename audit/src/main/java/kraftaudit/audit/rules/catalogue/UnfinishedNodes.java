@@ -15,7 +15,7 @@ import kraftaudit.audit.facts.trouble.Tale;
 import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
@@ -163,7 +163,7 @@ final class UnfinishedNodes {
             return stuck;
         }
         Assessment shown = stuck.saying(stuck.summary() + " The quorum has had " + Names.count(storm.get().amount(), "election")
-            + " since " + TimeWords.second(storm.get().began().time()) + ", and they are still going on.");
+            + " since " + Times.second(storm.get().began().time()) + ", and they are still going on.");
         boolean campaigns = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.events().stream())
             .anyMatch(event -> event.is("ELECTION") && analysis.last().timestamp() - event.last().millis() <= Absences.SLACK_MS);
         List<Integer> others = ClusterEnd.of(analysis).voters().stream()

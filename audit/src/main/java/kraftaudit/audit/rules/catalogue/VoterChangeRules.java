@@ -20,7 +20,7 @@ import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.voters.DifferenceWords;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.words.ProofNames;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
@@ -334,7 +334,7 @@ final class VoterChangeRules {
             return Optional.empty();
         }
         return Optional.of(Assessment.worthALook(Removal.class, id, id, "Controller " + id + " was removed, but has been a voter "
-                + "again since " + TimeWords.second(added.timestamp()) + ", and it has auto-join on.").at(added.timestamp())
+                + "again since " + Times.second(added.timestamp()) + ", and it has auto-join on.").at(added.timestamp())
             .because("With controller.quorum.auto.join.enable, a removed controller adds itself whenever it runs. The files do "
                 + "not show whether that was intended.")
             .needs(Action.of(Action.Type.CHECK, "If controller " + id + " should not vote, get the steps to remove it for good.")

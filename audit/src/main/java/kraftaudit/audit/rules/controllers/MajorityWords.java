@@ -13,8 +13,7 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.replay.members.Quorum;
@@ -25,7 +24,7 @@ public record MajorityWords(Analysis analysis) {
     /** At most three sentences: the majority that it needed, who missed it, and why they did. */
     public List<String> why(Shortfall lost) {
         Reconfiguration change = lost.change();
-        List<String> sentences = new ArrayList<>(List.of("The change" + When.text(" of ", change.timestamp().orElse(-1))
+        List<String> sentences = new ArrayList<>(List.of("The change" + Times.ifKnown(" of ", change.timestamp().orElse(-1))
             + " (metadata offset " + change.offset().orElseThrow() + ") " + majority(lost) + "."));
         if (lost.missedBy().isEmpty()) {
             sentences.add("The files do not show which voters missed it.");
@@ -90,7 +89,7 @@ public record MajorityWords(Analysis analysis) {
         boolean goesOn = Nodes.of(analysis).quorum().shortTerms().stream().anyMatch(term -> term.elected() <= missed.elected());
         if (!goesOn && !Set.of(Dropout.DOWN, Dropout.KILLED, Dropout.FROZEN).containsAll(dropouts.keySet())) {
             steps.add(Action.of(Action.Type.FOLLOW_UP, missed.bothSides(), "Check server.log, the GC log and the system logs "
-                + "around " + TimeWords.second(missed.lastHeard()) + ", for a pause or a network fault on either side.")
+                + "around " + Times.second(missed.lastHeard()) + ", for a pause or a network fault on either side.")
                 .about(new Purpose.LostMajority(missed.epoch())));
         }
         return steps;

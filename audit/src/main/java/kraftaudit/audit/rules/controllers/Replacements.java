@@ -5,7 +5,7 @@ import java.util.Optional;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.voters.Reconfigurations;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.nodes.Absence;
 
 /** Says how the absence of a controller ended if that controller never came back. */
@@ -24,8 +24,8 @@ public final class Replacements {
         Optional<Reconfiguration> added = Reconfigurations.of(analysis).all().stream()
             .filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED && change.kind() == Reconfiguration.Kind.ADD)
             .filter(change -> change.timestamp().orElse(-1) > fault.from()).findFirst();
-        return "Controller " + fault.node() + " was removed from the voters at " + TimeWords.second(removed, fault.from())
+        return "Controller " + fault.node() + " was removed from the voters at " + Times.second(removed, fault.from())
             + added.map(change -> ", and controller " + change.voterId().orElseThrow() + " was added at "
-                + TimeWords.second(change.timestamp().orElseThrow(), fault.from())).orElse("") + ".";
+                + Times.second(change.timestamp().orElseThrow(), fault.from())).orElse("") + ".";
     }
 }

@@ -13,7 +13,7 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Quote;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.rules.start.Problem.Effect;
@@ -114,7 +114,7 @@ final class AddressChecks {
         String effect = ids.containsAll(running) && alone > 0 ? "replication is dead: " : "not every broker can be reached: ";
         return Optional.of(Problem.ofCluster("N09", Effect.BROKEN, effect + Names.nodes("broker", ids)
             + " registered " + address + " (" + (since.checkpoint() ? "before" : "since") + " offset " + since.offset() + ", "
-            + TimeWords.second(since.timestamp()) + ")"
+            + Times.second(since.timestamp()) + ")"
             + (alone == 0 ? "" : ", and only the leader is in sync in " + Names.count(alone, "partition")),
             FIX)
             .at(Where.copy(analysis.cluster().main().orElseThrow().copies().get(0)).atOffset(since.offset())));

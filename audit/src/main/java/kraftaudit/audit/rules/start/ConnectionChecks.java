@@ -16,7 +16,7 @@ import kraftaudit.audit.facts.settings.Releases;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Quote;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.KafkaCommand;
@@ -261,7 +261,7 @@ final class ConnectionChecks {
             .filter(change -> !change.at().checkpoint() && mechanisms.stream().anyMatch(change::has))
             .reduce((earlier, later) -> later);
         Optional<String> removed = removal.map(change -> "the credential of the user named " + change.entity().name()
-            + " was removed at " + TimeWords.second(change.at().timestamp()) + " (metadata offset " + change.at().offset() + ")");
+            + " was removed at " + Times.second(change.at().timestamp()) + " (metadata offset " + change.at().offset() + ")");
         String create = "Create " + whom + ", through a listener that needs no SCRAM login. If there is none, add one "
             + "temporarily." + (removal.isEmpty() ? " A new cluster gets its first user from the format option --add-scram."
                 : "");

@@ -17,7 +17,7 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Assessment;
@@ -206,7 +206,7 @@ final class CrashChecks {
             boolean sure = crashed.stream().allMatch(id -> nodes.liveness(id).isKnownDown());
             String stopped = sure ? " stopped" : " may have stopped";
             causes.add(IncidentWords.sentence(nodes.name(crashed) + stopped + " at "
-                + TimeWords.second(analysis.last().timestamp()) + " without a clean shutdown")
+                + Times.second(analysis.last().timestamp()) + " without a clean shutdown")
                 + " If the power failed, any replica may have lost its newest messages, because Kafka does not flush every "
                 + "write to disk.");
         }

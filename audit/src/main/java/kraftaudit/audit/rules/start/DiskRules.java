@@ -16,7 +16,7 @@ import kraftaudit.audit.facts.disk.Disks;
 import kraftaudit.audit.facts.settings.Releases;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
@@ -82,9 +82,9 @@ final class DiskRules {
     private static Assessment future(Blocked blocked, Releases releases) {
         Obstacle obstacle = blocked.obstacle();
         long timestamp = obstacle.timestamp().orElseThrow();
-        boolean isDate = TimeWords.isTime(timestamp);
+        boolean isDate = Times.isTime(timestamp);
         String segment = "The segment of " + obstacle.partition() + " at offset " + obstacle.offset() + " has a message "
-            + (isDate ? "dated " + TimeWords.second(timestamp) : "with the timestamp " + timestamp
+            + (isDate ? "dated " + Times.second(timestamp) : "with the timestamp " + timestamp
                 + ", which is too large to be in milliseconds") + ".";
         if (!blocked.certain()) {
             return Assessment.of(Urgency.UNCERTAIN, Blocked.class, "").because(segment + " Add the broker's "
@@ -92,7 +92,7 @@ final class DiskRules {
         }
         return Assessment.of(Urgency.AT_RISK, new RootCause.OfRule(RETENTION), "")
             .because(segment + " Kafka deletes segments in order, so this one and all later ones stay "
-                + (isDate ? "until " + TimeWords.second(obstacle.until().orElseThrow()) : "for good") + ".")
+                + (isDate ? "until " + Times.second(obstacle.until().orElseThrow()) : "for good") + ".")
             .needs(Action.of(Action.Type.FOLLOW_UP, "Find the producer with the wrong clock. " + prevention(releases)
                 + " To free the space, see the options in the disk report.").tool("disk", ""));
     }

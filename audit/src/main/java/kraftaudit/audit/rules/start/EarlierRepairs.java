@@ -14,7 +14,7 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Assessment.Role;
@@ -94,7 +94,7 @@ final class EarlierRepairs {
 
     private Problem done(Event.ProducerIds mark) {
         String what = "someone ran a kraft-audit repair script on the metadata log, some time after "
-            + TimeWords.second(mark.at().timestamp());
+            + Times.second(mark.at().timestamp());
         Assessment assessment = Assessment.of(Urgency.OVER, RootCause.own(EarlierRepairs.class, mark),
             IncidentWords.sentence(what)).at(mark.at().timestamp())
             .because("The repair is in leader epoch " + mark.at().epoch() + ".")

@@ -14,7 +14,7 @@ import kraftaudit.audit.facts.replicas.Outlook;
 import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
@@ -162,10 +162,10 @@ final class LostMessages {
         PartitionFolder folder = loss.witness().folder().orElseThrow();
         String offsets = loss.outlook().name() + " offsets " + loss.from() + " to " + (loss.to() - 1);
         MessageCount count = MessageCount.of(folder, Math.max(0, Math.min(loss.from(), folder.log().end() - 1)), loss.to());
-        if (!TimeWords.isTime(count.lastTime()) || loss.witness().hasHole()) {
+        if (!Times.isTime(count.lastTime()) || loss.witness().hasHole()) {
             return offsets;
         }
-        return offsets + (loss.held() ? ", written from " + TimeWords.second(count.firstTime()) + " on"
-            : ", written after " + TimeWords.second(count.lastTime()));
+        return offsets + (loss.held() ? ", written from " + Times.second(count.firstTime()) + " on"
+            : ", written after " + Times.second(count.lastTime()));
     }
 }

@@ -16,7 +16,7 @@ import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.replicas.Why;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.rules.start.Problem.Effect;
@@ -75,7 +75,7 @@ final class MetadataChecks {
         Effect effect = coming ? Effect.ENDANGERS : Effect.AT_RISK;
         if (wipe.isShown()) {
             String how = WipedMetadata.wasRestored(analysis, node.id()) ? "the metadata log went back to an earlier state"
-                : "the controller was formatted again (its log begins at " + TimeWords.second(birth.get().timestamp()) + ")";
+                : "the controller was formatted again (its log begins at " + Times.second(birth.get().timestamp()) + ")";
             cause = how + ", so it does not know these topics";
             effect = coming ? Effect.ENDANGERS : Effect.LOST;
         }

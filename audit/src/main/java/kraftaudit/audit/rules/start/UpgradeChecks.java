@@ -19,7 +19,7 @@ import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.MigrationWords;
 import kraftaudit.audit.facts.words.RegistrationWords;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.AclWords;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
@@ -306,7 +306,7 @@ public final class UpgradeChecks {
         boolean needed = end.entities(Kind.PARTITION).anyMatch(partition -> partition.partitionState().replicas().has(id));
         if (outlived >= (needed ? LONG_GONE_MS : RESTART_MS) || othersRun && (asked || fenced.checkpoint() && !needed)) {
             blocks("broker " + id + " blocks the upgrade: it has been gone since " + (fenced.checkpoint() ? "before " : "")
-                + TimeWords.second(fenced.timestamp()) + ", and its registration allows no metadata.version above "
+                + Times.second(fenced.timestamp()) + ", and its registration allows no metadata.version above "
                 + MetadataVersions.shown(own), needed ? bringBack(id) : unregister(id));
         }
     }

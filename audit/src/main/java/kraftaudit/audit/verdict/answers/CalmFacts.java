@@ -18,7 +18,7 @@ import kraftaudit.audit.facts.nodes.Lag;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.nodefacts.NodeFacts;
@@ -54,8 +54,8 @@ final class CalmFacts {
         OptionalLong effective = change.before().equals(change.after()) ? OptionalLong.empty()
             : Reconfigurations.effectOf(change, analysis).map(TookEffect::until).orElse(OptionalLong.empty());
         String preposition = effective.isPresent() ? " by " : " at ";
-        String time = (effective.isPresent() ? effective : change.timestamp()).stream().filter(TimeWords::isTime)
-            .mapToObj(at -> preposition + TimeWords.second(at, analysis.last().timestamp())).findFirst().orElse("");
+        String time = (effective.isPresent() ? effective : change.timestamp()).stream().filter(Times::isTime)
+            .mapToObj(at -> preposition + Times.second(at, analysis.last().timestamp())).findFirst().orElse("");
         if (change.outcome() == Reconfiguration.Outcome.COMMITTED) {
             return change.summary() + time;
         }

@@ -17,7 +17,7 @@ import kraftaudit.audit.facts.history.ChangeSummary.UndoneChange;
 import kraftaudit.audit.facts.history.RepeatedStops;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 
 /** The words of the row "Changes". */
 final class ChangesAnswer {
@@ -106,7 +106,7 @@ final class ChangesAnswer {
         int others = all.size() - 1;
         String more = ", and " + Names.count(others, "other node") + Names.verb(others, "was", "were") + " stopped repeatedly";
         return "node " + most.node() + " was stopped " + most.times() + " times within "
-            + TimeWords.lasted(most.withinSeconds() * 1000L) + (others == 0 ? "" : more)
+            + Times.lasted(most.withinSeconds() * 1000L) + (others == 0 ? "" : more)
             + "; see `kraft-audit incidents --details`";
     }
 }

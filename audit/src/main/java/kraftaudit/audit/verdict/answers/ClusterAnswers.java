@@ -10,7 +10,7 @@ import kraftaudit.audit.facts.copies.Reformatted;
 import kraftaudit.audit.facts.history.ChangeSummary;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
@@ -118,7 +118,8 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
             boolean recorded = span.status().isPresent() && span.record().isPresent() && !span.isAsFormatted();
             if (recorded && span.voters().isPresent() && !span.voters().equals(before)) {
                 Cause record = span.record().get();
-                voters.add(new VotersSince(record.offset(), List.copyOf(span.voters().get().ids()), When.text(record.timestamp()),
+                voters.add(new VotersSince(record.offset(), List.copyOf(span.voters().get().ids()),
+                        Times.ifKnown(record.timestamp()),
                     span.status().get()));
                 before = span.voters();
             }

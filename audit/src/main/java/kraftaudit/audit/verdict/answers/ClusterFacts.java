@@ -14,7 +14,7 @@ import kraftaudit.audit.facts.nodes.UnreplicatedTail;
 import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.quorum.watermark.Leaders;
@@ -52,15 +52,15 @@ final class ClusterFacts {
         }
         Term last = terms.get(terms.size() - 1);
         boolean fromStart = analysis.coverage().from().filter(from -> from.offset() == 0).isPresent();
-        String reason = terms.size() == 1 && fromStart ? "the only leader so far, elected at " + TimeWords.second(last.elected())
-            : "elected at " + TimeWords.second(last.elected())
+        String reason = terms.size() == 1 && fromStart ? "the only leader so far, elected at " + Times.second(last.elected())
+            : "elected at " + Times.second(last.elected())
                 + (terms.size() == 1 ? "" : "; the log has " + Names.count(terms.size(), "election"));
         return Optional.of(new NodeAnswer("Last leader", nodes.name(List.of(last.leader())), reason));
     }
 
     private static Optional<NodeAnswer> history(Analysis analysis) {
-        return analysis.coverage().from().filter(from -> TimeWords.isTime(from.timestamp())).map(from -> {
-            String age = TimeWords.lasted(Math.max(0, analysis.last().timestamp() - from.timestamp()));
+        return analysis.coverage().from().filter(from -> Times.isTime(from.timestamp())).map(from -> {
+            String age = Times.lasted(Math.max(0, analysis.last().timestamp() - from.timestamp()));
             return new NodeAnswer("History", "The metadata log covers the " + (from.offset() == 0 ? "cluster's first " : "last ")
                 + age + ". Run `kraft-audit changes` to see what happened.", "");
         });

@@ -8,7 +8,7 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.voters.VoterChangeWords;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.lineage.Break;
@@ -48,7 +48,7 @@ public record LastChange(String answer, Optional<Transition> change, String reas
 
     private static String reason(Transition change, Reconfiguration listed) {
         String at = (change.appended().kind() == Cause.Kind.CHECKPOINT ? "at or before offset " : "at offset ")
-            + change.offset() + When.text(", ", change.appended().timestamp());
+            + change.offset() + Times.ifKnown(", ", change.appended().timestamp());
         return switch (listed.outcome()) {
             case COMMITTED -> "committed; written " + at;
             case LOST -> "LOST at offset " + change.offset() + "; still on " + English.and(change.holders())

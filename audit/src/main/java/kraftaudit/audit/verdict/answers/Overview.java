@@ -13,7 +13,7 @@ import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.facts.words.RoutineWords;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.start.MemberRows;
 import kraftaudit.audit.rules.start.NextStart;
 import kraftaudit.replay.CaptureHistory;
@@ -79,8 +79,8 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
 
     /** The times of the first and the last record. */
     public static Optional<String> period(Coverage coverage) {
-        return coverage.from().filter(from -> TimeWords.isTime(from.timestamp()))
-            .map(from -> TimeWords.period(from.timestamp(), coverage.until().orElseThrow().timestamp()));
+        return coverage.from().filter(from -> Times.isTime(from.timestamp()))
+            .map(from -> Times.period(from.timestamp(), coverage.until().orElseThrow().timestamp()));
     }
 
     private static Optional<String> copied(CaptureHistory cluster, List<Integer> ids, String role) {

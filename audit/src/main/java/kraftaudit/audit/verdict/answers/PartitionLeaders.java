@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.words.IncidentWords;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -51,7 +51,7 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
         for (Incident incident : analysis.incidents()) {
             for (Episode episode : incident.of(Episode.Type.OFFLINE)) {
                 if (incident.planned() && episode.lasts()) {
-                    shutdown = shutdown.isEmpty() ? " before the shutdown at " + TimeWords.second(episode.began().time())
+                    shutdown = shutdown.isEmpty() ? " before the shutdown at " + Times.second(episode.began().time())
                         : shutdown;
                 } else {
                     (incident.planned() ? routine : episode.lasts() ? lasting : ended).add(episode);

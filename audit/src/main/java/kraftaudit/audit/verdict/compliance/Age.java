@@ -7,7 +7,7 @@ import java.util.Optional;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.order.CopyDates;
 
@@ -20,12 +20,12 @@ public final class Age {
     public static Optional<String> objection(Analysis cluster, Duration maxAge, Instant now) {
         long newest = cluster.last().timestamp();
         if (now.minus(maxAge).isAfter(Instant.ofEpochMilli(newest))) {
-            return Optional.of(TimeWords.isTime(newest) ? "its newest record is from " + TimeWords.second(newest)
+            return Optional.of(Times.isTime(newest) ? "its newest record is from " + Times.second(newest)
                 : "it has no record");
         }
         // Such a record would pass for a new one until its day has come.
         if (now.plus(maxAge).isBefore(Instant.ofEpochMilli(newest))) {
-            return Optional.of("its newest record is dated " + TimeWords.second(newest) + ", so a clock is wrong");
+            return Optional.of("its newest record is dated " + Times.second(newest) + ", so a clock is wrong");
         }
         List<Integer> voters = voters(cluster);
         long recent = voters.stream().flatMap(id -> newestOf(id, cluster).stream())
@@ -37,7 +37,7 @@ public final class Age {
     /** A clause that names each current voter whose copies are all too old; empty if there is none. */
     public static Optional<String> oldVoters(Analysis cluster, Duration maxAge, Instant now) {
         List<String> clauses = voters(cluster).stream().flatMap(id -> newestOf(id, cluster).filter(now.minus(maxAge)::isAfter)
-            .map(time -> "the log of controller " + id + " ends at " + TimeWords.second(time.toEpochMilli())).stream()).toList();
+            .map(time -> "the log of controller " + id + " ends at " + Times.second(time.toEpochMilli())).stream()).toList();
         return clauses.isEmpty() ? Optional.empty() : Optional.of(English.and(clauses));
     }
 
@@ -52,7 +52,7 @@ public final class Age {
 
     static Judgement judge(Analysis cluster, Duration maxAge) {
         Instant now = Instant.now();
-        String passed = "The newest record is from " + TimeWords.second(cluster.last().timestamp())
+        String passed = "The newest record is from " + Times.second(cluster.last().timestamp())
             + oldVoters(cluster, maxAge, now).map(", but "::concat).orElse("") + ".";
         return objection(cluster, maxAge, now)
             .map(why -> Judgement.incomplete("The copied log does not meet --max-age: " + why + ".",

@@ -10,7 +10,7 @@ import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.words.SignWords;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.Extents;
 import kraftaudit.audit.verdict.table.HistoryCoverage;
@@ -81,7 +81,7 @@ final class ChangesCompleted implements PeriodControl {
         List<String> sentences = new ArrayList<>(List.of(QuorumWords.outcomes(period)));
         LostChanges.of(period).forEach(lost -> Reconfigurations.of(analysis).retryOf(lost)
             .filter(retry -> retry.outcome() == Outcome.COMMITTED).ifPresent(retry -> sentences.add("The lost change ("
-                + lost.summary() + ") was repeated successfully" + When.text(" at ", retry.timestamp().orElse(-1))
+                + lost.summary() + ") was repeated successfully" + Times.ifKnown(" at ", retry.timestamp().orElse(-1))
                 + (period.allChanges().contains(retry) ? "." : ", outside the period."))));
         UnfinishedChange.of(period).ifPresent(change -> sentences.add(change.sentence()));
         period.coverage().last().facts().flatMap(facts -> SignWords.sentence(facts.voters().verdict())).ifPresent(sentences::add);

@@ -7,8 +7,7 @@ import java.util.function.Predicate;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.CoverageSentences;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.HistoryCoverage;
@@ -110,11 +109,11 @@ final class MissingEvidence {
             case BEFORE_CLUSTER -> Judgement.incomplete(missing + " The files cannot tell a new cluster from one that was wiped.",
                 NextStep.of("If the cluster is older than this log, add the earlier copies."));
             case BEFORE_LOG -> Judgement.incomplete(missing, NextStep.of("Add copies of the controllers that were taken"
-                + (TimeWords.isTime(stretch.until()) ? " before " + When.text(stretch.until()) : " earlier") + "."));
+                + (Times.isTime(stretch.until()) ? " before " + Times.ifKnown(stretch.until()) : " earlier") + "."));
             case AFTER_LOG -> Judgement.incomplete(missing, NextStep.of("Copy the controllers after the end of the period."
                 + (Months.isNearEnd(stretch.from()) ? " For folders of the collector, add the following month." : "")));
             case GAP, DIVERGED -> Judgement.incomplete(missing, NextStep.of("Add a copy of a controller that was taken"
-                + (TimeWords.isTime(stretch.until()) ? " around " + When.text(stretch.until()) : " at that time") + "."));
+                + (Times.isTime(stretch.until()) ? " around " + Times.ifKnown(stretch.until()) : " at that time") + "."));
             case NO_LOG, IN_LOG -> Judgement.incomplete("The copies contain no metadata records.", COPY_ALL);
         };
         return judgement.during(Extent.of(stretch));
@@ -123,8 +122,8 @@ final class MissingEvidence {
     /** Such as {@code from 2026-11-09 02:00:00Z to 12:00:00Z}. */
     static String during(QuorumRow stretch, HistoryCoverage period) {
         long until = period.inclusive(stretch.until());
-        if (TimeWords.isTime(stretch.from()) && TimeWords.isTime(until)) {
-            return "from " + When.text(stretch.from()) + " to " + TimeWords.second(until, stretch.from());
+        if (Times.isTime(stretch.from()) && Times.isTime(until)) {
+            return "from " + Times.ifKnown(stretch.from()) + " to " + Times.second(until, stretch.from());
         }
         if (stretch.first().isPresent()) {
             return "at high watermarks " + Names.range(stretch.first().getAsLong(), stretch.last().orElseThrow());

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.compliance.Majorities.Majority;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.Extents;
@@ -71,7 +71,7 @@ final class OneHistory implements PeriodControl {
         if (open.isPresent() && majorities.votersWithout(majority.voters(), 0).isEmpty()) {
             return OpenChanges.undecided(open.get(), whole.cluster().analysis());
         }
-        return Judgement.incomplete("The log" + When.text(" after ", log.timeOf(majority.reach() - 1)) + " was copied from "
+        return Judgement.incomplete("The log" + Times.ifKnown(" after ", log.timeOf(majority.reach() - 1)) + " was copied from "
             + tooFew, NextStep.of("Add a current copy of " + Names.controllers(toCopy(missing, end)) + "."));
     }
 

@@ -18,7 +18,7 @@ import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
@@ -142,7 +142,7 @@ final class OpenChanges {
     }
 
     static String describe(Reconfiguration change) {
-        return change.summary() + When.text(" at ", change.timestamp().orElse(-1));
+        return change.summary() + Times.ifKnown(" at ", change.timestamp().orElse(-1));
     }
 
     /** Whether a finding only says that the static lists of today differ from each other, or from the last election. */

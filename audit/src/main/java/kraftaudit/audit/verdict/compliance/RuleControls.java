@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Control;
@@ -120,13 +120,13 @@ final class RuleControls {
             return "The disk" + copy + " was formatted with other initial voters or directory ids than the rest of the quorum.";
         }
         if (RuleId.V22.is(finding.ruleId())) {
-            return "The voters were set by editing the log" + When.text(" at ", finding.where().timestamp().orElse(-1))
+            return "The voters were set by editing the log" + Times.ifKnown(" at ", finding.where().timestamp().orElse(-1))
                 + ", as in a forced recovery.";
         }
         if (subject == Subject.CLUSTER_ID && fails(finding)) {
             return ClusterIdWords.sentence(RuleId.of(finding.ruleId()));
         }
-        String written = When.text(" from ", finding.where().timestamp().orElse(-1));
+        String written = Times.ifKnown(" from ", finding.where().timestamp().orElse(-1));
         String what = switch (subject) {
             case FILES -> "The metadata files" + copy + " fail";
             case CHECKPOINTS -> "The checkpoints" + copy + " fail";

@@ -20,7 +20,7 @@ import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.Control;
 import kraftaudit.audit.rules.catalogue.UndoneChanges;
@@ -91,7 +91,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, Map<C
     }
 
     private static Optional<Instant> time(long timestamp) {
-        return TimeWords.isTime(timestamp) ? Optional.of(Instant.ofEpochMilli(timestamp)) : Optional.empty();
+        return Times.isTime(timestamp) ? Optional.of(Instant.ofEpochMilli(timestamp)) : Optional.empty();
     }
 
     private Judgement fold(Control control) {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.PeriodEdge;
@@ -88,7 +88,7 @@ final class VotersKnown implements PeriodControl {
         }
         if (!stretch.facts().get().nodesAreKnown()) {
             String when = answer.span().record().filter(record -> record.kind() == Cause.Kind.RECORD)
-                .map(record -> "have been committed since they were written" + When.text(" at ", record.timestamp()))
+                .map(record -> "have been committed since they were written" + Times.ifKnown(" at ", record.timestamp()))
                 .orElseGet(() -> "were committed " + MissingEvidence.during(stretch, period));
             return Judgement.incomplete("Nothing proves that the voters " + QuorumWords.voters(answer.span()) + " " + when + ".",
                 MissingEvidence.proof(whole.cluster().analysis(), stopped -> isDecidedIn(stopped, answer.span())));

@@ -10,8 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
@@ -84,11 +83,11 @@ record WitnessWords(TextLogs logs) {
     }
 
     private static String time(Handover handover) {
-        return TimeWords.isTime(handover.began()) ? When.text(handover.began()) : "offset " + Names.number(handover.offset());
+        return Times.isTime(handover.began()) ? Times.ifKnown(handover.began()) : "offset " + Names.number(handover.offset());
     }
 
     private static String during(Handover handover) {
-        return handover.pause().hasEnd() ? "from " + TimeWords.period(handover.pause().first(), handover.pause().last())
+        return handover.pause().hasEnd() ? "from " + Times.period(handover.pause().first(), handover.pause().last())
             : "before offset " + Names.number(handover.offset());
     }
 
@@ -132,7 +131,7 @@ record WitnessWords(TextLogs logs) {
 
     /** Kafka names a rotated file after the hour on the node's own clock. */
     private String file(BlindSpot spot, Handover handover) {
-        if (!TimeWords.isTime(handover.lastRecord())) {
+        if (!Times.isTime(handover.lastRecord())) {
             return "the server.log of controller " + spot.node();
         }
         List<ZoneOffset> zones = logs.ofNode(spot.node()).stream().flatMap(log -> log.offsets().stream()).distinct().toList();

@@ -7,7 +7,7 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.nodes.NodeEnd;
 
@@ -40,6 +40,6 @@ record Grounds(Analysis analysis, List<Integer> nodes) {
     LongStream downSince() {
         return ClusterEnd.of(analysis).nodes().stream().filter(node -> nodes.contains(node.id())
             && node.state() != NodeEnd.State.UP)
-            .mapToLong(NodeEnd::since).filter(TimeWords::isTime);
+            .mapToLong(NodeEnd::since).filter(Times::isTime);
     }
 }

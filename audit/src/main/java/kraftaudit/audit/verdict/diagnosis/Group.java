@@ -17,7 +17,7 @@ import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
@@ -263,7 +263,7 @@ final class Group {
     /** An outage begins with its first node, but a quorum is lost with its last. */
     private OptionalLong time() {
         LongStream ofFinding = findings().stream().limit(1).flatMapToLong(first -> first.where().timestamp().stream());
-        OptionalLong stated = LongStream.concat(lead().time().stream(), ofFinding.filter(TimeWords::isTime)).findFirst();
+        OptionalLong stated = LongStream.concat(lead().time().stream(), ofFinding.filter(Times::isTime)).findFirst();
         if (stated.isPresent() || lead().urgency() != Urgency.DOWN) {
             return stated;
         }

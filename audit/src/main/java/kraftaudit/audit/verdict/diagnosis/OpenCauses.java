@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.replay.health.Incident;
@@ -33,7 +33,7 @@ final class OpenCauses {
         Set<String> times = new LinkedHashSet<>();
         for (Group group : named) {
             List<Integer> own = suspects(group, nodes);
-            times.add(TimeWords.second(group.incident().orElseThrow().began())
+            times.add(Times.second(group.incident().orElseThrow().began())
                 + (own.equals(all) || own.isEmpty() ? "" : " (" + nodes.brief(own) + ")"));
         }
         return Optional.of(Action.of(Action.Type.FOLLOW_UP, all, "Check server.log and the system logs around "

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.trouble.UnreadLog;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
 
@@ -103,8 +102,8 @@ public final class CoverageSentences {
         }
         boolean hasVoters = rows.stream().flatMap(row -> row.facts().stream()).allMatch(QuorumRow.Facts::namesVoters);
         long duration = HistoryCoverage.duration(rows);
-        return Optional.of("The period leaves out the first " + (duration > 0 ? TimeWords.lasted(duration) : "records")
-            + " of the copied log" + When.text(", which begins at ", rows.get(0).from()) + ". The files do not show the "
+        return Optional.of("The period leaves out the first " + (duration > 0 ? Times.lasted(duration) : "records")
+            + " of the copied log" + Times.ifKnown(", which begins at ", rows.get(0).from()) + ". The files do not show the "
             + (hasVoters ? "metadata.version" : "voters") + " of that time, so a change is possible there.");
     }
 
@@ -115,11 +114,11 @@ public final class CoverageSentences {
         }
         long judged = coverage.until() - coverage.from();
         long first = coverage.leftOut().get(0).from();
-        if (!TimeWords.isTime(first) || !TimeWords.isTime(coverage.from()) || judged < 0 || first >= coverage.from()) {
+        if (!Times.isTime(first) || !Times.isTime(coverage.from()) || judged < 0 || first >= coverage.from()) {
             return Optional.of("a part of the time that the copies hold");
         }
         long held = coverage.until() - first;
-        return Optional.of("the last " + TimeWords.lasted(judged) + " of the " + TimeWords.lasted(held)
+        return Optional.of("the last " + Times.lasted(judged) + " of the " + Times.lasted(held)
             + " that the copies hold (" + 100 * judged / held + "%)");
     }
 
@@ -151,13 +150,13 @@ public final class CoverageSentences {
     }
 
     public static String times(long from, long until) {
-        if (TimeWords.isTime(from) && TimeWords.isTime(until)) {
-            return When.text(from) + " to " + When.text(until);
+        if (Times.isTime(from) && Times.isTime(until)) {
+            return Times.ifKnown(from) + " to " + Times.ifKnown(until);
         }
-        if (TimeWords.isTime(from)) {
-            return "the time after " + When.text(from);
+        if (Times.isTime(from)) {
+            return "the time after " + Times.ifKnown(from);
         }
-        return TimeWords.isTime(until) ? "the time before " + When.text(until) : "an unknown period";
+        return Times.isTime(until) ? "the time before " + Times.ifKnown(until) : "an unknown period";
     }
 
     private static Optional<String> textLogs(QuorumTable table, List<BlindSpot> spots) {
@@ -189,7 +188,7 @@ public final class CoverageSentences {
             case NO_LOG -> hasPast ? " does not cover the whole history." : " is missing.";
             case BEGINS_LATER, ENDS_EARLIER -> " does not cover " + (alike.size() > 1 ? "all of " : "") + times + ".";
             case GAP -> " has " + Names.count(alike.size(), "gap") + " from " + times + ".";
-            case MISSING_LINES -> " lacks the lines around the election at " + When.text(all.first()) + ".";
+            case MISSING_LINES -> " lacks the lines around the election at " + Times.ifKnown(all.first()) + ".";
             case UNREADABLE_LINE -> " has " + Names.count(alike.size(), "line")
                 + " about the voters that could not be read, from " + times + ".";
             case NO_TIME_ZONE -> " covers an unknown period; give its time zone with --log-zone.";

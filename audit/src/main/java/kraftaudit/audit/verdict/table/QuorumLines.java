@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.verdict.table.QuorumRow.Facts;
 import kraftaudit.replay.Branch;
@@ -161,7 +161,7 @@ public final class QuorumLines {
             return "";
         }
         return (hadStalled ? " (after stalling since " : " (written at ")
-            + TimeWords.second(written, settled) + ")";
+            + Times.second(written, settled) + ")";
     }
 
     private QuorumLine line(Reconfiguration change) {

@@ -10,8 +10,7 @@ import java.util.function.Predicate;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
-import kraftaudit.audit.print.TimeWords;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.AclWords;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.replay.access.AccessSpan;
@@ -79,8 +78,8 @@ public final class AccessText {
     private Line line(AccessSpan span) {
         long from = span.from().time();
         long until = span.until().map(AccessSpan.Point::time).orElse(-1L);
-        String when = from < 0 ? When.text(", until ", until) : until < 0 ? When.text(", since ", from)
-            : ", " + TimeWords.period(from, until) + " (" + TimeWords.lasted(Math.max(0, until - from)) + ")";
+        String when = from < 0 ? Times.ifKnown(", until ", until) : until < 0 ? Times.ifKnown(", since ", from)
+            : ", " + Times.period(from, until) + " (" + Times.lasted(Math.max(0, until - from)) + ")";
         String who = span.request().principal();
         return new Line(span.ruling().decision(), (who.equals(Acl.EVERYBODY) ? "everybody else (User:*)" : who)
             + AclWords.from(span.request().host()), when + (isCommitted.test(span) ? "" : " (perhaps not committed yet)"),

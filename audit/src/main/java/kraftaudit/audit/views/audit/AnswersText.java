@@ -13,7 +13,7 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.verdict.answers.Answer;
@@ -130,7 +130,7 @@ public final class AnswersText {
         }
         for (int i = 0; i < incidents.size(); i++) {
             Incident incident = incidents.get(i);
-            page.line(2, 5, (i + 1) + "  " + TimeWords.second(incident.began()) + "  "
+            page.line(2, 5, (i + 1) + "  " + Times.second(incident.began()) + "  "
                 + IncidentWords.duration(incident) + "  " + IncidentWords.summary(incident));
             IncidentWords.before(incident, i == 0 ? 1 : 0).forEach(change -> page.line(5, 7, change));
         }

@@ -16,7 +16,6 @@ import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Times;
-import kraftaudit.audit.print.When;
 import kraftaudit.audit.rules.Strain;
 import kraftaudit.audit.verdict.answers.StoppedAnswer;
 import kraftaudit.audit.verdict.table.QuorumWords;
@@ -62,7 +61,8 @@ public final class VoterChangesText {
 
     private static void withoutRecord(Page page, Reconfiguration change, Analysis analysis) {
         String undone = Reconfigurations.undoing(change, analysis).map(event -> ", before " + BreakWords.name(event)).orElse("");
-        page.line(4, 6, change.summary() + When.text(" at ", change.timestamp().orElse(-1)) + " (" + QuorumWords.outcome(change)
+        page.line(4, 6, change.summary() + Times.ifKnown(" at ", change.timestamp().orElse(-1)) + " ("
+                + QuorumWords.outcome(change)
             + undone + ")");
         page.line(6, 8, "Evidence: " + change.evidence() + ".");
     }

@@ -18,7 +18,7 @@ import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.PartitionSentences;
 import kraftaudit.audit.facts.words.PartitionSentences.Event;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Action;
@@ -110,7 +110,7 @@ public final class FoldedChanges implements Consumer<ChangeGroup> {
         if (belongs && !told) {
             endRun();
             told = true;
-            text.folded(group.first(), "until " + TimeWords.second(restart.until().timestamp(), first.at().timestamp()) + ": "
+            text.folded(group.first(), "until " + Times.second(restart.until().timestamp(), first.at().timestamp()) + ": "
                 + IncidentWords.summary(restart));
         }
         return belongs;
@@ -123,7 +123,7 @@ public final class FoldedChanges implements Consumer<ChangeGroup> {
             Map<Event, Integer> counts = new EnumMap<>(Event.class);
             partitions.forEach((event, some) -> counts.put(event, some.size()));
             LoggedChange first = run.get(0).first();
-            text.folded(first, "until " + TimeWords.second(runEnd, first.change().at().timestamp()) + ": "
+            text.folded(first, "until " + Times.second(runEnd, first.change().at().timestamp()) + ": "
                 + PartitionSentences.summary(counts));
             any = true;
         }

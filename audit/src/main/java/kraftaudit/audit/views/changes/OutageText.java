@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
-import kraftaudit.audit.print.TimeWords;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.changes.Outage.Problem;
 import kraftaudit.replay.state.Origin;
@@ -136,7 +135,7 @@ public final class OutageText implements Consumer<Outage> {
         boolean one = spell.partitions() == 1;
         long from = spell.from().timestamp();
         long to = spell.to().orElseThrow().timestamp();
-        String begun = lasting.map(told -> TimeWords.second(from, told.from().timestamp())).orElseGet(() -> time(from));
+        String begun = lasting.map(told -> Times.second(from, told.from().timestamp())).orElseGet(() -> time(from));
         String longest = Times.lasted(spell.longest());
         if (to == from) {
             // Only a checkpoint shows it, and the records around that are missing.
@@ -146,7 +145,7 @@ public final class OutageText implements Consumer<Outage> {
         }
         return (lasting.isPresent() ? "earlier, " : "") + English.count(spell.partitions(), "partition") + " had no leader "
             + (to - from == spell.longest() ? "for " + (one ? "" : "up to ") + longest + " from " + begun + (one ? "" : " on")
-            : "between " + begun + " and " + TimeWords.second(to, from) + ", each for up to " + longest)
+            : "between " + begun + " and " + Times.second(to, from) + ", each for up to " + longest)
             + more;
     }
 }

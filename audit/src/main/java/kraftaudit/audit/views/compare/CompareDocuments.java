@@ -2,7 +2,6 @@ package kraftaudit.audit.views.compare;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -13,10 +12,10 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.audit.Documents;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.stored.Jackson;
 
 /** The shapes of {@code compare} in JSON. */
 public final class CompareDocuments {
-    private static final ObjectMapper PAYLOADS = new ObjectMapper();
 
     private CompareDocuments() {
     }
@@ -180,7 +179,7 @@ public final class CompareDocuments {
 
     private static JsonNode json(String payload) {
         try {
-            return PAYLOADS.readTree(payload);
+            return Jackson.MAPPER.readTree(payload);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }

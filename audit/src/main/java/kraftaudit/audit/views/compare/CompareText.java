@@ -2,7 +2,6 @@ package kraftaudit.audit.views.compare;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -22,6 +21,7 @@ import kraftaudit.audit.views.audit.ProofText;
 import kraftaudit.audit.views.audit.VoterChangesText;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.RecordAt;
+import kraftaudit.reader.stored.Jackson;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.changes.Transition;
@@ -230,7 +230,7 @@ public final class CompareText {
             return asDumped;
         }
         try {
-            JsonNode election = new ObjectMapper().readTree(record.payload());
+            JsonNode election = Jackson.MAPPER.readTree(record.payload());
             return !election.has("leaderId") ? asDumped : "controller " + election.get("leaderId") + " was elected. It lists "
                 + "the voters " + voterIds(election.path("voters")) + ", and got the votes of "
                 + voterIds(election.path("grantingVoters")) + ".";

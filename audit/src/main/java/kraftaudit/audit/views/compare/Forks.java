@@ -16,7 +16,7 @@ import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -155,7 +155,7 @@ record Forks(List<BranchContent> branches, List<TopicClash> clashes) {
             }
             List<BranchContent.Notable> list = key == VOTERS || key == KRAFT_VERSION ? first : further;
             if (list.size() < BranchContent.KEPT) {
-                JsonBytes payload = new JsonBytes();
+                JsonText payload = new JsonText();
                 record.decode(decoder, payload);
                 list.add(new BranchContent.Notable(name, record.at(), type, payload.toString()));
             } else {

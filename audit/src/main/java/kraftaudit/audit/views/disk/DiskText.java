@@ -12,7 +12,7 @@ import kraftaudit.audit.DiskUsage.Row;
 import kraftaudit.audit.DiskUsage.Why;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.tools.KafkaTools;
 
 /** The text of {@code disk}: one block for each log directory. */
@@ -87,7 +87,7 @@ public final class DiskText {
         List<Row> rows = usage.rows().stream().filter(row -> row.kind() != Kind.INDEXES).toList();
         long atLeast = rows.stream().mapToLong(Row::deletableAtLeast).sum();
         long atMost = rows.stream().mapToLong(Row::deletableAtMost).sum();
-        String when = usage.start().isPresent() ? "at " + TimeWords.second(usage.start().getAsLong()) + ", " : "";
+        String when = usage.start().isPresent() ? "at " + Times.second(usage.start().getAsLong()) + ", " : "";
         return when + "deletes " + (atMost == 0 ? "nothing" : range(atLeast, atMost));
     }
 
@@ -143,7 +143,7 @@ public final class DiskText {
 
     private static String why(Row row) {
         String retention = row.retentionMs().orElse(-1) < 0 ? "its size limit"
-            : "its retention of " + TimeWords.lasted(row.retentionMs().getAsLong())
+            : "its retention of " + Times.lasted(row.retentionMs().getAsLong())
                 + (row.limitBytes().isPresent() ? " and its size limit" : "");
         String compactable = Names.bytes(row.compactableBytes());
         return switch (row.why()) {
@@ -174,8 +174,8 @@ public final class DiskText {
     private static String waiting(Row row) {
         List<Obstacle> obstacles = row.obstacles().stream().filter(obstacle -> obstacle.why() == row.why()).toList();
         Obstacle largest = obstacles.stream().max(Comparator.comparingLong(Obstacle::bytes)).orElseThrow();
-        Optional<String> until = largest.until().stream().filter(TimeWords::isTime)
-            .mapToObj(time -> " until " + TimeWords.second(time)).findFirst();
+        Optional<String> until = largest.until().stream().filter(Times::isTime)
+            .mapToObj(time -> " until " + Times.second(time)).findFirst();
         return largest.partition() + " keeps " + Names.bytes(largest.bytes()) + " from offset " + largest.offset() + " on"
             + until.orElse("") + (obstacles.size() == 1 ? "" : ", like " + Names.count(obstacles.size() - 1, "more partition"));
     }

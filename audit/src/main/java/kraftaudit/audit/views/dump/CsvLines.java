@@ -2,16 +2,16 @@ package kraftaudit.audit.views.dump;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.audit.print.Escape;
+import kraftaudit.audit.print.Cells;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.RecordPayload;
 import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.record.Decoder;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
+import kraftaudit.reader.record.TextBytes;
 import kraftaudit.replay.Status;
 
 /**
@@ -19,161 +19,109 @@ import kraftaudit.replay.Status;
  * and NOTE and BYTES rows follow the row they belong to. Whatever has no column of its own is in the payload, as JSON.
  */
 final class CsvLines extends Lines {
-    private static final byte[] TRUE = ascii("true,");
-    private static final byte[] FALSE = ascii("false,");
-    private static final byte[] END = ascii("\r\n");
-
-    private final JsonLines json;
+    /** The payload of the current row, before its quotes are doubled. */
+    private final JsonText json = new JsonText();
     private byte[] file = new byte[0];
 
     CsvLines(DumpOptions options) {
         super(options);
-        this.json = new JsonLines(options);
     }
 
     @Override
-    void begin(JsonBytes out) {
-        out.raw(ascii(String.join(",", Dump.COLUMNS) + "\r\n"));
+    void begin(JsonText out) {
+        out.raw().append(String.join(",", Dump.COLUMNS)).ascii("\r\n");
     }
 
     @Override
     void enter(CapturedFile entered) {
-        String name = entered.name();
-        boolean formula = !options.csvRaw() && !name.isEmpty() && "=+-@\t\r".indexOf(name.charAt(0)) >= 0;
-        String cell = formula ? "'" + Escape.text(name) : Escape.text(name);
-        boolean quoted = cell.chars().anyMatch(c -> c == '"' || c == ',' || c < 0x20) || cell.startsWith(" ")
-            || !options.csvRaw() && cell.contains(";");
-        file = ((quoted ? '"' + cell.replace("\"", "\"\"") + '"' : cell) + ",").getBytes(StandardCharsets.UTF_8);
+        file = (Cells.first(entered.name(), options.csvRaw()) + ",").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The cells up to and including the type, for a row that is not a record. */
-    private void row(JsonBytes out, OptionalLong position, long length, OptionalLong baseOffset, OptionalInt epoch, String type) {
-        out.raw(file);
-        number(out, position);
-        out.digits(length).raw(',');
-        number(out, baseOffset);
-        out.raw(',');
-        number(out, epoch.isPresent() ? OptionalLong.of(epoch.getAsInt()) : OptionalLong.empty());
-        out.raw(",,").raw(type).raw(",,,");
+    /** The cells before the payload, for a row that is not a record. Unknown cells are empty texts. */
+    private TextBytes row(JsonText out, Object position, long length, Object baseOffset, Object epoch, String type) {
+        return out.raw().append(file).append(position + "," + length + "," + baseOffset + ",," + epoch + ",,," + type + ",,,");
     }
 
-    private static void number(JsonBytes out, OptionalLong value) {
-        if (value.isPresent()) {
-            out.digits(value.getAsLong());
-        }
-        out.raw(',');
+    private JsonText object() {
+        json.startObject();
+        return json;
     }
 
-    private static void end(JsonBytes out, int payloadAt) {
-        out.csvCell(payloadAt).raw(END);
+    /** Ends a row with the payload. */
+    private void end(TextBytes row, String rest) {
+        row.cell(json.raw().append(rest)).ascii("\r\n");
+        json.raw().setLength(0);
     }
 
     @Override
-    void file(JsonBytes out, CapturedFile of, String remark) {
-        row(out, OptionalLong.empty(), of.length(), OptionalLong.empty(), OptionalInt.empty(), "FILE");
-        int payloadAt = out.length();
-        out.startObject();
-        JsonLines.text(out, "fileKind", of.kind().name());
-        JsonLines.text(out, "remark", remark);
-        out.endObject();
-        end(out, payloadAt);
+    void file(JsonText out, CapturedFile of, String remark) {
+        object().field("fileKind", of.kind()).field("remark", remark);
+        end(row(out, "", of.length(), "", "", "FILE"), "}");
     }
 
     @Override
-    void smallFile(JsonBytes out, CapturedFile of, SmallFiles.Content content) {
-        row(out, OptionalLong.of(0), of.length(), OptionalLong.empty(), OptionalInt.empty(), "FILE");
-        int payloadAt = out.length();
-        out.startObject();
-        JsonLines.text(out, "fileKind", of.kind().name());
-        JsonLines.content(out, content);
-        out.endObject();
-        end(out, payloadAt);
+    void smallFile(JsonText out, CapturedFile of, SmallFiles.Content content) {
+        content.addTo(object().field("fileKind", of.kind()));
+        end(row(out, 0, of.length(), "", "", "FILE"), "}");
     }
 
     @Override
-    void batch(JsonBytes out, Batches batch, BatchPlace place) {
-        out.raw(file).digits(batch.batchPosition()).raw(',').digits(batch.batchLength()).raw(',');
-        out.digits(batch.baseOffset()).raw(',').raw(',').digits(batch.epoch()).raw(',').raw(times.of(batch.baseTimestamp()))
-            .raw(',');
-        out.raw(batch.isControl() ? TRUE : FALSE).raw("BATCH,,,");
-        int payloadAt = out.length();
-        out.startObject();
-        JsonLines.number(out, "endOffset", batch.endOffset());
-        JsonLines.number(out, "timestampMs", batch.baseTimestamp());
-        JsonLines.batchDetails(out, batch, place);
-        out.endObject();
-        end(out, payloadAt);
+    void batch(JsonText out, Batches batch, BatchPlace place) {
+        JsonLines.batchDetails(object().field("endOffset", batch.endOffset()).field("timestampMs", batch.baseTimestamp()), batch,
+                place);
+        end(out.raw().append(file).append(batch.batchPosition()).append(',').append(batch.batchLength()).append(',')
+            .append(batch.baseOffset()).ascii(",,").append(batch.epoch()).append(',').append(time(batch.baseTimestamp()))
+            .append(',').ascii(Boolean.toString(batch.isControl())).ascii(",BATCH,,,"), "}");
         if (options.hex()) {
-            bytes(out, batch::hex, batch.batchPosition(), HEADER_LENGTH);
+            bytes(out, batch, batch.batchPosition(), HEADER_LENGTH);
         }
     }
 
     @Override
-    void record(JsonBytes out, RecordPayload payload, Optional<Status> status) {
+    void record(JsonText out, RecordPayload payload, Optional<Status> status) {
         Batches record = payload.record();
-        out.raw(file).digits(record.recordPosition()).raw(',').digits(record.length()).raw(',').digits(record.baseOffset())
-            .raw(',');
-        out.digits(record.offset()).raw(',').digits(record.epoch()).raw(',').raw(times.of(record.timestamp())).raw(',');
-        out.raw(record.isControl() ? TRUE : FALSE).raw(typeName(payload)).raw(',');
+        TextBytes row = out.raw().append(file).append(record.recordPosition()).append(',').append(record.length()).append(',')
+            .append(record.baseOffset()).append(',').append(record.offset()).append(',').append(record.epoch()).append(',')
+            .append(time(record.timestamp())).append(',').ascii(Boolean.toString(record.isControl())).append(',')
+                    .append(typeBytes(payload))
+                    .append(',');
         if (record.version() != -1) {
-            out.digits(record.version());
+            row.append(record.version());
         }
-        out.raw(',');
-        if (status.isPresent()) {
-            out.raw(status.get().name());
-        }
-        out.raw(',');
-        int payloadAt = out.length();
-        Decoder.Outcome outcome = payload.decode(out);
+        row.append(',').ascii(status.isPresent() ? status.get().name() : "").append(',');
+        Decoder.Outcome outcome = payload.decode(json);
         if (outcome != Decoder.Outcome.DECODED) {
-            out.startObject();
-            out.name("_undecoded");
-            json.undecoded(out, payload, outcome);
-            out.endObject();
+            JsonLines.undecoded(object(), "_undecoded", payload, outcome, bytesShown(record));
+            json.endObject();
         }
-        end(out, payloadAt);
+        end(row, "");
         boolean masked = options.hex() && payload.holdsSecrets();
         for (String note : notes(payload)) {
-            row(out, OptionalLong.of(record.recordPosition()), record.length(), OptionalLong.of(record.baseOffset()),
-                OptionalInt.of(record.epoch()), "NOTE");
-            int noteAt = out.length();
-            out.quoted(note);
-            end(out, noteAt);
+            end(row(out, record.recordPosition(), record.length(), record.baseOffset(), record.epoch(), "NOTE"),
+                    JsonText.quoted(note));
         }
-        if (masked) {
-            bytesMasked(out, record.recordPosition(), record.length());
-        } else if (options.hex()) {
-            bytes(out, record::hex, record.recordPosition(), Math.min(record.length(), MOST_BYTES_SHOWN));
-        }
+        bytesOf(out, payload, masked);
     }
 
     @Override
-    void damage(JsonBytes out, Damage damage, OptionalLong expectedOffset) {
-        row(out, OptionalLong.of(damage.position()), damage.length(), damage.baseOffset(), damage.epoch(), "DAMAGE");
-        int payloadAt = out.length();
-        out.startObject();
-        JsonLines.number(out, "endOffset", damage.endOffset());
-        JsonLines.damageDetails(out, damage, expectedOffset);
-        out.endObject();
-        end(out, payloadAt);
+    void damage(JsonText out, Damage damage, OptionalLong expectedOffset) {
+        JsonLines.damageDetails(object().field("endOffset", damage.endOffset()), damage, expectedOffset);
+        end(row(out, damage.position(), damage.length(), damage.baseOffset().isPresent() ? damage.baseOffset().getAsLong() : "",
+            damage.epoch().isPresent() ? damage.epoch().getAsInt() : "", "DAMAGE"), "}");
     }
 
     @Override
-    void zeros(JsonBytes out, Zeros zeros) {
-        row(out, OptionalLong.of(zeros.position()), zeros.length(), OptionalLong.empty(), OptionalInt.empty(), "ZEROS");
-        out.raw(END);
+    void zeros(JsonText out, Zeros zeros) {
+        row(out, zeros.position(), zeros.length(), "", "", "ZEROS").ascii("\r\n");
     }
 
     @Override
-    void bytes(JsonBytes out, HexSource source, int position, int length) {
-        row(out, OptionalLong.of(position), length, OptionalLong.empty(), OptionalInt.empty(), "BYTES");
-        source.hex(out, position, length);
-        out.raw(END);
+    void bytes(JsonText out, Batches source, int position, int length) {
+        row(out, position, length, "", "", "BYTES").append(source.hex(position, length)).ascii("\r\n");
     }
 
     @Override
-    void bytesMasked(JsonBytes out, long position, long length) {
-        row(out, OptionalLong.of(position), length, OptionalLong.empty(), OptionalInt.empty(), "BYTES");
-        out.raw(MASK).raw(END);
+    void bytesMasked(JsonText out, long position, long length) {
+        row(out, position, length, "", "", "BYTES").append(MASK).ascii("\r\n");
     }
 }

@@ -14,7 +14,7 @@ import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.LogDirectory;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
 
 /** Goes through the files of a capture, in the order of their names, and writes what each of them contains. */
 public final class Dump {
@@ -30,7 +30,7 @@ public final class Dump {
     private final CommitStatus.Copies copies = new CommitStatus.Copies();
     private final Output output;
     private final Lines lines;
-    private final JsonBytes line = new JsonBytes();
+    private final JsonText line = new JsonText();
     private final List<String> problems = new ArrayList<>();
     private boolean first = true;
 
@@ -161,20 +161,21 @@ public final class Dump {
 
     private void heading() throws OutputFailed {
         if (options.format() == DumpOptions.Format.TEXT && !first) {
-            JsonBytes blank = new JsonBytes();
-            output.write(blank.raw('\n'));
+            JsonText blank = new JsonText();
+            blank.raw().append('\n');
+            output.write(blank);
         }
         first = false;
         flushLine();
     }
 
     /** For lines that belong to no batch; {@link #flushLine} writes them. */
-    JsonBytes line() {
+    JsonText line() {
         return line;
     }
 
     void flushLine() throws OutputFailed {
         output.write(line);
-        line.clear(1 << 16);
+        line.raw().setLength(0);
     }
 }

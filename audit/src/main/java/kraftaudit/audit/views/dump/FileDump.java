@@ -11,7 +11,7 @@ import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
 
 /** Dumps one segment or checkpoint. */
 final class FileDump {
@@ -121,7 +121,7 @@ final class FileDump {
     private void writeFirst() throws IOException, OutputFailed {
         Rendering done = workers.await();
         try {
-            if (done.out().length() > 0) {
+            if (done.out().raw().length() > 0) {
                 heading();
                 dump.output().write(done.out());
             }
@@ -150,7 +150,7 @@ final class FileDump {
     }
 
     private void region(Region region, OptionalLong expectedOffset) throws OutputFailed {
-        JsonBytes line = dump.line();
+        JsonText line = dump.line();
         if (region instanceof Zeros zeros) {
             dump.lines().zeros(line, zeros);
         } else if (region instanceof Damage damage) {
@@ -162,14 +162,14 @@ final class FileDump {
         dump.flushLine();
     }
 
-    private void bytes(JsonBytes line, Damage damage) throws OutputFailed {
+    private void bytes(JsonText line, Damage damage) throws OutputFailed {
         if (!dump.options().showSecrets()) {
             dump.lines().bytesMasked(line, damage.position(), damage.length());
             return;
         }
         long end = Math.min(damage.position() + damage.length(), batches.readable());
         for (long at = damage.position(); at < end; at += HEX_PIECE) {
-            dump.lines().bytes(line, batches::hex, (int) at, (int) Math.min(HEX_PIECE, end - at));
+            dump.lines().bytes(line, batches, (int) at, (int) Math.min(HEX_PIECE, end - at));
             dump.flushLine();
         }
     }

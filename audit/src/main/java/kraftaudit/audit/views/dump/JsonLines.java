@@ -1,18 +1,20 @@
 package kraftaudit.audit.views.dump;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import kraftaudit.audit.print.Product;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.RecordPayload;
 import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.capture.CapturedFile;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.record.Decoder;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
 import kraftaudit.replay.Status;
 
 /**
@@ -21,326 +23,158 @@ import kraftaudit.replay.Status;
  * converter prints them.
  */
 final class JsonLines extends Lines {
-    private static final long EXACT = 1L << 53;
-    private static final byte[] RECORD_KIND = ascii("{\"kind\":\"record\"");
-    private static final byte[] POSITION = ascii(",\"position\":");
-    private static final byte[] LENGTH = ascii(",\"length\":");
-    private static final byte[] BASE_OFFSET = ascii(",\"baseOffset\":");
-    private static final byte[] OFFSET = ascii(",\"offset\":");
-    private static final byte[] EPOCH = ascii(",\"epoch\":");
-    private static final byte[] TIMESTAMP = ascii(",\"timestamp\":");
-    private static final byte[] TIMESTAMP_MS = ascii(",\"timestampMs\":");
-    private static final byte[] CONTROL = ascii(",\"control\":true,\"controlType\":");
-    private static final byte[] DATA = ascii(",\"control\":false,\"apiKey\":");
-    private static final byte[] TYPE = ascii(",\"type\":\"");
-    private static final byte[] VERSION = ascii("\",\"version\":");
-    private static final byte[] PAYLOAD = ascii(",\"payload\":");
-    private static final byte[] NULL = ascii("null");
+    private static final HexFormat HEX = HexFormat.of();
 
+    /** The name of the file, as a JSON string. */
     private byte[] file = new byte[0];
 
     JsonLines(DumpOptions options) {
         super(options);
     }
 
-    /** A number, or its digits as a string if many readers would round it. */
-    static void exact(JsonBytes out, long value) {
-        if (value > EXACT || value < -EXACT) {
-            out.raw('"').digits(value).raw('"');
-        } else {
-            out.number(value);
-        }
-    }
-
-    static void number(JsonBytes out, String name, long value) {
-        out.name(name);
-        exact(out, value);
-    }
-
-    static void number(JsonBytes out, String name, OptionalLong value) {
-        out.name(name);
-        value.ifPresentOrElse(number -> exact(out, number), out::nothing);
-    }
-
-    static void number(JsonBytes out, String name, OptionalInt value) {
-        out.name(name);
-        value.ifPresentOrElse(out::number, out::nothing);
-    }
-
-    static void text(JsonBytes out, String name, String value) {
-        out.name(name);
-        out.quoted(value);
-    }
-
     @Override
-    void begin(JsonBytes out) {
+    void begin(JsonText out) {
         out.startObject();
-        text(out, "kind", "dump");
-        number(out, "schemaVersion", Product.SCHEMA_VERSION);
-        out.name("tool");
-        out.startObject();
-        text(out, "name", Product.THIS.name());
-        text(out, "version", Product.THIS.version());
-        out.endObject();
-        text(out, "profile", options.profile().name());
-        end(out);
+        end(out.field("kind", "dump").field("schemaVersion", Product.SCHEMA_VERSION)
+            .field("tool", new TreeMap<>(Map.of("name", Product.THIS.name(), "version", Product.THIS.version())))
+            .field("profile", options.profile().name()));
     }
 
-    private void start(JsonBytes out, String kind) {
-        out.startObject();
-        text(out, "kind", kind);
-        out.raw(file);
+    private JsonText start(JsonText out, String kind) {
+        out.raw().ascii("{\"kind\":\"").ascii(kind).ascii("\",\"file\":").append(file);
+        return out;
     }
 
-    private static void end(JsonBytes out) {
-        out.endObject();
-        out.raw('\n');
+    private JsonText start(JsonText out, String kind, long position, long length) {
+        return start(out, kind).field("position", position).field("length", length);
+    }
+
+    private static void end(JsonText out) {
+        out.raw().ascii("}\n");
     }
 
     @Override
     void enter(CapturedFile entered) {
-        JsonBytes name = new JsonBytes();
-        name.raw(",\"file\":").quoted(entered.name());
-        file = java.util.Arrays.copyOf(name.array(), name.length());
+        file = JsonText.quoted(entered.name()).getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
-    void file(JsonBytes out, CapturedFile of, String remark) {
-        start(out, "file");
-        text(out, "fileKind", of.kind().name());
-        number(out, "length", of.length());
-        text(out, "remark", remark);
-        end(out);
+    void file(JsonText out, CapturedFile of, String remark) {
+        end(start(out, "file").field("fileKind", of.kind()).field("length", of.length()).field("remark", remark));
     }
 
     @Override
-    void smallFile(JsonBytes out, CapturedFile of, SmallFiles.Content content) {
-        start(out, "file");
-        text(out, "fileKind", of.kind().name());
-        number(out, "length", of.length());
-        content(out, content);
-        end(out);
-    }
-
-    static void content(JsonBytes out, SmallFiles.Content content) {
-        out.name("content");
-        content.json(out);
-        out.name("oddities");
-        out.startArray();
-        for (FileReading.Oddity oddity : content.oddities()) {
-            out.element();
-            oddity(out, oddity);
-        }
-        out.endArray();
-    }
-
-    private static void oddity(JsonBytes out, FileReading.Oddity oddity) {
-        out.startObject();
-        text(out, "kind", oddity.kind().name());
-        number(out, "line", oddity.line());
-        text(out, "field", oddity.field());
-        text(out, "expected", oddity.expected());
-        text(out, "found", oddity.found());
-        out.endObject();
+    void smallFile(JsonText out, CapturedFile of, SmallFiles.Content content) {
+        end(content.addTo(start(out, "file").field("fileKind", of.kind()).field("length", of.length())));
     }
 
     @Override
-    void batch(JsonBytes out, Batches batch, BatchPlace place) {
-        start(out, "batch");
-        number(out, "position", batch.batchPosition());
-        number(out, "length", batch.batchLength());
-        number(out, "baseOffset", batch.baseOffset());
-        number(out, "endOffset", batch.endOffset());
-        number(out, "epoch", batch.epoch());
-        time(out, batch.baseTimestamp());
-        out.name("control");
-        out.bool(batch.isControl());
-        batchDetails(out, batch, place);
-        if (options.hex()) {
-            out.name("hex");
-            out.raw('"');
-            batch.hex(out, batch.batchPosition(), HEADER_LENGTH);
-            out.raw('"');
-        }
-        end(out);
+    void batch(JsonText out, Batches batch, BatchPlace place) {
+        start(out, "batch", batch.batchPosition(), batch.batchLength()).field("baseOffset", batch.baseOffset())
+            .field("endOffset", batch.endOffset()).field("epoch", batch.epoch());
+        batchDetails(time(out, batch.baseTimestamp(), batch.isControl()), batch, place);
+        end(options.hex() ? out.field("hex", batch.hex(batch.batchPosition(), HEADER_LENGTH)) : out);
     }
 
     /** The properties of a batch that have no column in CSV. */
-    static void batchDetails(JsonBytes out, Batches batch, BatchPlace place) {
-        out.name("attributes");
-        out.raw("\"0x").hexDigits(batch.attributes(), 4).raw('"');
-        out.name("crc");
-        out.raw("\"0x").hexDigits(batch.crc(), 8).raw('"');
-        out.name("crcPasses");
-        out.bool(true);
-        number(out, "records", batch.count());
+    static void batchDetails(JsonText out, Batches batch, BatchPlace place) {
+        out.raw().ascii(",\"attributes\":\"0x").ascii(HEX.toHexDigits((short) batch.attributes())).ascii("\",\"crc\":\"0x")
+            .ascii(HEX.toHexDigits(batch.crc())).ascii("\",\"crcPasses\":true");
+        out.field("records", batch.count());
         if (batch.maxTimestamp() != batch.baseTimestamp()) {
-            number(out, "maxTimestampMs", batch.maxTimestamp());
+            out.field("maxTimestampMs", batch.maxTimestamp());
         }
-        if (batch.producerId() != -1 || batch.producerEpoch() != -1 || batch.baseSequence() != -1) {
-            number(out, "producerId", batch.producerId());
-            number(out, "producerEpoch", batch.producerEpoch());
-            number(out, "baseSequence", batch.baseSequence());
+        if (batch.hasProducer()) {
+            out.field("producerId", batch.producerId()).field("producerEpoch", batch.producerEpoch())
+                .field("baseSequence", batch.baseSequence());
         }
         if (place.leaps(batch.baseOffset())) {
-            number(out, "expectedOffset", place.expectedOffset());
+            out.field("expectedOffset", place.expectedOffset());
         }
         if (place.goesBack(batch.epoch())) {
-            number(out, "epochBefore", place.epochBefore());
+            out.field("epochBefore", place.epochBefore());
         }
         if (place.resumes()) {
-            out.name("resumes");
-            out.bool(true);
+            out.field("resumes", true);
         }
     }
 
-    private void time(JsonBytes out, long timestamp) {
-        byte[] iso = times.of(timestamp);
-        out.raw(TIMESTAMP);
-        if (iso.length > 0) {
-            out.raw('"').raw(iso).raw('"');
-        } else {
-            out.raw(NULL);
-        }
-        out.raw(TIMESTAMP_MS);
-        if (timestamp == -1) {
-            out.raw(NULL);
-        } else {
-            exact(out, timestamp);
-        }
+    private JsonText time(JsonText out, long timestamp, boolean isControl) {
+        byte[] iso = time(timestamp);
+        out.raw().ascii(iso.length == 0 ? ",\"timestamp\":null" : ",\"timestamp\":\"").append(iso).ascii(iso.length == 0 ? ""
+                : "\"");
+        orNull(out, "timestampMs", timestamp, timestamp != -1).raw().ascii(isControl ? ",\"control\":true"
+                : ",\"control\":false");
+        return out;
+    }
+
+    private static JsonText orNull(JsonText out, String name, long value, boolean isKnown) {
+        return isKnown ? out.field(name, value) : out.field(name, Optional.empty());
     }
 
     @Override
-    void record(JsonBytes out, RecordPayload payload, Optional<Status> status) {
+    void record(JsonText out, RecordPayload payload, Optional<Status> status) {
         Batches record = payload.record();
-        out.raw(RECORD_KIND).raw(file).raw(POSITION).digits(record.recordPosition()).raw(LENGTH).digits(record.length())
-            .raw(BASE_OFFSET);
-        exact(out, record.baseOffset());
-        out.raw(OFFSET);
-        exact(out, record.offset());
-        out.raw(EPOCH).digits(record.epoch());
-        time(out, record.timestamp());
-        out.raw(record.isControl() ? CONTROL : DATA);
-        if (record.key() == Batches.NO_KEY) {
-            out.raw(NULL);
-        } else {
-            out.digits(record.isControl() ? -1 - record.key() : record.key());
-        }
-        out.raw(TYPE).raw(typeName(payload)).raw(VERSION);
-        if (record.version() == -1) {
-            out.raw(NULL);
-        } else {
-            out.digits(record.version());
-        }
-        status.ifPresent(known -> text(out, "status", known.name()));
-        out.raw(PAYLOAD);
+        start(out, "record", record.recordPosition(), record.length()).field("baseOffset", record.baseOffset())
+            .field("offset", record.offset()).field("epoch", record.epoch());
+        time(out, record.timestamp(), record.isControl());
+        orNull(out, record.isControl() ? "controlType" : "apiKey", record.isControl() ? -1 - record.key() : record.key(),
+            record.key() != Batches.NO_KEY).raw().ascii(",\"type\":\"").append(typeBytes(payload)).append('"');
+        orNull(out, "version", record.version(), record.version() != -1);
+        status.ifPresent(known -> out.field("status", known));
+        out.name("payload");
         Decoder.Outcome outcome = payload.decode(out);
         if (outcome != Decoder.Outcome.DECODED) {
-            out.raw(NULL);
-            out.name("undecoded");
-            undecoded(out, payload, outcome);
+            out.value(Optional.empty());
+            undecoded(out, "undecoded", payload, outcome, bytesShown(record));
         }
-        tail(out, payload);
-        end(out);
-    }
-
-    private void tail(JsonBytes out, RecordPayload payload) {
-        Batches record = payload.record();
         boolean masked = options.hex() && payload.holdsSecrets();
         List<String> notes = notes(payload);
         if (!notes.isEmpty()) {
-            out.name("notes");
-            out.startArray();
-            for (String note : notes) {
-                out.element();
-                out.quoted(note);
-            }
-            out.endArray();
+            out.field("notes", notes);
         }
         if (options.hex()) {
-            out.name("hex");
-            if (masked) {
-                out.quoted(MASK);
-            } else {
-                out.raw('"');
-                record.hex(out, record.recordPosition(), Math.min(record.length(), MOST_BYTES_SHOWN));
-                out.raw('"');
-            }
+            out.field("hex", masked ? MASK : record.hex(record.recordPosition(), Math.min(record.length(), MOST_BYTES_SHOWN)));
         }
+        end(out);
     }
 
-    /** Why a record cannot be decoded, and its message. */
-    void undecoded(JsonBytes out, RecordPayload payload, Decoder.Outcome outcome) {
-        Batches record = payload.record();
+    /** A field that says why a record cannot be decoded, with its message. */
+    static void undecoded(JsonText out, String name, RecordPayload payload, Decoder.Outcome outcome, int bytesShown) {
+        out.name(name);
         out.startObject();
-        text(out, "outcome", outcome.name());
-        record.fault().ifPresent(fault -> {
-            number(out, "position", fault.position());
-            text(out, "field", fault.field());
-            text(out, "expected", fault.expected());
-            text(out, "found", fault.found());
-        });
-        number(out, "messageLength", record.messageLength());
-        out.name("message");
-        if (payload.holdsSecrets()) {
-            out.quoted(MASK);
-        } else {
-            out.raw('"');
-            payload.messageHex(out, bytesShown(record));
-            out.raw('"');
-        }
-        out.endObject();
+        out.field("outcome", outcome);
+        payload.record().fault().ifPresent(fault -> out.field("position", fault.position()).field("field", fault.field())
+            .field("expected", fault.expected()).field("found", fault.found()));
+        out.field("messageLength", payload.record().messageLength())
+            .field("message", payload.holdsSecrets() ? MASK : payload.messageHex(bytesShown)).endObject();
     }
 
     @Override
-    void damage(JsonBytes out, Damage damage, OptionalLong expectedOffset) {
-        start(out, "damage");
-        number(out, "position", damage.position());
-        number(out, "length", damage.length());
-        number(out, "baseOffset", damage.baseOffset());
-        number(out, "endOffset", damage.endOffset());
-        number(out, "epoch", damage.epoch());
-        damageDetails(out, damage, expectedOffset);
-        end(out);
+    void damage(JsonText out, Damage damage, OptionalLong expectedOffset) {
+        start(out, "damage", damage.position(), damage.length()).field("baseOffset", damage.baseOffset())
+            .field("endOffset", damage.endOffset()).field("epoch", damage.epoch());
+        end(damageDetails(out, damage, expectedOffset));
     }
 
     /** The properties of damage that have no column in CSV. */
-    static void damageDetails(JsonBytes out, Damage damage, OptionalLong expectedOffset) {
-        text(out, "reason", damage.reason().name());
-        out.name("crcPasses");
-        out.bool(damage.checksumSound());
-        text(out, "field", damage.field());
-        text(out, "expected", damage.expected());
-        text(out, "found", damage.found());
-        number(out, "expectedOffset", expectedOffset);
+    static JsonText damageDetails(JsonText out, Damage damage, OptionalLong expectedOffset) {
+        return out.field("reason", damage.reason()).field("crcPasses", damage.checksumSound()).field("field", damage.field())
+            .field("expected", damage.expected()).field("found", damage.found()).field("expectedOffset", expectedOffset);
     }
 
     @Override
-    void zeros(JsonBytes out, Zeros zeros) {
-        start(out, "zeros");
-        number(out, "position", zeros.position());
-        number(out, "length", zeros.length());
-        end(out);
+    void zeros(JsonText out, Zeros zeros) {
+        end(start(out, "zeros", zeros.position(), zeros.length()));
     }
 
     @Override
-    void bytes(JsonBytes out, HexSource source, int position, int length) {
-        start(out, "bytes");
-        number(out, "position", position);
-        number(out, "length", length);
-        out.name("hex");
-        out.raw('"');
-        source.hex(out, position, length);
-        out.raw('"');
-        end(out);
+    void bytes(JsonText out, Batches source, int position, int length) {
+        end(start(out, "bytes", position, length).field("hex", source.hex(position, length)));
     }
 
     @Override
-    void bytesMasked(JsonBytes out, long position, long length) {
-        start(out, "bytes");
-        number(out, "position", position);
-        number(out, "length", length);
-        text(out, "hex", MASK);
-        end(out);
+    void bytesMasked(JsonText out, long position, long length) {
+        end(start(out, "bytes", position, length).field("hex", MASK));
     }
 }

@@ -6,16 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.RecordPayload;
 import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.event.Event;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
 import kraftaudit.replay.Status;
 
-/** Writes what a dump shows in one of the formats. Not thread-safe: it remembers how names and times are written. */
+/** Writes what a dump shows in one of the formats. Not thread-safe: it remembers the last time that it wrote. */
 abstract class Lines {
     /** Most bytes shown of a record that cannot be decoded, without {@code --hex}. */
     static final int BYTES_SHOWN = 64 << 10;
@@ -26,21 +27,17 @@ abstract class Lines {
 
     /** Length of a batch header in bytes. */
     static final int HEADER_LENGTH = 61;
-
-    /** Type names are cached for {@code KEYS} keys, beginning with this one. */
-    static final int LOWEST_KEY = -64;
-    static final int KEYS = 192;
+    private static final long MINUTE = 60_000;
+    private static final int[] DIGITS_WITHIN_MINUTE = {22, 21, 20, 18, 17};
 
     final DumpOptions options;
-    private final byte[][] typeNames = new byte[KEYS][];
-    final IsoTime times = new IsoTime();
+    private long minute = -1;
+    private int typeKey;
+    private byte[] type = new byte[0];
+    private byte[] time = new byte[0];
 
     Lines(DumpOptions options) {
         this.options = options;
-    }
-
-    static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     static Lines of(DumpOptions options) {
@@ -67,53 +64,84 @@ abstract class Lines {
     }
 
     /** Writes what comes before everything else. */
-    abstract void begin(JsonBytes out);
+    void begin(JsonText out) {
+    }
 
     /** The lines that follow are about this file. */
-    abstract void enter(CapturedFile file);
+    void enter(CapturedFile file) {
+    }
 
     /** Writes the line about a file, before its content. */
-    abstract void file(JsonBytes out, CapturedFile file, String remark);
+    abstract void file(JsonText out, CapturedFile file, String remark);
 
     /** Writes a small file with what Kafka reads from it. */
-    abstract void smallFile(JsonBytes out, CapturedFile file, SmallFiles.Content content);
+    abstract void smallFile(JsonText out, CapturedFile file, SmallFiles.Content content);
 
-    abstract void batch(JsonBytes out, Batches batch, BatchPlace place);
+    abstract void batch(JsonText out, Batches batch, BatchPlace place);
 
     /** @param status empty if it was not asked for or the record is not in a log */
-    abstract void record(JsonBytes out, RecordPayload payload, Optional<Status> status);
+    abstract void record(JsonText out, RecordPayload payload, Optional<Status> status);
 
-    abstract void damage(JsonBytes out, Damage damage, OptionalLong expectedOffset);
+    abstract void damage(JsonText out, Damage damage, OptionalLong expectedOffset);
 
-    abstract void zeros(JsonBytes out, Zeros zeros);
+    abstract void zeros(JsonText out, Zeros zeros);
 
     /** Writes bytes of a region; called once for each piece. */
-    abstract void bytes(JsonBytes out, HexSource source, int position, int length);
+    abstract void bytes(JsonText out, Batches source, int position, int length);
 
     /** Writes a note instead of bytes that may hold secrets. */
-    abstract void bytesMasked(JsonBytes out, long position, long length);
-
-    /** Writes some bytes as hexadecimal digits. */
-    interface HexSource {
-        void hex(JsonBytes out, int position, int count);
-    }
+    abstract void bytesMasked(JsonText out, long position, long length);
 
     /** The name of the record's type; {@code UNKNOWN(516)} if it has none, and {@code UNKNOWN} for an unreadable control key. */
-    final byte[] typeName(RecordPayload payload) {
-        int row = payload.record().key() - LOWEST_KEY;
-        if (row < 0 || row >= KEYS) {
-            return newTypeName(payload);
-        }
-        if (typeNames[row] == null) {
-            typeNames[row] = newTypeName(payload);
-        }
-        return typeNames[row];
+    static String typeName(RecordPayload payload) {
+        int key = payload.record().key();
+        return payload.typeName().orElseGet(() -> key == Batches.NO_KEY ? "UNKNOWN" : "UNKNOWN(" + (key < 0 ? -1 - key : key)
+                + ")");
     }
 
-    private static byte[] newTypeName(RecordPayload payload) {
-        int key = payload.record().key();
-        String unknown = key == Batches.NO_KEY ? "UNKNOWN" : "UNKNOWN(" + (key < 0 ? -1 - key : key) + ")";
-        return payload.typeName().orElse(unknown).getBytes(StandardCharsets.US_ASCII);
+    /** The same as bytes. Most records have the type of the one before. */
+    final byte[] typeBytes(RecordPayload payload) {
+        if (type.length == 0 || payload.record().key() != typeKey) {
+            typeKey = payload.record().key();
+            type = ascii(typeName(payload));
+        }
+        return type;
+    }
+
+    static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** The time as text, which the next call overwrites. Formatting takes longer than a line, so it is done once a minute. */
+    final byte[] time(long timestamp) {
+        if (!Times.isTime(timestamp)) {
+            return ascii(format(timestamp));
+        }
+        if (timestamp / MINUTE != minute) {
+            minute = timestamp / MINUTE;
+            time = ascii(format(timestamp));
+        }
+        int rest = (int) (timestamp % MINUTE);
+        for (int at : DIGITS_WITHIN_MINUTE) {
+            time[at] = (byte) ('0' + rest % 10);
+            rest /= 10;
+        }
+        return time;
+    }
+
+    /** Empty if the timestamp is not a time. */
+    String format(long timestamp) {
+        return Times.iso(timestamp).orElse("");
+    }
+
+    /** Writes the bytes of a record, or a note instead of them, if they are asked for. */
+    final void bytesOf(JsonText out, RecordPayload payload, boolean masked) {
+        Batches record = payload.record();
+        if (masked) {
+            bytesMasked(out, record.recordPosition(), record.length());
+        } else if (options.hex()) {
+            bytes(out, record, record.recordPosition(), Math.min(record.length(), MOST_BYTES_SHOWN));
+        }
     }
 
     /** Everything unusual about a record whose payload has been decoded. */

@@ -2,7 +2,7 @@ package kraftaudit.audit.views.dump;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
 
 /** Where the output goes. Its failures have their own exception, so that they are not taken for failures of the input. */
 final class Output {
@@ -13,10 +13,10 @@ final class Output {
         this.stream = stream;
     }
 
-    void write(JsonBytes bytes) throws OutputFailed {
+    void write(JsonText text) throws OutputFailed {
         try {
-            stream.write(bytes.array(), 0, bytes.length());
-            written |= bytes.length() > 0;
+            text.raw().writeTo(stream);
+            written |= text.raw().length() > 0;
         } catch (IOException failure) {
             throw new OutputFailed(failure);
         }

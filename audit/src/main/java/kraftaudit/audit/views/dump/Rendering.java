@@ -8,12 +8,12 @@ import java.util.OptionalLong;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.RecordPayload;
 import kraftaudit.reader.capture.CapturedFile;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
 import kraftaudit.replay.Status;
 
 /**
  * Renders sound batches to bytes of output. There are only a few renderings. Each is used again and again, by one thread at a
- * time, so that nothing more is allocated after a while.
+ * time.
  */
 final class Rendering implements Runnable {
     /** Arrays that have grown beyond this are not kept. */
@@ -22,7 +22,7 @@ final class Rendering implements Runnable {
     private final DumpOptions options;
     private final Lines lines;
     private final RecordPayload payload;
-    private final JsonBytes out = new JsonBytes();
+    private JsonText out = new JsonText();
 
     private Batches batches;
     private Wanted wanted;
@@ -54,7 +54,7 @@ final class Rendering implements Runnable {
     }
 
     /** The output of the last run. */
-    JsonBytes out() {
+    JsonText out() {
         return out;
     }
 
@@ -65,7 +65,8 @@ final class Rendering implements Runnable {
 
     @Override
     public void run() {
-        out.clear(LARGEST_KEPT);
+        out = out.raw().length() > LARGEST_KEPT ? new JsonText() : out;
+        out.raw().setLength(0);
         shown = 0;
         try {
             batches();
@@ -113,9 +114,9 @@ final class Rendering implements Runnable {
 
     /** Only decoding a record shows whether it has notes. */
     private boolean hasNotes() {
-        int length = out.length();
+        int length = out.raw().length();
         payload.decode(out);
-        out.truncate(length);
+        out.raw().setLength(length);
         return !lines.notes(payload).isEmpty();
     }
 

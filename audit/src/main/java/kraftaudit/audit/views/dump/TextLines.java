@@ -1,12 +1,12 @@
 package kraftaudit.audit.views.dump;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.List;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Escape;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.RecordPayload;
@@ -14,7 +14,8 @@ import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.record.Decoder;
-import kraftaudit.reader.record.JsonBytes;
+import kraftaudit.reader.record.JsonText;
+import kraftaudit.reader.record.TextBytes;
 import kraftaudit.replay.Status;
 
 /**
@@ -29,213 +30,154 @@ import kraftaudit.replay.Status;
  * </pre>
  */
 final class TextLines extends Lines {
-    private static final byte[] AT = ascii(" @");
     private static final byte[] BATCH = ascii("batch ");
+    private static final byte[] AT = ascii(" @");
     private static final byte[] EPOCH = ascii(" epoch ");
-    private static final byte[] TIMESTAMP = ascii(" (");
+    private static final byte[] OPEN = ascii(" (");
     private static final byte[] CONTROL = ascii(") control 0x");
     private static final byte[] DATA = ascii(") data 0x");
     private static final byte[] COMMA = ascii(", ");
     private static final byte[] ONE_RECORD = ascii(" record, crc 0x");
     private static final byte[] RECORDS = ascii(" records, crc 0x");
-    private static final byte[] INDENT = ascii("  ");
     private static final byte[] PASSES = ascii(" passes");
-    private static final int VERSIONS = 16;
+    private static final byte[] INDENT = ascii("  ");
     private static final int BYTES_A_LINE = 32;
+    private static final HexFormat HEX = HexFormat.of();
 
-    private final byte[][] typesAndVersions = new byte[KEYS * VERSIONS][];
-    private final byte[] faint;
-    private final byte[] red;
-    private final byte[] plain;
-    private final byte[] lineEnd;
+    private final String faint;
+    private final String red;
+    private final String plain;
 
     TextLines(DumpOptions options) {
         super(options);
-        Arrays.fill(typesAndVersions, new byte[0]);
-        this.faint = ascii(options.colour() ? "\u001b[2m" : "");
-        this.red = ascii(options.colour() ? "\u001b[31m" : "");
-        this.plain = ascii(options.colour() ? "\u001b[0m" : "");
-        this.lineEnd = ascii(new String(plain, StandardCharsets.US_ASCII) + "\n");
+        this.faint = options.colour() ? "\u001b[2m" : "";
+        this.red = options.colour() ? "\u001b[31m" : "";
+        this.plain = options.colour() ? "\u001b[0m" : "";
+    }
+
+    /** In the zone of the run, and in words if the timestamp is not a time. */
+    @Override
+    String format(long timestamp) {
+        return Times.local(timestamp).orElse(timestamp == -1 ? "no time" : "out of range");
     }
 
     @Override
-    void begin(JsonBytes out) {
+    void file(JsonText out, CapturedFile file, String remark) {
+        out.raw().append(Escape.text(file.name()) + ": " + Escape.text(remark) + "\n");
     }
 
     @Override
-    void enter(CapturedFile file) {
-    }
-
-    @Override
-    void file(JsonBytes out, CapturedFile file, String remark) {
-        out.raw(Escape.text(file.name())).raw(": ").raw(Escape.text(remark)).raw('\n');
-    }
-
-    @Override
-    void smallFile(JsonBytes out, CapturedFile file, SmallFiles.Content content) {
-        out.raw(Escape.text(file.name())).raw(": ");
-        content.json(out);
-        out.raw('\n');
+    void smallFile(JsonText out, CapturedFile file, SmallFiles.Content content) {
+        out.raw().append(Escape.text(file.name())).ascii(": ");
+        out.value(content.fields());
+        out.raw().append('\n');
         for (FileReading.Oddity oddity : content.oddities()) {
-            out.raw("    ").raw(oddity.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '));
-            out.raw(oddity.line().isPresent() ? ", line " + oddity.line().getAsInt() : "");
-            out.raw(oddity.field().isEmpty() ? "" : ", " + Escape.text(oddity.field()));
-            out.raw(": expected " + Escape.text(oddity.expected()) + ", found " + Escape.text(oddity.found()) + "\n");
+            out.raw().append("    " + oddity.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                + (oddity.line().isPresent() ? ", line " + oddity.line().getAsInt() : "")
+                + (oddity.field().isEmpty() ? "" : ", " + Escape.text(oddity.field()))
+                + ": expected " + Escape.text(oddity.expected()) + ", found " + Escape.text(oddity.found()) + "\n");
         }
     }
 
     @Override
-    void batch(JsonBytes out, Batches batch, BatchPlace place) {
-        out.raw(faint).raw(BATCH).digits(batch.baseOffset()).raw('-').digits(batch.endOffset() - 1).raw(AT);
-        out.digits(batch.batchPosition()).raw('+').digits(batch.batchLength()).raw(EPOCH).digits(batch.epoch()).raw(' ');
-        out.raw(times.shown(batch.baseTimestamp())).raw(TIMESTAMP).digits(batch.baseTimestamp())
-            .raw(batch.isControl() ? CONTROL : DATA);
-        out.hexDigits(batch.attributes(), 4).raw(COMMA).digits(batch.count()).raw(batch.count() == 1 ? ONE_RECORD : RECORDS);
-        out.hexDigits(batch.crc(), 8).raw(PASSES);
-        if (place != BatchPlace.USUAL || batch.hasProducer() || batch.maxTimestamp() != batch.baseTimestamp()) {
-            oddities(out, batch, place);
-        }
-        out.raw(lineEnd);
-        if (options.hex()) {
-            bytes(out, batch::hex, batch.batchPosition(), HEADER_LENGTH);
-        }
-    }
-
-    private void oddities(JsonBytes out, Batches batch, BatchPlace place) {
+    void batch(JsonText out, Batches batch, BatchPlace place) {
+        TextBytes line = out.raw().ascii(faint).append(BATCH).append(batch.baseOffset()).append('-')
+            .append(batch.endOffset() - 1).append(AT).append(batch.batchPosition()).append('+').append(batch.batchLength())
+            .append(EPOCH).append(batch.epoch()).append(' ').append(time(batch.baseTimestamp())).append(OPEN)
+            .append(batch.baseTimestamp()).append(batch.isControl() ? CONTROL : DATA)
+            .ascii(HEX.toHexDigits((short) batch.attributes())).append(COMMA).append(batch.count())
+            .append(batch.count() == 1 ? ONE_RECORD : RECORDS).ascii(HEX.toHexDigits(batch.crc()))
+                    .append(PASSES);
         if (batch.maxTimestamp() != batch.baseTimestamp()) {
-            out.raw("; maxTimestamp ").raw(times.shown(batch.maxTimestamp())).raw(" (").digits(batch.maxTimestamp()).raw(')');
+            line.append("; maxTimestamp " + format(batch.maxTimestamp()) + " (" + batch.maxTimestamp() + ")");
         }
         if (batch.hasProducer()) {
-            out.raw("; producerId ").digits(batch.producerId()).raw(", producerEpoch ").digits(batch.producerEpoch());
-            out.raw(", baseSequence ").digits(batch.baseSequence());
+            line.append("; producerId " + batch.producerId() + ", producerEpoch " + batch.producerEpoch() + ", baseSequence "
+                + batch.baseSequence());
         }
         if (place.leaps(batch.baseOffset())) {
-            out.raw("; expected offset ").digits(place.expectedOffset().getAsLong());
+            line.append("; expected offset " + place.expectedOffset().getAsLong());
         }
         if (place.goesBack(batch.epoch())) {
-            out.raw("; previous epoch ").digits(place.epochBefore().getAsInt());
+            line.append("; previous epoch " + place.epochBefore().getAsInt());
         }
         if (place.resumes()) {
-            out.raw("; reading resumes here");
+            line.append("; reading resumes here");
+        }
+        line.ascii(plain).append('\n');
+        if (options.hex()) {
+            bytes(out, batch, batch.batchPosition(), HEADER_LENGTH);
         }
     }
 
     @Override
-    void record(JsonBytes out, RecordPayload payload, Optional<Status> status) {
+    void record(JsonText out, RecordPayload payload, Optional<Status> status) {
         Batches record = payload.record();
-        out.raw(INDENT).digits(record.offset()).raw(AT).digits(record.recordPosition()).raw('+').digits(record.length()).raw(' ');
-        if (status.isPresent()) {
-            out.raw(status.get().name()).raw(' ');
-        }
-        int typeAt = out.length();
-        out.raw(typeAndVersion(payload));
+        TextBytes line = out.raw().append(INDENT).append(record.offset()).append(AT).append(record.recordPosition())
+                .append('+')
+            .append(record.length()).append(' ');
+        status.ifPresent(known -> line.append(known.name()).append(' '));
+        int typeAt = line.length();
+        line.append(typeBytes(payload)).append(' ').append('v').append(record.version()).append(' ');
         Decoder.Outcome outcome = payload.decode(out);
         if (outcome != Decoder.Outcome.DECODED) {
-            out.truncate(typeAt);
-            undecoded(out, payload, outcome);
+            line.setLength(typeAt);
+            line.append(undecoded(payload, outcome));
         }
-        out.raw('\n');
+        line.append('\n');
         if (options.hex() || payload.isRemarkable()) {
-            below(out, payload);
+            boolean masked = options.hex() && payload.holdsSecrets();
+            notes(payload).forEach(note -> line.append("    " + Escape.text(note) + "\n"));
+            bytesOf(out, payload, masked);
         }
     }
 
-    /** Lines that follow that of a record. */
-    private void below(JsonBytes out, RecordPayload payload) {
-        Batches record = payload.record();
-        boolean masked = options.hex() && payload.holdsSecrets();
-        List<String> notes = notes(payload);
-        notes.forEach(note -> out.raw("    ").raw(Escape.text(note)).raw('\n'));
-        if (masked) {
-            bytesMasked(out, record.recordPosition(), record.length());
-        } else if (options.hex()) {
-            bytes(out, record::hex, record.recordPosition(), Math.min(record.length(), MOST_BYTES_SHOWN));
-        }
-    }
-
-    /** Such as {@code PARTITION_RECORD v2 }. */
-    private byte[] typeAndVersion(RecordPayload payload) {
-        int row = payload.record().key() - LOWEST_KEY;
-        int version = payload.record().version();
-        if (row < 0 || row >= KEYS || version < 0 || version >= VERSIONS) {
-            return newTypeAndVersion(payload);
-        }
-        byte[] known = typesAndVersions[row * VERSIONS + version];
-        if (known.length == 0) {
-            known = newTypeAndVersion(payload);
-            typesAndVersions[row * VERSIONS + version] = known;
-        }
-        return known;
-    }
-
-    private byte[] newTypeAndVersion(RecordPayload payload) {
-        return ascii(new String(typeName(payload), StandardCharsets.US_ASCII) + " v" + payload.record().version() + " ");
-    }
-
-    private void undecoded(JsonBytes out, RecordPayload payload, Decoder.Outcome outcome) {
+    private String undecoded(RecordPayload payload, Decoder.Outcome outcome) {
         Batches record = payload.record();
         int key = record.key();
         String version = record.version() < 0 ? "" : " v" + record.version();
-        switch (outcome) {
-            case UNKNOWN_TYPE -> out.raw(red).raw(key < 0 ? "unknown control type " + (-1 - key) : "unknown type " + key)
-                .raw(version).raw(", ");
-            case UNKNOWN_VERSION -> out.raw(red).raw("unknown version " + record.version() + " of ").raw(typeName(payload))
-                .raw(", ");
-            default -> {
-                String type = key == Batches.NO_KEY ? "record" : new String(typeName(payload), StandardCharsets.US_ASCII)
-                    + version;
-                out.raw(red).raw("undecodable ").raw(type).raw(", ");
-            }
-        }
-        out.digits(record.messageLength()).raw(record.messageLength() == 1 ? " byte" : " bytes");
-        record.fault().ifPresent(fault -> out.raw(" (").raw(Escape.text(fault.field())).raw(AT).digits(fault.position())
-            .raw(": expected ").raw(Escape.text(fault.expected())).raw(", found ").raw(Escape.text(fault.found())).raw(')'));
-        out.raw(plain).raw(": ");
-        if (payload.holdsSecrets()) {
-            out.raw(MASK);
-        } else {
-            int shown = bytesShown(record);
-            payload.messageHex(out, shown);
-            out.raw(shown < record.messageLength() ? "..." : "");
-        }
+        String what = switch (outcome) {
+            case UNKNOWN_TYPE -> (key < 0 ? "unknown control type " + (-1 - key) : "unknown type " + key) + version;
+            case UNKNOWN_VERSION -> "unknown version " + record.version() + " of " + typeName(payload);
+            default -> "undecodable " + (key == Batches.NO_KEY ? "record" : typeName(payload) + version);
+        };
+        String fault = record.fault().map(known -> " (" + Escape.text(known.field()) + " @" + known.position() + ": expected "
+            + Escape.text(known.expected()) + ", found " + Escape.text(known.found()) + ")").orElse("");
+        int shown = bytesShown(record);
+        return red + what + ", " + English.count(record.messageLength(), "byte") + fault + plain + ": "
+            + (payload.holdsSecrets() ? MASK : payload.messageHex(shown) + (shown < record.messageLength() ? "..." : ""));
     }
 
     @Override
-    void damage(JsonBytes out, Damage damage, OptionalLong expectedOffset) {
-        out.raw(red).raw("damage @").digits(damage.position()).raw('+').digits(damage.length()).raw(' ')
-            .raw(damage.reason().name());
-        out.raw(": ").raw(damage.field()).raw(": expected ").raw(damage.expected()).raw(", found ").raw(damage.found());
-        out.raw(damage.checksumSound() ? "; crc passes" : "");
+    void damage(JsonText out, Damage damage, OptionalLong expectedOffset) {
+        TextBytes line = out.raw().append(red + "damage @" + damage.position() + "+" + damage.length() + " "
+            + damage.reason().name() + ": " + damage.field() + ": expected " + damage.expected() + ", found " + damage.found()
+            + (damage.checksumSound() ? "; crc passes" : ""));
         if (damage.baseOffset().isPresent() && damage.endOffset().isPresent()) {
-            out.raw("; offsets ").digits(damage.baseOffset().getAsLong()).raw('-').digits(damage.endOffset().getAsLong() - 1)
-                .raw(" by its header");
-        } else if (expectedOffset.isPresent()) {
-            out.raw("; expected offset ").digits(expectedOffset.getAsLong());
+            line.append("; offsets " + damage.baseOffset().getAsLong() + "-" + (damage.endOffset().getAsLong() - 1)
+                    + " by its header");
+        } else {
+            expectedOffset.ifPresent(offset -> line.append("; expected offset " + offset));
         }
-        if (damage.epoch().isPresent()) {
-            out.raw("; epoch ").digits(damage.epoch().getAsInt()).raw(" by its header");
-        }
-        out.raw(plain).raw('\n');
+        damage.epoch().ifPresent(epoch -> line.append("; epoch " + epoch + " by its header"));
+        line.ascii(plain).append('\n');
     }
 
     @Override
-    void zeros(JsonBytes out, Zeros zeros) {
-        out.raw(faint).raw("zeros @").digits(zeros.position()).raw('+').digits(zeros.length()).raw(" to the end of the file")
-            .raw(plain).raw('\n');
+    void zeros(JsonText out, Zeros zeros) {
+        out.raw().append(faint + "zeros @" + zeros.position() + "+" + zeros.length() + " to the end of the file" + plain + "\n");
     }
 
     @Override
-    void bytes(JsonBytes out, HexSource source, int position, int length) {
+    void bytes(JsonText out, Batches source, int position, int length) {
         for (int at = position; at < position + length; at += BYTES_A_LINE) {
-            out.raw("      @").digits(at).raw(' ');
-            source.hex(out, at, Math.min(BYTES_A_LINE, position + length - at));
-            out.raw('\n');
+            out.raw().append("      @" + at + " " + source.hex(at, Math.min(BYTES_A_LINE, position + length - at)) + "\n");
         }
     }
 
     @Override
-    void bytesMasked(JsonBytes out, long position, long length) {
-        out.raw("      @").digits(position).raw(' ').raw(MASK).raw(": ").digits(length)
-            .raw(" bytes that may hold secrets; --show-secrets shows them\n");
+    void bytesMasked(JsonText out, long position, long length) {
+        out.raw().append("      @" + position + " " + MASK + ": " + length
+                + " bytes that may hold secrets; --show-secrets shows them\n");
     }
 }

@@ -90,19 +90,10 @@ final class Workers implements AutoCloseable {
     Rendering await() throws IOException {
         Given oldest = given.remove();
         try {
-            oldest.done().get();
-        } catch (ExecutionException failed) {
+            SecondThread.await(oldest.done());
+        } catch (UncheckedIOException changed) {
             idle.add(oldest.rendering());
-            if (failed.getCause() instanceof UncheckedIOException changed) {
-                throw changed.getCause();
-            }
-            if (failed.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw new IllegalStateException("rendering failed", failed.getCause());
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while records were rendered", stopped);
+            throw changed.getCause();
         }
         left -= oldest.rendering().shown();
         return oldest.rendering();

@@ -14,7 +14,7 @@ import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.answers.Overview;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.replay.health.Incident;
@@ -74,9 +74,9 @@ public final class IncidentsText {
         }
         for (LateSpell spell : chosen.late()) {
             page.blank().line(0, 3, ++rank + "  " + LateWords.outage(spell));
-            fact(page, "Began", TimeWords.second(spell.time().from()) + ", metadata offset " + Names.number(spell.offset()));
+            fact(page, "Began", Times.second(spell.time().from()) + ", metadata offset " + Names.number(spell.offset()));
             fact(page, spell.isOngoing() ? "Ongoing" : "Lasted", spell.isOngoing() ? "at the end of the log"
-                : TimeWords.lasted(spell.time().millis()));
+                : Times.lasted(spell.time().millis()));
             fact(page, "Why", String.join(" ", LateWords.why(spell)));
             fact(page, "Evidence", LateWords.evidence(spell));
         }
@@ -93,18 +93,18 @@ public final class IncidentsText {
         }
         RoutineWords.line(chosen.incidents(), chosen.changes()).ifPresent(line -> page.blank().line(0, 2, "Routine: " + line));
         chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
-            page.line(2, 4, TimeWords.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "
+            page.line(2, 4, Times.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "
             + IncidentWords.summary(routine)));
     }
 
     private static void stall(Page page, int rank, Stall stall) {
         page.blank().line(0, 3, rank + "  " + StallWords.outage(stall));
         long began = stall.record().timestamp();
-        fact(page, "Began", TimeWords.second(began) + ", metadata offset " + Names.number(stall.record().offset()));
+        fact(page, "Began", Times.second(began) + ", metadata offset " + Names.number(stall.record().offset()));
         if (stall.isOngoing()) {
             fact(page, "Ongoing", StallWords.outlook(stall));
         } else {
-            fact(page, "Lasted until", "at least " + TimeWords.second(stall.until(), began));
+            fact(page, "Lasted until", "at least " + Times.second(stall.until(), began));
         }
         fact(page, "Why", StallWords.why(stall));
         fact(page, "Evidence", StallWords.evidence(stall));
@@ -120,7 +120,7 @@ public final class IncidentsText {
         }
         List<CourseWords.Step> steps = details ? CourseWords.of(incident) : List.of();
         for (int i = 0; i < steps.size(); i++) {
-            fact(page, i == 0 ? "Timeline" : "", TimeWords.second(steps.get(i).at().timestamp(), incident.from().timestamp())
+            fact(page, i == 0 ? "Timeline" : "", Times.second(steps.get(i).at().timestamp(), incident.from().timestamp())
                 + "  " + steps.get(i).words());
         }
     }

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
-import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.EntryReader;

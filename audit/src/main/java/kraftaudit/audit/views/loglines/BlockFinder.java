@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.LongPredicate;
-import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.EntryReader;

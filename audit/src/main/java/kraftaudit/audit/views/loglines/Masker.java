@@ -13,7 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.CaptureInput;
-import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -62,7 +62,7 @@ public final class Masker implements KnownText.Hider {
         for (CapturedFile file : Stream.concat(capture.directories().stream().flatMap(directory -> directory.files().stream()),
             capture.others().stream()).filter(Masker::mayHaveSettings).toList()) {
             try (InputStream in = StoredFiles.open(file.path())) {
-                settings.put(file.name(), ByteOrderMark.decode(in.readNBytes((int) LARGEST_SETTINGS)));
+                settings.put(file.name(), ByteOrderMarks.decode(in.readNBytes((int) LARGEST_SETTINGS)));
             }
         }
         return settings;

@@ -18,7 +18,7 @@ import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.start.LeaderAdvice;
 import kraftaudit.audit.rules.start.NextStart;
 import kraftaudit.audit.rules.start.Problem;
@@ -144,7 +144,7 @@ public final class PartitionsText {
             boolean open = loss.atMost().isEmpty() && loss.holder().isEmpty() && loss.epochStart().isPresent()
                 && analysis.replicas().dropped(election).isEmpty() && analysis.replicas().tailsCut(election).isEmpty();
             page.line(2, 4, "Unclean election of broker " + election.node() + " at "
-                + TimeWords.second(election.from().timestamp())
+                + Times.second(election.from().timestamp())
                 + ": " + LossWords.of(List.of(election), analysis.replicas()) + "."
                 + (open ? " Any loss began at offset " + loss.epochStart().getAsLong() + " or before." : ""));
         }

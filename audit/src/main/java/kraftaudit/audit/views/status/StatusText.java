@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.reader.collect.Journal;
 import kraftaudit.reader.collect.LastRound;
 import kraftaudit.reader.collect.RedactedCopy;
@@ -45,7 +45,7 @@ public final class StatusText {
             case PARTIAL -> Optional.of("The metadata records are collected, but something else is not.");
             case STUCK -> Optional.of("No records are collected. Fix the problem before Kafka deletes them.");
             case STALE -> Optional.of(node.lastRound().isAfter(now) ? "The last round is in the future, so a clock is wrong."
-                : "There was no round in the last " + TimeWords.lasted(node.maxAge().toMillis()) + " (--max-age). "
+                : "There was no round in the last " + Times.lasted(node.maxAge().toMillis()) + " (--max-age). "
                     + (node.isSealedToTheEnd() ? "Its last month is sealed. If the controller is gone for good, keep this "
                         + "folder for `check`, and leave it out of --status. Otherwise start the collector again."
                         : "Check that the collector runs, and that it can write to this folder."));
@@ -89,10 +89,10 @@ public final class StatusText {
     }
 
     private static String withAge(Instant time, Instant now) {
-        return time(time) + (time.isAfter(now) ? "" : " (" + TimeWords.lasted(Duration.between(time, now).toMillis()) + " ago)");
+        return time(time) + (time.isAfter(now) ? "" : " (" + Times.lasted(Duration.between(time, now).toMillis()) + " ago)");
     }
 
     private static String time(Instant time) {
-        return TimeWords.second(time.toEpochMilli());
+        return Times.second(time.toEpochMilli());
     }
 }

@@ -10,7 +10,7 @@ import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.controllers.MajorityWords;
 import kraftaudit.audit.rules.controllers.Shortfall;
 import kraftaudit.replay.cluster.LogLine;
@@ -78,7 +78,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
             return List.of(what + ": " + missed, missed, what + ": " + outcome(), outcome());
         }
         if (stall.isPresent()) {
-            String briefly = done ? "stalled for " + TimeWords.lasted(stall.get().lasted()) : "stalled";
+            String briefly = done ? "stalled for " + Times.lasted(stall.get().lasted()) : "stalled";
             return List.of(what + (done ? ", " : ": ") + briefly, briefly);
         }
         return done ? List.of(what) : List.of(what + ": " + outcome(), outcome());
@@ -92,7 +92,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
     @Override
     public List<Figure.Field> fields() {
         List<Figure.Field> fields = new ArrayList<>();
-        fields.add(new Figure.Field("Time", TimeWords.second(change.timestamp().orElse(-1))));
+        fields.add(new Figure.Field("Time", Times.second(change.timestamp().orElse(-1))));
         tookEffect().ifPresent(fields::add);
         String bound = change.source() == Reconfiguration.Source.CHECKPOINT ? "at most " : "";
         change.offset().ifPresent(offset -> fields.add(new Figure.Field("Offset", bound + Names.number(offset))));
@@ -117,7 +117,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
     public String evidence() {
         List<String> sentences = new ArrayList<>(stall.map(StallWords::sentences).stream().toList());
         late.forEach(voter -> sentences.add("Controller " + voter.node() + " only logged the record at "
-            + TimeWords.second(voter.time(), change.timestamp().orElse(-1)) + " (" + voter.line() + ")."));
+            + Times.second(voter.time(), change.timestamp().orElse(-1)) + " (" + voter.line() + ")."));
         sentences.add(IncidentWords.sentence(change.evidence()));
         return String.join(" ", sentences).strip();
     }

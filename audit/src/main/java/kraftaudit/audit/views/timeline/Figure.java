@@ -3,7 +3,7 @@ package kraftaudit.audit.views.timeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.cluster.LogLine;
 
 /** The value behind a bar or a mark, and what is shown of it. */
@@ -13,11 +13,11 @@ public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, 
         /** The fields of a period, in milliseconds since 1970. */
         public static List<Field> period(long from, long until, boolean ongoing) {
             if (from == until) {
-                return List.of(new Field("Time", TimeWords.second(from)));
+                return List.of(new Field("Time", Times.second(from)));
             }
-            return List.of(new Field("From", TimeWords.second(from)),
-                new Field("Until", TimeWords.second(until) + (ongoing ? ", when the files end" : "")),
-                new Field("Duration", (ongoing ? "at least " : "") + TimeWords.lasted(until - from)));
+            return List.of(new Field("From", Times.second(from)),
+                new Field("Until", Times.second(until) + (ongoing ? ", when the files end" : "")),
+                new Field("Duration", (ongoing ? "at least " : "") + Times.lasted(until - from)));
         }
     }
 

@@ -2,7 +2,7 @@ package kraftaudit.audit.views.timeline;
 
 import java.util.List;
 import kraftaudit.audit.facts.words.IncidentWords;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Incident;
 
 /** The band behind the lanes for a row of {@code incidents}. */
@@ -29,7 +29,7 @@ public record IncidentFigure(Incident incident) implements Figure {
 
     @Override
     public List<Figure.Field> fields() {
-        return List.of(new Figure.Field(incident.beganEarlier() ? "Began by" : "Began", TimeWords.second(incident.began())),
+        return List.of(new Figure.Field(incident.beganEarlier() ? "Began by" : "Began", Times.second(incident.began())),
             new Figure.Field("Duration", IncidentWords.duration(incident)));
     }
 }

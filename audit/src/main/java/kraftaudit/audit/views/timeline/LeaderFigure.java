@@ -2,7 +2,7 @@ package kraftaudit.audit.views.timeline;
 
 import java.util.ArrayList;
 import java.util.List;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.controllers.Leadership;
 
 /**
@@ -38,7 +38,7 @@ public record LeaderFigure(Leadership period, boolean isLast, boolean isSplit, b
         if (!period.stalled()) {
             return List.of("unknown");
         }
-        String duration = isLast ? "" : " for " + TimeWords.lasted(period.until() - period.from());
+        String duration = isLast ? "" : " for " + Times.lasted(period.until() - period.from());
         return List.of("no working leader" + duration, "no leader" + duration, "no leader", "none");
     }
 

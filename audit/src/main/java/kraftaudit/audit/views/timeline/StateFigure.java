@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.controllers.ControllerState;
 import kraftaudit.audit.rules.controllers.Outage;
 import kraftaudit.replay.cluster.LogLine;
@@ -46,7 +46,7 @@ public record StateFigure(ControllerState state, boolean isLast, boolean isCalm)
     @Override
     public List<String> captions() {
         if (symbol().isDatedByItsEnd()) {
-            String time = TimeWords.second(state.outage().orElseThrow().until(), state.from());
+            String time = Times.second(state.outage().orElseThrow().until(), state.from());
             String event = names().get(1);
             return List.of(event + " by " + time, event);
         }
@@ -87,10 +87,10 @@ public record StateFigure(ControllerState state, boolean isLast, boolean isCalm)
         List<Figure.Field> fields = new ArrayList<>();
         if (state.is(Outage.Type.WENT_DOWN)) {
             Outage outage = state.outage().orElseThrow();
-            fields.add(new Figure.Field("Last seen", TimeWords.second(outage.from())));
-            fields.add(new Figure.Field("Down by", TimeWords.second(outage.until())));
+            fields.add(new Figure.Field("Last seen", Times.second(outage.from())));
+            fields.add(new Figure.Field("Down by", Times.second(outage.until())));
         } else if (state.is(Outage.Type.RESTARTED)) {
-            fields.add(new Figure.Field("Back by", TimeWords.second(state.outage().orElseThrow().until())));
+            fields.add(new Figure.Field("Back by", Times.second(state.outage().orElseThrow().until())));
             fields.add(new Figure.Field("Downtime", "unknown"));
         } else {
             fields.addAll(Figure.Field.period(state.from(), state.until(), isLast));

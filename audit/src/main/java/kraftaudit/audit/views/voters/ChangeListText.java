@@ -11,7 +11,7 @@ import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.controllers.LostRecords;
 import kraftaudit.audit.rules.controllers.MajorityWords;
 import kraftaudit.audit.verdict.table.CoverageSentences;
@@ -46,7 +46,7 @@ public final class ChangeListText {
 
     private static void change(Page page, Reconfiguration change, QuorumTable table) {
         Analysis analysis = table.cluster().analysis();
-        String time = change.timestamp().isPresent() ? When.text(change.timestamp().getAsLong()) : "time unknown";
+        String time = change.timestamp().isPresent() ? Times.ifKnown(change.timestamp().getAsLong()) : "time unknown";
         page.blank().line(0, 4, time + "  " + change.summary()
             + (change.offset().isPresent() ? " (offset " + Names.number(change.offset().getAsLong()) + ")" : ""));
         List<List<String>> rows = new ArrayList<>(List.of(List.of("outcome", QuorumWords.outcome(change))));

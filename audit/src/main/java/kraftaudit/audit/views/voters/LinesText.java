@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
-import kraftaudit.audit.print.When;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.QuorumLine;
 
 /** The history of the quorum as a table for the terminal. Its columns have the same order for every input. */
@@ -23,13 +23,14 @@ public final class LinesText {
     /** The header, and a row for each line. */
     public static List<List<String>> cells(List<QuorumLine> lines) {
         // If all times are on one day, its date is the heading of their column.
-        List<String> days = lines.stream().map(line -> When.text(line.from()).split(" ")[0]).filter(day -> !day.isEmpty())
+        List<String> days = lines.stream().map(line -> Times.ifKnown(line.from()).split(" ")[0]).filter(day -> !day.isEmpty())
             .distinct().toList();
         String day = days.size() == 1 ? days.get(0) : "";
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(day.isEmpty() ? "from" : day, "high watermarks", "voters", "change", "outcome", "cluster id"));
         for (QuorumLine line : lines) {
-            rows.add(List.of(When.text(line.from()).replace(day, "").strip(), line.highWatermarks(), line.voters(), line.change(),
+            rows.add(List.of(Times.ifKnown(line.from()).replace(day, "").strip(), line.highWatermarks(), line.voters(),
+                    line.change(),
                 line.outcome(), line.check()));
         }
         return rows;

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
-import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.Decompressed;
 
 /** A command, and what it printed. */
 record Run(int code, String out, String err) {

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.facts.history.OutageLength;
-import kraftaudit.audit.print.TimeWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.compliance.Retimed;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
@@ -34,9 +34,9 @@ class SingleNodeTimesTest {
     void theTimeOfARestartIsThatOfTheStart() {
         WrittenLog log = WrittenLog.of(SERVING + "lead 1; broker 1 epoch 65; unfence 1 epoch 65; noop 60");
         Retimed.of(WrittenCapture.node(log, 1, 1), offset -> offset < 64 ? 0 : HOUR).write(folder);
-        assertHas(Ran.run("audit", folder.toString()).flat(), "starting at " + TimeWords.second(WrittenLog.START + 63_000),
+        assertHas(Ran.run("audit", folder.toString()).flat(), "starting at " + Times.second(WrittenLog.START + 63_000),
             "restarted without a controlled shutdown at "
-                + TimeWords.second(WrittenLog.START + HOUR + 65_000, WrittenLog.START));
+                + Times.second(WrittenLog.START + HOUR + 65_000, WrittenLog.START));
     }
 
     @Test

@@ -27,7 +27,7 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.reader.archive.Decompressed;
+import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;

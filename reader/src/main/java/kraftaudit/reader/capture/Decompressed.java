@@ -1,22 +1,20 @@
-package kraftaudit.reader.archive;
+package kraftaudit.reader.capture;
 
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.compressors.CompressorException;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
 
 /** The content of a file that is plain, or compressed with gzip, xz, zstd, bzip2 or lz4. */
 public final class Decompressed extends FilterInputStream {
-    private static final String GZIP = "\037\213\b";
-    private static final Map<String, String> FORMATS = Map.of("\3757zXZ\0", CompressorStreamFactory.XZ, "(\265/\375",
-        CompressorStreamFactory.ZSTANDARD, "BZh", CompressorStreamFactory.BZIP2, "\4\"M\030", CompressorStreamFactory.LZ4_FRAMED);
-    private static final int LONGEST_SIGNATURE = 6;
+    private static final Set<String> FORMATS = Set.of(CompressorStreamFactory.XZ, CompressorStreamFactory.ZSTANDARD,
+        CompressorStreamFactory.BZIP2, CompressorStreamFactory.LZ4_FRAMED);
     private static final int BUFFER = 1 << 16;
     /** In KiB: enough for xz -9. */
     private static final int MEMORY_LIMIT = 96 << 10;
@@ -33,22 +31,23 @@ public final class Decompressed extends FilterInputStream {
     public static InputStream of(InputStream raw) throws IOException {
         BufferedInputStream in = new BufferedInputStream(raw);
         try {
-            in.mark(LONGEST_SIGNATURE);
-            String head = new String(in.readNBytes(LONGEST_SIGNATURE), StandardCharsets.ISO_8859_1);
-            in.reset();
-            if (head.startsWith(GZIP)) {
+            String format = format(in);
+            if (format.equals(CompressorStreamFactory.GZIP)) {
                 return new GZIPInputStream(in, BUFFER);
             }
-            for (Map.Entry<String, String> format : FORMATS.entrySet()) {
-                if (head.startsWith(format.getKey())) {
-                    CompressorStreamFactory factory = new CompressorStreamFactory(true, MEMORY_LIMIT);
-                    return new Decompressed(factory.createCompressorInputStream(format.getValue(), in));
-                }
-            }
-            return in;
+            return FORMATS.contains(format)
+                ? new Decompressed(new CompressorStreamFactory(true, MEMORY_LIMIT).createCompressorInputStream(format, in)) : in;
         } catch (IOException | RuntimeException | LinkageError failure) {
             in.close();
             throw new IOException("cannot be decompressed", failure);
+        }
+    }
+
+    private static String format(InputStream in) {
+        try {
+            return CompressorStreamFactory.detect(in);
+        } catch (CompressorException notCompressed) {
+            return "";
         }
     }
 

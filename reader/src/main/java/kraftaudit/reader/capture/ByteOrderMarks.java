@@ -1,0 +1,35 @@
+package kraftaudit.reader.capture;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.function.Uncheck;
+import org.apache.commons.io.input.BOMInputStream;
+
+/** The marks that Windows editors and PowerShell put before text. */
+public final class ByteOrderMarks {
+    private ByteOrderMarks() {
+    }
+
+    /** The bytes after the mark. */
+    public static BOMInputStream skipped(InputStream in) throws IOException {
+        return BOMInputStream.builder().setInputStream(in)
+            .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE).get();
+    }
+
+    /** The encoding of the mark that these bytes begin with. */
+    public static Optional<Charset> of(byte[] bytes) {
+        return Optional.ofNullable(Uncheck.get(() -> skipped(new ByteArrayInputStream(bytes)).getBOMCharsetName()))
+                .map(Charset::forName);
+    }
+
+    /** The text after the mark; UTF-8 if there is none. */
+    public static String decode(byte[] bytes) {
+        return new String(Uncheck.get(() -> skipped(new ByteArrayInputStream(bytes)).readAllBytes()),
+            of(bytes).orElse(StandardCharsets.UTF_8));
+    }
+}
