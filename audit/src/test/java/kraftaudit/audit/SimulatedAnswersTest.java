@@ -82,7 +82,7 @@ class SimulatedAnswersTest {
     private void recovered(SimulatedCapture capture, CaptureInput input, CaptureHistory answer) {
         try {
             RecoveryPlan plan = Planner.plan(input, answer, new Request(WantedVoter.parse("1=CONTROLLER://host:9093"),
-                Optional.empty(), false, 0, 0, () -> new DirectoryId(7, 7)));
+                Optional.empty(), false, 0, 0, () -> new DirectoryId(7, 7), OptionalLong.empty(), List.of()));
             if (plan.loss().none()) {
                 count("recoveries without loss");
                 long held = capture.heldOfCommitted(answer.copy(plan.source().copy()).orElseThrow().id().label());

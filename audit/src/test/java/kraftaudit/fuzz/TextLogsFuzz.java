@@ -87,11 +87,11 @@ public final class TextLogsFuzz {
             node.truncations();
             node.denials();
         }
-        ChosenLogs chosen = ChosenLogs.of(logs,
+        ChosenLogs chosen = ChosenLogs.of(logs, List.of(),
             new ChosenLogs.Filter(Long.MIN_VALUE, Long.MAX_VALUE, Set.of(), Set.of(), Optional.empty(), Optional.empty()));
         LogsDocument.of(chosen).csv(new CsvForm(false, false));
         Page page = new Page(Style.PLAIN);
-        LogsText.write(page, chosen, input.length % 2 == 0);
+        LogsText.write(page, chosen, input.length % 2 == 0, List.of());
         if (input.length % 16 == 0) {
             String pasted = new String(input, StandardCharsets.UTF_8);
             Explanation.write(page, pasted, Explanation.find(pasted));

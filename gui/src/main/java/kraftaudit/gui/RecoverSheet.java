@@ -2,6 +2,7 @@ package kraftaudit.gui;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import javafx.application.Platform;
 import javafx.scene.control.Button;
@@ -68,7 +69,8 @@ final class RecoverSheet {
         try {
             List<WantedVoter> parsed = WantedVoter.parse(wanted);
             return PlanText.markdown(Planner.plan(capture, cluster,
-                new Request(parsed, from, false, Request.USUAL_MARGIN, System.currentTimeMillis(), Request::randomId)));
+                new Request(parsed, from, false, Request.USUAL_MARGIN, System.currentTimeMillis(), Request::randomId,
+                        OptionalLong.empty(), List.of())));
         } catch (IllegalArgumentException | RecoveryRefused refused) {
             return Quote.markdown(refused.getMessage());
         }

@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.util.List;
 import java.util.Set;
 import javafx.geometry.Orientation;
 import javafx.scene.control.SplitPane;
@@ -22,7 +23,8 @@ final class TextLogsView extends SplitPane {
         setId("text-logs");
         setOrientation(Orientation.VERTICAL);
         Page page = new Page(Style.PLAIN);
-        LogsText.write(page, ChosenLogs.of(logs, ChosenLogs.Filter.between(Long.MIN_VALUE, Long.MAX_VALUE)), false);
+        LogsText.write(page, ChosenLogs.of(logs, List.of(), ChosenLogs.Filter.between(Long.MIN_VALUE, Long.MAX_VALUE)), false,
+                List.of());
         page.line(0, 2, "Only text logs were found, so nothing else was audited. Open the nodes' log directories with them.");
         RowTable<LogEntry> events = Tables.ofLogs(services);
         LogLinesPage lines = new LogLinesPage(new LogLines(capture, logs, NodeNames::withoutRole), Set::of, line -> { });

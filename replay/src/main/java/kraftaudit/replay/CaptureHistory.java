@@ -67,7 +67,7 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
 
     /** Which copies are the newest of their nodes. */
     public Series series() {
-        return main().map(Branch::series).orElseGet(() -> new Series(copies));
+        return main().map(Branch::series).orElseGet(() -> new Series(copies, List.of()));
     }
 
     /** The voters of the epochs of a branch, as far as they are known. They only apply while the quorum is static. */

@@ -105,7 +105,7 @@ final class ProofFinder {
             return List.of();
         }
         List<Proof> proofs = new ArrayList<>();
-        for (List<CopyHistory> capture : new Series(copies).captures()) {
+        for (List<CopyHistory> capture : new Series(copies, List.of()).captures()) {
             boolean wasStopped = options.stopped() && capture.stream().noneMatch(ProofFinder::wasRunning);
             ReplayOptions then = new ReplayOptions(wasStopped, Optional.empty(), options.staticVoters());
             proofs(capture, BranchFinder.of(capture, branches.get(0).clusterIdKey()), then).stream()

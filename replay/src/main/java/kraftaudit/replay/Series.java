@@ -22,11 +22,6 @@ public final class Series {
     private final List<CopyHistory> current;
     private final long lastFormatted;
 
-    /** Sorts the copies of one cluster. */
-    public Series(List<CopyHistory> copies) {
-        this(copies, List.of());
-    }
-
     Series(List<CopyHistory> copies, List<DirectoryScan> withoutLog) {
         this.copies = List.copyOf(copies);
         copies.forEach(copy -> byName.putIfAbsent(copy.id().name(), copy));

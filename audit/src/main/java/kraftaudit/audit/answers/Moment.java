@@ -177,11 +177,6 @@ public sealed interface Moment {
 
     /** {@code 02:13}: a time of day. Its day depends on the {@link LogSpan}. */
     record Clock(LocalTime clock, Duration unit, ZoneId zone) implements Moment {
-        /** A time of day in UTC. */
-        public Clock(LocalTime clock, Duration unit) {
-            this(clock, unit, ZoneOffset.UTC);
-        }
-
         /** The one that is nearest to the end, on either side of midnight. */
         @Override
         public Instant time(Instant end) {

@@ -259,7 +259,7 @@ final class AuditCommand extends CaptureCommand {
     // ---- many captures ----
 
     private int each(Pipe.Settings settings) throws Exception {
-        List<EachCapture.Named> captures = EachCapture.find(input().paths());
+        List<EachCapture.Named> captures = EachCapture.find(input().paths(), false);
         remark(() -> "found " + captures.size() + " captures");
         if (!caseFolder.isGiven()) {
             List<CaptureSummary> summaries = summaries(captures, settings, Optional.empty());

@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import kraftaudit.audit.cli.shell.Formats;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.lineage.BreakWords;
@@ -33,7 +34,7 @@ final class CompareCommand extends CaptureCommand {
 
     @Override
     int answer(CaptureInput capture) throws WrongUsage {
-        tellOfMissing(BreakWords.leftOut(capture));
+        tellOfMissing(BreakWords.leftOut(capture, Optional.empty()));
         Schemas schemas = input().settings().schemas().with(capture.profile());
         List<Comparison> clusters = Rules.checkCheckpoints(capture).stream()
             .map(report -> Compare.compare(report, schemas)).toList();

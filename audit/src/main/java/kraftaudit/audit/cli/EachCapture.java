@@ -33,16 +33,6 @@ final class EachCapture {
         CaptureSummary audit(Named capture) throws Exception;
     }
 
-    /**
-     * Finds the captures: every PATH that is a file, and every folder and archive directly below a PATH that is a folder, by
-     * name.
-     *
-     * @throws NothingFound if a PATH cannot be listed, or if there is no capture at all
-     */
-    static List<Named> find(List<Path> paths) throws NothingFound {
-        return find(paths, false);
-    }
-
     /** @param links whether a link is a capture too, unless it leads to an ordinary file */
     static List<Named> find(List<Path> paths, boolean links) throws NothingFound {
         List<Path> found = new ArrayList<>();

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.audit.cli.shell.Formats;
 import kraftaudit.audit.facts.CaptureInput;
@@ -133,7 +134,7 @@ final class PlanCommand extends CaptureCommand {
 
     private int changeVoters(Answers usual, VoterPlan plan) throws WrongUsage {
         Triage triage = new Triage(usual.triage().diagnoses(), plan.steps(), usual.triage().examined(), List.of(),
-            Optional.empty());
+            Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty());
         if (format.format() == FormatOption.Format.TEXT) {
             Page page = new Page(output().style());
             plan.outlook().forEach(paragraph -> page.line(0, 2, paragraph));
@@ -157,7 +158,8 @@ final class PlanCommand extends CaptureCommand {
         }
         String ids = new Purpose.Recovery(survivors).ids();
         return Optional.of(new Request(WantedVoter.parse(ids), Optional.empty(), false, Request.USUAL_MARGIN,
-            DateConverter.now(report.clusters().stream().map(ClusterReport::analysis).toList()), Request::randomId));
+            DateConverter.now(report.clusters().stream().map(ClusterReport::analysis).toList()), Request::randomId,
+                    OptionalLong.empty(), List.of()));
     }
 
     private int recover(Answers answers, RecoveryPlan made) throws OutputRefused, RecoveryRefused, WrongUsage {

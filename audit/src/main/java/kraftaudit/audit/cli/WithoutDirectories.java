@@ -25,8 +25,9 @@ final class WithoutDirectories {
         boolean hasLogs = files.stream().anyMatch(file -> file.kind() == FileKind.TEXT_LOG);
         if (hasLogs) {
             PeriodOptions.Times times = LogsCommand.times(period, capture.textLogs());
-            LogsText.write(page, ChosenLogs.of(capture.textLogs(), ChosenLogs.Filter.between(times.from(), times.until())),
-                details);
+            LogsText.write(page, ChosenLogs.of(capture.textLogs(), List.of(), ChosenLogs.Filter.between(times.from(),
+                    times.until())),
+                details, List.of());
         }
         if (!alone.nodes().isEmpty()) {
             answer(hasLogs ? page.blank() : page, alone);

@@ -36,9 +36,6 @@ public record Task(List<String> lines, Optional<Done> done, List<Step> effects, 
      * @param hasReceipt whether the task itself verifies its result, and prints that it has
      */
     public record Done(int node, String name, boolean hasReceipt) {
-        public Done(int node, String name) {
-            this(node, name, false);
-        }
     }
 
     /** If it fails, it prints that instead, which overrules the receipt of an earlier run. */

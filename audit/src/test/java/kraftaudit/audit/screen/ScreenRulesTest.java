@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -118,7 +119,8 @@ class ScreenRulesTest {
 
     private static Screen changed(Screen screen, List<Diagnosis> diagnoses, List<PlanStep> plan) {
         Answers right = screen.answers();
-        Triage triage = new Triage(diagnoses, plan, right.triage().examined(), List.of(), Optional.empty());
+        Triage triage = new Triage(diagnoses, plan, right.triage().examined(), List.of(), Optional.empty(), List.of(), Map.of(),
+                Map.of(), Optional.empty());
         return new Screen(screen.copies(), screen.options(), screen.input(), screen.report(),
             new Answers(right.headline(), right.worst(), right.clusters(), right.shared(), right.told(), triage));
     }

@@ -329,7 +329,7 @@ public final class Explorer {
             return new Excerpt(this, scope, timeline, analysis().health().episodes(), changes, logs);
         }
         List<Episode> episodes = analysis().health().episodes().stream().filter(scope::includes).toList();
-        Set<LogLine> lines = ChosenLogs.of(report.textLogs(), scope.ofLogs()).nodes().stream()
+        Set<LogLine> lines = ChosenLogs.of(report.textLogs(), List.of(), scope.ofLogs()).nodes().stream()
             .flatMap(node -> node.rows().stream()).map(LogRow::line).collect(Collectors.toSet());
         List<LogEntry> chosen = logs.stream().filter(entry -> lines.contains(entry.row().line())).toList();
         Set<Item> logged = chosen.stream().flatMap(entry -> entry.mark().stream()).collect(Collectors.toSet());

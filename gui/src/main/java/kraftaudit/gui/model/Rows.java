@@ -168,7 +168,7 @@ final class Rows {
             .toList();
         List<String> onTop = Stream.of(answers, choice.pinned(), quorum).flatMap(List::stream).distinct().toList();
         Layout layout = Layout.of(of(timeline, choice).stream().filter(filter::test).toList(),
-            new Layout.Choice(onTop, choice.order(), strips, choice.hidden()));
+            new Layout.Choice(onTop, choice.order(), strips, choice.hidden()), Comparator.naturalOrder());
         return layout.withoutPins(answers).withoutPins(quorum);
     }
 

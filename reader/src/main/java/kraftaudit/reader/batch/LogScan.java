@@ -52,17 +52,12 @@ public final class LogScan {
             long length = channel.size();
             ByteBuffer bytes = Batches.map(file, channel, length);
             long beyond = length - bytes.limit();
-            return hashes.isEmpty() ? scan(file, bytes, beyond)
-                : hashes.get().beside(file, channel, () -> scan(file, bytes, beyond));
+            return hashes.isEmpty() ? scan(file, bytes, beyond, true)
+                : hashes.get().beside(file, channel, () -> scan(file, bytes, beyond, true));
         } catch (InternalError unmapped) {
             // The virtual machine throws this if a mapped page no longer exists.
             throw new IOException("became shorter while it was read", unmapped);
         }
-    }
-
-    /** @param beyond bytes of the file after those in the buffer */
-    Scan scan(CapturedFile file, ByteBuffer bytes, long beyond) throws IOException {
-        return scan(file, bytes, beyond, true);
     }
 
     /** @param fast whether to use the fast paths; the result must be the same */

@@ -248,7 +248,7 @@ final class ComposeProject {
             Optional<Path> source = InputFiles.resolve(file.path().getParent(), config.path("file").asText(mount.source()))
                 .filter(path -> config.has("file") || mount.type().equals("bind"));
             mounts.add(new Container.Mount(mount.target(), inside -> config.has("content")
-                ? Optional.of(new InputFiles.Text(file.name(), config.get("content").asText()))
+                ? Optional.of(new InputFiles.Text(file.name(), config.get("content").asText(), false))
                 : source.flatMap(path -> files.read(path.resolve(inside)))));
         }
         return mounts;

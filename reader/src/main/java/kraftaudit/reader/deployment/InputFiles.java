@@ -22,11 +22,6 @@ public final class InputFiles {
 
     /** @param name that of its file in reports */
     record Text(String name, String content, boolean isUtf16) {
-
-        Text(String name, String content) {
-            this(name, content, false);
-        }
-
         static Text of(String name, byte[] bytes) {
             boolean isUtf16 = ByteOrderMarks.of(bytes).orElse(StandardCharsets.UTF_8) != StandardCharsets.UTF_8;
             return new Text(name, ByteOrderMarks.decode(bytes), isUtf16);

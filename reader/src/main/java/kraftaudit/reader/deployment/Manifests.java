@@ -244,7 +244,7 @@ final class Manifests {
                 .filter(reference -> !reference.has("items")).flatMap(reference -> configMap(workload, reference));
             Container.Mount mount = new Container.Mount(given.path("mountPath").asText(), inside -> configMap
                 .flatMap(found -> Optional.ofNullable(found.tree().path("data").path(given.path("subPath").asText(inside))
-                    .textValue()).map(text -> new InputFiles.Text(found.file(), text))));
+                    .textValue()).map(text -> new InputFiles.Text(found.file(), text, false))));
             if (mount.mayHoldSettings() && mount.settings().isPresent()) {
                 sources.add(configMap.orElseThrow());
             }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.identity.ServerSettings.Form;
+import kraftaudit.reader.settings.ComparableSettings;
 
 /**
  * Reads the small text files of a log directory. Each reader accepts and refuses exactly what Kafka 4.4 does, and returns the
@@ -74,7 +75,7 @@ public final class IdentityFiles {
         List<FileReading<ServerSettings>> nodes = settingsOfNodes(List.of(file));
         if (nodes.isEmpty()) {
             return SmallFile.read(file, new byte[0], nothing -> new ServerSettings(Collections.emptySortedMap(), Form.FILE,
-                Collections.emptySortedMap(), Optional.empty()));
+                Collections.emptySortedMap(), Optional.empty(), ComparableSettings.NONE));
         }
         return nodes.size() == 1 ? nodes.get(0) : SettingsReadings.refused(file, "the settings of several nodes");
     }

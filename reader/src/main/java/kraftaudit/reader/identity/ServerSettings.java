@@ -39,12 +39,6 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
         overriddenIn = Collections.unmodifiableSortedMap(new TreeMap<>(overriddenIn));
     }
 
-    /** Settings of which only the harmless keys are known. */
-    public ServerSettings(SortedMap<String, String> values, Form form, SortedMap<String, String> overriddenIn,
-            Optional<Launch> launch) {
-        this(values, form, overriddenIn, launch, ComparableSettings.NONE);
-    }
-
     /** Where the settings come from, which decides what a missing key means. */
     public enum Form {
         /** A whole properties file. */

@@ -36,7 +36,7 @@ final class EmptyDirectories {
                 }
             }
         }
-        return all.size() == node.disks().size() ? node : new NodeCopy(all, node.settingsFile());
+        return all.size() == node.disks().size() ? node : new NodeCopy(all, node.settingsFile(), Optional.empty());
     }
 
     /** If the volumes were mounted elsewhere for the copy, it means nothing that the paths in the settings did not exist. */

@@ -64,7 +64,7 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
         for (List<Disk> group : groups) {
             Optional<FileReading<ServerSettings>> own = SettingsFiles.ofNode(owned.getOrDefault(group, List.of()),
                 place -> nearness(place, group));
-            nodes.add(EmptyDirectories.added(new NodeCopy(group, own)));
+            nodes.add(EmptyDirectories.added(new NodeCopy(group, own, Optional.empty())));
         }
         return new NodeCopies(List.copyOf(nodes), List.copyOf(SettingsFiles.joinedById(loose)), examples);
     }

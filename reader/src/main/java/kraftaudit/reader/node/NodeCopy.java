@@ -15,13 +15,8 @@ import kraftaudit.reader.identity.ServerSettings;
  * @param printed the settings in its text log, which count if there is no file
  */
 public record NodeCopy(List<Disk> disks, Optional<FileReading<ServerSettings>> settingsFile, Optional<ServerSettings> printed) {
-
     public NodeCopy {
         disks = List.copyOf(disks);
-    }
-
-    public NodeCopy(List<Disk> disks, Optional<FileReading<ServerSettings>> settingsFile) {
-        this(disks, settingsFile, Optional.empty());
     }
 
     public Optional<ServerSettings> settings() {

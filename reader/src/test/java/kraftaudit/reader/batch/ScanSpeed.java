@@ -61,7 +61,7 @@ public final class ScanSpeed {
 
     private static long regions(LogScan scanner, CapturedFile file, ByteBuffer bytes) {
         try {
-            return scanner.scan(file, bytes, 0).regions().size();
+            return scanner.scan(file, bytes, 0, true).regions().size();
         } catch (IOException changed) {
             throw new UncheckedIOException(changed);
         }

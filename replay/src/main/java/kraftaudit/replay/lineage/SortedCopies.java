@@ -83,7 +83,7 @@ public final class SortedCopies {
         List<CopyHistory> copies = family.stream().flatMap(history -> history.copies().stream()).toList();
         Map<CopyHistory, Integer> sideOf = new IdentityHashMap<>();
         sides.forEach(side -> side.logs().forEach(log -> sideOf.put(log.copy(), sides.indexOf(side))));
-        CopyOrder order = new CopyOrder(copies, copy -> sideOf.getOrDefault(copy, 0));
+        CopyOrder order = new CopyOrder(copies, copy -> sideOf.getOrDefault(copy, 0), Set.of());
         for (int i = 1; i < sides.size() - 1; i++) {
             sides.get(i - 1).logs().stream().filter(log -> order.isCurrent(log.copy().id().name()))
                 .forEach(sides.get(i)::inherit);

@@ -16,7 +16,6 @@ import kraftaudit.replay.order.CopyOrder;
 /** Two logs with one cluster id that began separately. The break between them and the advice about them both rest on this. */
 @SuppressWarnings("exports")
 public record UnrelatedLogs(CaptureHistory one, CaptureHistory other) {
-
     /** Empty if they are the same history, or have different cluster ids. */
     public static Optional<UnrelatedLogs> of(CaptureHistory one, CaptureHistory other) {
         boolean haveOneId = one != other && !Collections.disjoint(one.clusterIds(), other.clusterIds());
@@ -69,7 +68,8 @@ public record UnrelatedLogs(CaptureHistory one, CaptureHistory other) {
             return List.of();
         }
         long began = new LogPlaces(other).start();
-        CopyOrder order = new CopyOrder(Stream.concat(one.copies().stream(), other.copies().stream()).toList(), copy -> 0);
+        CopyOrder order = new CopyOrder(Stream.concat(one.copies().stream(), other.copies().stream()).toList(), copy -> 0,
+                Set.of());
         List<Integer> nodes = new ArrayList<>();
         for (CopyHistory later : other.series().current()) {
             List<CopyHistory> own = one.series().of(later.id().nodeId().orElse(-1));

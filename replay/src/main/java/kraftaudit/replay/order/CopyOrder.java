@@ -43,11 +43,6 @@ public final class CopyOrder {
     private final Set<String> earlier = new HashSet<>();
     private final Set<String> past = new HashSet<>();
 
-    /** @param generation numbers the logs that followed each other, because epochs and offsets only grow within one of them */
-    public CopyOrder(List<CopyHistory> copies, ToIntFunction<CopyHistory> generation) {
-        this(copies, generation, Set.of());
-    }
-
     /** @param emptied the nodes whose disks have lost the log that was collected from them */
     public CopyOrder(List<CopyHistory> copies, ToIntFunction<CopyHistory> generation, Set<Integer> emptied) {
         all = copies.stream().map(CopyDates::of).toList();

@@ -65,7 +65,7 @@ public record PartitionChange(Entity partition, PartitionState before, Partition
                 changed |= 1 << slot;
             }
         }
-        return after.with(changed, PartitionState.of(before, Values.NONE));
+        return after.with(changed, PartitionState.of(before, Values.NONE), 0, 0);
     }
 
     /** Whether no later record has changed the partition so far. */

@@ -258,7 +258,7 @@ final class PartitionEntity extends Entity {
         for (int slot = 0; slot < PartitionState.SLOTS; slot++) {
             older |= originOfSlot(slot).offset() < offset ? 1 << slot : 0;
         }
-        return partitionState().with(older, PartitionState.UNKNOWN);
+        return partitionState().with(older, PartitionState.UNKNOWN, 0, 0);
     }
 
     /** Takes over the origins of values that were the same in an earlier state of this partition. */

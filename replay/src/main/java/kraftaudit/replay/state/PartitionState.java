@@ -91,11 +91,6 @@ public final class PartitionState {
             rare.with(taken, other.rare));
     }
 
-    /** @param taken a bit for each slot that gets the other's value */
-    PartitionState with(int taken, PartitionState other) {
-        return with(taken, other, 0, 0);
-    }
-
     PartitionState with(int slot, Value value) {
         Value[] changed = copyOfSlots();
         changed[slot] = value;

@@ -74,7 +74,7 @@ final class StateEditor implements Edit.Sink {
         if (state.doubtedBelow() > 0) {
             // The epochs are counted record by record, and nobody knows how many records are missing.
             partition.reset(partition.partitionState()
-                .with(1 << PartitionState.PARTITION_EPOCH | 1 << PartitionState.LEADER_EPOCH, before));
+                .with(1 << PartitionState.PARTITION_EPOCH | 1 << PartitionState.LEADER_EPOCH, before, 0, 0));
         }
         move(partition, before, edit.on(before), source);
     }
@@ -107,7 +107,7 @@ final class StateEditor implements Edit.Sink {
     private void moveSilently(PartitionEntity partition, PartitionState before, PartitionState after, Origin origin) {
         int changed = before.slotsUnlike(after);
         boolean doubted = state.doubtedBelow() > 0 && after.exists();
-        partition.reset(doubted ? partition.partitionState().with(changed, after).withOthers(after.others()) : after);
+        partition.reset(doubted ? partition.partitionState().with(changed, after, 0, 0).withOthers(after.others()) : after);
         partition.setBy(changed, origin);
         state.edited(partition);
     }

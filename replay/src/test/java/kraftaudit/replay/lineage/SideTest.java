@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import kraftaudit.replay.order.CopyOrder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +50,7 @@ class SideTest {
         List<Side> sides = sort("D / noop 5 / " + kept + "; noop 5 / " + kept + "; wait 99; lead 3; noop",
             "1; 2 a cp=15:1; 3 b 29-35 cp=29:2 cp=35:2; 4 c");
         assertEquals(List.of("12", "3", "4"), nodes(sides));
-        CopyOrder order = new CopyOrder(sides.get(0).furthest().history().copies(), copy -> 0);
+        CopyOrder order = new CopyOrder(sides.get(0).furthest().history().copies(), copy -> 0, Set.of());
         assertFalse(new TwoSides(sides.get(0), sides.get(1), order, false).contradict());
         assertTrue(new TwoSides(sides.get(0), sides.get(2), order, false).contradict());
     }

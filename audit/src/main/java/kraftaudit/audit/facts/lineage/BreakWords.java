@@ -161,11 +161,6 @@ public final class BreakWords {
             .map(fork -> ", which undid everything from offset " + Names.number(fork.offset()) + " on.").orElse(".");
     }
 
-    /** For the commands that choose a log to recover from, and leave out the earlier generations. */
-    public static List<String> leftOut(CaptureInput capture) {
-        return leftOut(capture, Optional.empty());
-    }
-
     /** @param chosen the name of the copy that the operator wants to recover from */
     public static List<String> leftOut(CaptureInput capture, Optional<String> chosen) {
         Stream<String> generations = capture.analyses().stream().flatMap(present -> present.lineage().earlier().stream())

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
@@ -99,7 +100,7 @@ public final class Generations {
     public static boolean areOfDifferentTimes(List<CopyHistory> copies, Analysis any) {
         Map<CopyId, CopyHistory> all = new LinkedHashMap<>();
         any.generations().forEach(one -> one.cluster().copies().forEach(copy -> all.put(copy.id(), copy)));
-        CopyOrder order = new CopyOrder(List.copyOf(all.values()), copy -> 0);
+        CopyOrder order = new CopyOrder(List.copyOf(all.values()), copy -> 0, Set.of());
         return any.generations().size() > 1
             && copies.stream().allMatch(one -> copies.stream().allMatch(two -> one == two || order.areOfTwoTimes(one, two)));
     }

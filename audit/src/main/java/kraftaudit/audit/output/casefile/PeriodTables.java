@@ -37,7 +37,6 @@ import kraftaudit.replay.state.ClusterState;
  * @param authorizer settings that take precedence over those in the capture
  */
 public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, Authorizer authorizer, boolean csvRaw) {
-
     public PeriodTables {
         accounts = List.copyOf(accounts);
     }
@@ -81,7 +80,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
             .orElse(Long.MIN_VALUE);
         long until = accounts.stream().mapToLong(account -> account.period().timeTo().orElse(Long.MAX_VALUE)).max()
             .orElse(Long.MAX_VALUE);
-        return LogsDocument.of(ChosenLogs.of(capture.textLogs(), ChosenLogs.Filter.between(from, until))).csv(form());
+        return LogsDocument.of(ChosenLogs.of(capture.textLogs(), List.of(), ChosenLogs.Filter.between(from, until))).csv(form());
     }
 
     public String voters() {

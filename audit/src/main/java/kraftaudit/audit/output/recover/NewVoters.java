@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Supplier;
 import kraftaudit.audit.output.recover.RecoveryPlan.NewVoter;
 import kraftaudit.reader.batch.Scan;
@@ -36,7 +37,7 @@ final class NewVoters {
 
     NewVoters(List<CopyHistory> copies, List<NodeCopy> nodes, Known known, boolean dynamic, Supplier<DirectoryId> newIds) {
         this.nodes = nodes;
-        CopyOrder order = new CopyOrder(copies, copy -> 0);
+        CopyOrder order = new CopyOrder(copies, copy -> 0, Set.of());
         this.copies = copies.stream().filter(copy -> !order.isEarlier(copy.id().name())).toList();
         this.known = known;
         this.dynamic = dynamic;

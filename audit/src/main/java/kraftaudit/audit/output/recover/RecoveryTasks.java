@@ -74,7 +74,7 @@ final class RecoveryTasks {
 
     /** It only looks, so it ignores the dry run that a verification asks for. */
     Task isPlaced(int voter) {
-        Task.Done done = new Task.Done(voter, "node" + voter + "-recovered-" + plan.addition().epoch());
+        Task.Done done = new Task.Done(voter, "node" + voter + "-recovered-" + plan.addition().epoch(), false);
         return on(List.of(voter), List.of("DRY_RUN=", "must_be_own_directory", "must_know_new_quorum",
             Task.call("must_have_whole_log", newLog), Task.call("echo", "verified " + done.name())))
                 .named(done);

@@ -29,12 +29,6 @@ public record Request(List<WantedVoter> voters, Optional<String> from, boolean d
         gone = gone.stream().distinct().sorted().toList();
     }
 
-    /** A request that keeps the whole log. */
-    public Request(List<WantedVoter> voters, Optional<String> from, boolean dynamic, long margin, long now,
-        Supplier<DirectoryId> newIds) {
-        this(voters, from, dynamic, margin, now, newIds, OptionalLong.empty(), List.of());
-    }
-
     /** As Kafka makes them: random, and never one that begins with a dash, which tools would take for an option. */
     public static DirectoryId randomId() {
         while (true) {

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.settings.ComparableSettings;
 import kraftaudit.reader.settings.Shape;
 
 /**
@@ -36,6 +37,6 @@ record SettingsEdit(Optional<Integer> template, Map<String, String> values, List
         after.putAll(values);
         byHand.forEach(key -> after.put(key, Shape.UNKNOWN));
         return new ServerSettings(after, before.form(), before.overriddenIn(),
-            template.isPresent() ? Optional.empty() : before.launch());
+            template.isPresent() ? Optional.empty() : before.launch(), ComparableSettings.NONE);
     }
 }

@@ -85,10 +85,6 @@ final class ConnectionChecks {
         return node.given().isBroker() ? Effect.REFUSES : Effect.BROKEN;
     }
 
-    private void add(NodeSettings node, Clause what, String fix) {
-        add(Effect.BROKEN, node, what, fix);
-    }
-
     /** What still works on a running node is left from the settings with which it was started. */
     private void add(Effect atStart, NodeSettings node, Clause what, String fix) {
         boolean runs = SettingsChecks.seemsToRun(analysis, node.id());
@@ -182,11 +178,12 @@ final class ConnectionChecks {
                 continue;
             }
             if (Comparator.comparing(this::wasEdited).thenComparing(this::mismatches).compare(node, other) >= 0) {
-                add(node, mismatch.get().what(), mismatch.get().fix());
+                add(Effect.BROKEN, node, mismatch.get().what(), mismatch.get().fix());
                 return;
             }
             if (mismatch(other, node).isEmpty()) {
-                add(other, Clause.ofCluster(mismatch.get().what().naming("broker " + node.id())), mismatch.get().fix());
+                add(Effect.BROKEN, other, Clause.ofCluster(mismatch.get().what().naming("broker " + node.id())), mismatch.get()
+                        .fix());
             }
         }
         mechanism.filter(used -> admitsNobody(node, used)).ifPresent(used -> found.add(withoutUsers(node, Effect.BROKEN,

@@ -166,7 +166,7 @@ final class DiskCommands {
     Task task() {
         String mark = Integer.toHexString((String.join("\n", lines) + Task.enter(node.node(), disk) + node.metadataEnd())
             .hashCode());
-        Task.Done done = new Task.Done(node.id(), "node" + node.id() + "-" + mark);
+        Task.Done done = new Task.Done(node.id(), "node" + node.id() + "-" + mark, false);
         String enter = Task.enter(node.node(), disk);
         List<String> pasted = Stream.of(List.of(enter, Task.call("begin", done.name()), "must_be_stopped"), guards, checks,
             List.of("open_keep"), lines, List.of(Task.call("note_done", done.name()))).flatMap(List::stream).toList();

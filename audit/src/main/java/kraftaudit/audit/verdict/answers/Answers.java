@@ -72,11 +72,6 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         this(headline, worst, clusters, shared, told, Triage.NONE);
     }
 
-    /** With a headline that names no change of the voters. */
-    public Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared) {
-        this(headline, worst, clusters, shared, List.of());
-    }
-
     /** The answers of an audit. */
     public static Answers of(AuditReport report) {
         return of(report, false);

@@ -44,14 +44,6 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         findings = List.copyOf(findings);
     }
 
-    /** For a cluster of its own. */
-    public ClusterAnswers(String clusterId, int copies, CommittedVoters committedVoters, LastChange lastChange,
-        RecoverFrom recoverFrom, PartitionLeaders partitionLeaders, Readiness kip1262, Undecided undecided,
-        List<VotersSince> voters, List<FindingLine> findings, Overview overview) {
-        this(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, voters, findings,
-            overview, false);
-    }
-
     /** For a cluster whose history was not examined. */
     public ClusterAnswers(String clusterId, int copies, CommittedVoters committedVoters, LastChange lastChange,
         RecoverFrom recoverFrom, PartitionLeaders partitionLeaders, Readiness kip1262, Undecided undecided,
@@ -59,7 +51,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         this(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, voters, findings,
             new Overview(Coverage.none(Coverage.Reason.NO_LOG), English.count(copies, "copy"), List.of(), Optional.empty(),
             List.of(committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided), List.of(), NextStart.NONE,
-            Map.of(), List.of(), List.of(), ChangeSummary.NONE));
+            Map.of(), List.of(), List.of(), ChangeSummary.NONE), false);
     }
 
     /**
@@ -92,7 +84,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         return new ClusterAnswers(report.clusterId(), history.copies().size(), voters, last, from,
             PartitionLeaders.of(report.analysis()), kip1262,
             undecided,
-            voters(history), found, Overview.of(report.analysis(), voters));
+            voters(history), found, Overview.of(report.analysis(), voters), false);
     }
 
     /** With what depends on the diagnoses and the plan. */

@@ -18,10 +18,6 @@ import kraftaudit.replay.health.Reach;
  * @param over whether leaders were missing, and are all back
  */
 public record PartitionLeaders(State state, String reason, boolean over) implements Answer {
-    /** Without an outage that is over. */
-    public PartitionLeaders(State state, String reason) {
-        this(state, reason, false);
-    }
     /** What is known. */
     public enum State {
         /** Every partition had a leader all the time. */
@@ -75,12 +71,12 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
             return new PartitionLeaders(State.MISSING, String.join("; ", clauses), lasting.isEmpty());
         } else if (!coverage.isComplete()) {
             return new PartitionLeaders(State.UNKNOWN, coverage.from().isEmpty() ? "no log could be examined"
-                : "no partition lost its leader in the records that could be examined" + shutdown);
+                : "no partition lost its leader in the records that could be examined" + shutdown, false);
         } else if (!analysis.health().hasPartitions()) {
-            return new PartitionLeaders(State.NO_PARTITIONS, "the log names no partition");
+            return new PartitionLeaders(State.NO_PARTITIONS, "the log names no partition", false);
         }
         return new PartitionLeaders(coverage.from().orElseThrow().offset() == 0 ? State.ALWAYS : State.NO_GAP_HERE,
-            shutdown.isEmpty() ? "every partition always had a leader" : "no gap" + shutdown);
+            shutdown.isEmpty() ? "every partition always had a leader" : "no gap" + shutdown, false);
     }
 
     /** Whether some partition had no leader. */

@@ -28,11 +28,6 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         rules = List.copyOf(rules);
     }
 
-    /** With no undecided rule. */
-    public Undecided(List<String> things, String reason) {
-        this(things, reason, List.of());
-    }
-
     static Undecided of(CaptureHistory history, LastChange last, Recovery recovery, Optional<StoppedAnswer> stopped,
         Function<List<Integer>, String> names) {
         List<String> things = new ArrayList<>();
@@ -49,18 +44,19 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         Optional<Leader> later = BeyondCopies.leader(history, recovery);
         if (things.isEmpty() && later.isPresent()) {
             return new Undecided(List.of("epoch " + later.get().epoch()),
-                "a new copy of " + names.apply(List.of(later.get().id())) + " may show what it wrote as the leader");
+                "a new copy of " + names.apply(List.of(later.get().id())) + " may show what it wrote as the leader", List.of());
         }
         Optional<String> loose = history.main().filter(branch -> !branch.undecidedBeforeGaps().isEmpty())
             .map(QuorumWords::beforeGaps);
         if (things.isEmpty() && loose.isPresent()) {
-            return new Undecided(List.of(loose.get()), "a copy that holds the records after them may show what was committed");
+            return new Undecided(List.of(loose.get()), "a copy that holds the records after them may show what was committed",
+                    List.of());
         }
         loose.ifPresent(things::add);
         return new Undecided(things, unused(history).map(why -> "--high-watermark " + why).orElseGet(() ->
             things.isEmpty() ? everything(history)
                 : (main.isPresent() ? "nothing proves that the last metadata records were committed; " : "")
-                    + wouldDecide(history, recovery, stopped, names)));
+                    + wouldDecide(history, recovery, stopped, names)), List.of());
     }
 
     /** The given high watermark and why it decided nothing; empty if none was given, or it was used. */

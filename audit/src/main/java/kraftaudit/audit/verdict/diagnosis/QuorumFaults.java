@@ -32,11 +32,7 @@ final class QuorumFaults {
     /** @param why only what follows from the finding itself; often empty */
     private record Fault(Urgency urgency, String what, String why, List<Action> steps) {
         Fault(String what, String why, Action... steps) {
-            this(what, why, List.of(steps));
-        }
-
-        Fault(String what, String why, List<Action> steps) {
-            this(Urgency.AT_RISK, what, why, steps);
+            this(Urgency.AT_RISK, what, why, List.of(steps));
         }
 
         /** The causes that the files cannot tell apart are on the page of the rule. */
@@ -111,7 +107,8 @@ final class QuorumFaults {
     /** Each table passes a rule that it does not have to the next; the last one answers null. */
     private static Fault ofElections(Scene scene) {
         return switch (scene.rule()) {
-            case E01 -> new Fault("The leader epochs in the metadata log of " + scene.nodeName() + " are out of order.", "",
+            case E01 -> new Fault(Urgency.AT_RISK, "The leader epochs in the metadata log of " + scene.nodeName()
+                    + " are out of order.", "",
                 scene.holdUntilRefetched("Do not start the node, because it would vote with this log."));
             case E02 -> new Fault("The quorum may have split: " + scene.concernedName()
                 + " were both leader of the same epoch.",
@@ -183,7 +180,7 @@ final class QuorumFaults {
                 + " does not support the kraft.version in force.",
                 "It still counts in every majority.", scene.onConcerned(Type.FOLLOW_UP,
                     "Install the release of Kafka that the other voters run."));
-            case V15 -> new Fault("The list of voters " + scene.place() + " has a negative node id.", NOT_KAFKA,
+            case V15 -> new Fault(Urgency.AT_RISK, "The list of voters " + scene.place() + " has a negative node id.", NOT_KAFKA,
                 scene.holdUntilRefetched("Do not start the node from these files."));
             case V20 -> new Fault("A feature level that is in force is not supported by " + scene.concernedName() + ".", "",
                 scene.onConcerned(Type.FOLLOW_UP, "Install the release of Kafka that the other nodes run. If the node is gone "
@@ -211,9 +208,11 @@ final class QuorumFaults {
                     + "loses any records that were missing from it.", Action.of(Type.FOLLOW_UP, "Someone changed the voters by "
                     + "editing the metadata log on " + scene.votersName() + ". Find out who. If you did it with `kraft-audit "
                     + "recover`, keep that command's manifest.json as evidence."));
-            case C03 -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
+            case C03 -> new Fault(Urgency.AT_RISK, "A checkpoint of " + scene.nodeName()
+                    + " disagrees with the log about the voters or "
                 + "kraft.version.", "", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
-            case C04 -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about a feature level.", "",
+            case C04 -> new Fault(Urgency.AT_RISK, "A checkpoint of " + scene.nodeName()
+                    + " disagrees with the log about a feature level.", "",
                 scene.holdUntilRefetched("Do not start the node from this checkpoint."));
             case C05 -> new Fault("The name of a checkpoint of " + scene.nodeName() + " has another epoch than the log.", "",
                 scene.compare(Type.FOLLOW_UP));

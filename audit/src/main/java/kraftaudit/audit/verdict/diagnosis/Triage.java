@@ -29,7 +29,8 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
                      Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects,
                      Map<String, List<Integer>> newVoters, Optional<Diagnosis> question) {
     /** Nothing was examined. */
-    public static final Triage NONE = new Triage(List.of(), List.of(), List.of(), List.of(), Optional.empty());
+    public static final Triage NONE = new Triage(List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of(),
+            Map.of(), Map.of(), Optional.empty());
 
     public Triage {
         diagnoses = List.copyOf(diagnoses);
@@ -39,12 +40,6 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
         files = List.copyOf(files);
         effects = Map.copyOf(effects);
         newVoters = Map.copyOf(newVoters);
-    }
-
-    /** With a script that needs no other file. */
-    public Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
-        Optional<String> script) {
-        this(diagnoses, plan, examined, notes, script, List.of(), Map.of(), Map.of(), Optional.empty());
     }
 
     /** The diagnoses that hold whether the cluster is running or has crashed. */

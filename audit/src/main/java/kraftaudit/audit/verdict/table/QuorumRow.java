@@ -34,10 +34,6 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         until = until < 0 ? until : Math.max(from, until);
     }
 
-    QuorumRow(OptionalLong first, OptionalLong last, Place place, Optional<Facts> facts, List<String> brokenRules) {
-        this(-1, -1, first, last, place, facts, brokenRules, Optional.empty());
-    }
-
     /** Where a stretch lies, relative to the records that the copies hold. */
     public enum Place { BEFORE_CLUSTER, BEFORE_LOG, IN_LOG, GAP, DIVERGED, AFTER_LOG, NO_LOG }
 
@@ -143,7 +139,8 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
 
     /** A row without any time, which {@link #during} can add. */
     public static QuorumRow outsideLog(Place place) {
-        return new QuorumRow(OptionalLong.empty(), OptionalLong.empty(), place, Optional.empty(), List.of());
+        return new QuorumRow(-1, -1, OptionalLong.empty(), OptionalLong.empty(), place, Optional.empty(), List.of(),
+                Optional.empty());
     }
 
     public QuorumRow beginningAt(long time) {

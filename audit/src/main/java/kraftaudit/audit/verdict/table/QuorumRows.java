@@ -48,7 +48,8 @@ public final class QuorumRows {
     public List<QuorumRow> undated() {
         List<QuorumRow> rows = new ArrayList<>();
         spans.all().forEach(span -> append(rows, span));
-        return rows.stream().map(row -> new QuorumRow(row.first(), row.last(), row.place(), row.facts(), brokenRules(row)))
+        return rows.stream().map(row -> new QuorumRow(-1, -1, row.first(), row.last(), row.place(), row.facts(), brokenRules(row),
+                Optional.empty()))
             .toList();
     }
 
@@ -70,7 +71,7 @@ public final class QuorumRows {
         Place place = facts.isPresent() ? Place.IN_LOG : placeOfMissing(span.first());
         boolean goesOn = facts.isEmpty() && !rows.isEmpty() && rows.get(rows.size() - 1).place() == place;
         OptionalLong first = goesOn ? rows.remove(rows.size() - 1).first() : OptionalLong.of(span.first());
-        rows.add(new QuorumRow(first, OptionalLong.of(span.last()), place, facts, List.of()));
+        rows.add(new QuorumRow(-1, -1, first, OptionalLong.of(span.last()), place, facts, List.of(), Optional.empty()));
     }
 
     private Place placeOfMissing(long highWatermark) {

@@ -75,11 +75,6 @@ public final class Documents {
      */
     public record VotersDocument(int schemaVersion, Product tool, OptionalLong at, List<ClusterVoters> clusters,
         Optional<String> outcome, List<QuorumAt> quorum) {
-        /** Without those answers. */
-        public VotersDocument(int schemaVersion, Product tool, OptionalLong at, List<ClusterVoters> clusters,
-            Optional<String> outcome) {
-            this(schemaVersion, tool, at, clusters, outcome, List.of());
-        }
     }
 
     /** Output of {@code rules}. */
@@ -219,7 +214,7 @@ public final class Documents {
     /** The same, with a high watermark for each branch. */
     public static VotersDocument voters(CaptureInput input, OptionalLong at, Function<Branch, OptionalLong> onBranch) {
         return new VotersDocument(Product.SCHEMA_VERSION, Product.THIS, at, Rules.checkStrains(input).stream().map(report ->
-            voters(report, at, onBranch)).toList(), Optional.empty());
+            voters(report, at, onBranch)).toList(), Optional.empty(), List.of());
     }
 
     /** The same for what {@code --at} selects. */
@@ -233,7 +228,7 @@ public final class Documents {
                 .map(asked::standing);
         }
         return new VotersDocument(Product.SCHEMA_VERSION, Product.THIS, asked.isBeyondRows() ? OptionalLong.empty() : at,
-            voters(input, at, asked::on).clusters(), standing.map(Standing::word));
+            voters(input, at, asked::on).clusters(), standing.map(Standing::word), List.of());
     }
 
     private static ClusterVoters voters(ClusterReport report, OptionalLong at, Function<Branch, OptionalLong> onBranch) {

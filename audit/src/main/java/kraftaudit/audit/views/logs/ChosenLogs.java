@@ -87,11 +87,6 @@ public record ChosenLogs(List<Node> nodes, List<LogTrouble> trouble, List<TextLo
         }
     }
 
-    /** From the text logs alone. */
-    public static ChosenLogs of(TextLogs logs, Filter filter) {
-        return of(logs, List.of(), filter);
-    }
-
     /** @param clusters their histories say what became of the nodes whose text logs simply end */
     public static ChosenLogs of(TextLogs logs, List<Analysis> clusters, Filter filter) {
         boolean isOneNode = logs.nodes().stream().map(NodeLog::nodeId).distinct().count() == 1;

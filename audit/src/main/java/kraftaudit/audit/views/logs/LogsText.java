@@ -42,11 +42,6 @@ public final class LogsText {
     private LogsText() {
     }
 
-    /** @param details whether to show every row, unfolded */
-    public static void write(Page page, ChosenLogs logs, boolean details) {
-        write(page, logs, details, List.of());
-    }
-
     /** @param pasted what {@code explain} finds in the same text, if that is only a few pasted lines */
     public static void write(Page page, ChosenLogs logs, boolean details, List<KnownMessage> pasted) {
         if (logs.trouble().isEmpty()) {

@@ -59,12 +59,7 @@ public record Layout(List<Line> lines, double height) {
         }
     }
 
-    /** Lays out rows as the user has arranged them. */
-    public static Layout of(List<Row> rows, Choice choice) {
-        return of(rows, choice, Comparator.naturalOrder());
-    }
-
-    /** The same, with the groups in another order. */
+    /** Lays out rows as the user has arranged them, with the groups in a given order. */
     public static Layout of(List<Row> rows, Choice choice, Comparator<Group> groups) {
         List<Line> lines = new ArrayList<>();
         double y = 0;

@@ -76,9 +76,6 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
      * @param isRoutine whether it is a tail that an ordinary election has truncated
      */
     record Side(Stretch log, List<String> captions, boolean isRoutine) {
-        Side(Stretch log, List<String> captions) {
-            this(log, captions, false);
-        }
     }
 
     /**
@@ -179,7 +176,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
         String nodes = nodes(Stream.concat(holders, formerHolders).toList());
         OptionalInt epoch = held.epochAt(fork);
         if (epoch.isEmpty() || history.conflict() || history.status(fork, epoch.getAsInt()) != Status.LOST) {
-            return new Side(stretch(branch, clock, fork, clock.last()), List.of("another log" + nodes, "another log"));
+            return new Side(stretch(branch, clock, fork, clock.last()), List.of("another log" + nodes, "another log"), false);
         }
         String lost = Names.count(held.endOffset() - fork, "record") + " lost";
         Stretch tail = stretch(branch, clock, fork, Math.max(clock.last(), clocks.main().timeAt(fork)));
@@ -204,7 +201,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
             String lost = "at least " + Names.count(end - tail.offset(), "record") + " lost";
             sides.put(tail, new Side(new Stretch(clock.build(), offset -> true, new Place(tail.lastKept(), tail.offset()),
                 new Place(Math.max(tail.elected(), time.getAsLong()), end)),
-                List.of(lost + nodes(shortfall.holders()), lost, "lost")));
+                List.of(lost + nodes(shortfall.holders()), lost, "lost"), false));
         }
         return List.copyOf(sides.values());
     }
@@ -229,7 +226,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
             .map(Generation::history).filter(history -> history.main().filter(main -> main.held().endOffset() > fork).isPresent())
             .findFirst().map(history -> {
                 Clock clock = new Clocks(history, List.of()).main();
-                return new Side(stretch(history.main().orElseThrow(), clock, fork, clock.last()), List.of());
+                return new Side(stretch(history.main().orElseThrow(), clock, fork, clock.last()), List.of(), false);
             });
     }
 

@@ -1,5 +1,6 @@
 package kraftaudit.audit.views.timeline;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +51,8 @@ public final class TimelineSvg {
         double plot = Math.max(LEAST_PLOT, width - GUTTER - ending.width() - MARGIN);
         List<Row> rows = BrokerLanes.foldedRows(timeline);
         List<String> top = QuorumView.top(rows).stream().map(Row::key).toList();
-        Layout layout = Layout.of(rows, new Layout.Choice(top, List.of(), Set.of(), Set.of())).withoutPins(top);
+        Layout layout = Layout.of(rows, new Layout.Choice(top, List.of(), Set.of(), Set.of()), Comparator.naturalOrder())
+                .withoutPins(top);
         return new Picture(all, layout, Viewport.all(timeline, timeline.hasTimes() ? axis : Axis.OFFSET, plot), GUTTER, ending,
             Planned.of(all, end));
     }

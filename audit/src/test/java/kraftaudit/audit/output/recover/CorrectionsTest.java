@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.facts.CaptureInput;
@@ -27,7 +28,7 @@ final class CorrectionsTest {
     private static RecoveryPlan plan(String capture) throws Exception {
         CaptureInput read = CaptureLoader.load(List.of(Captures.folder(capture)), Pipe.Settings.defaults());
         return Planner.plan(read, new Request(WantedVoter.parse("1"), Optional.empty(), false, 10, 1_800_000_000_000L,
-            () -> new DirectoryId(7, 7)));
+            () -> new DirectoryId(7, 7), OptionalLong.empty(), List.of()));
     }
 
     @Test

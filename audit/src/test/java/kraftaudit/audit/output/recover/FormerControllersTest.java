@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureInput;
@@ -33,7 +34,7 @@ final class FormerControllersTest {
     private RecoveryPlan recover(Path capture) throws Exception {
         CaptureInput read = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         RecoveryPlan plan = Planner.plan(read, read.clusters().get(0), new Request(WantedVoter.parse("1"), Optional.empty(),
-            false, 10, 1_800_000_000_000L, () -> new DirectoryId(7, 7)));
+            false, 10, 1_800_000_000_000L, () -> new DirectoryId(7, 7), OptionalLong.empty(), List.of()));
         try (OutputFolder writing = OutputFolder.openNew(folder.resolve("out"), Access.OWNER_ONLY, List.of())) {
             RecoveredFolders.write(writing, plan);
             writing.commit();

@@ -44,7 +44,7 @@ final class RecoveredLogTest {
         CaptureInput read = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         return Planner.plan(read, read.clusters().get(0),
             new Request(WantedVoter.parse(voters), Optional.empty(), false, margin, 1_800_000_000_000L,
-            () -> new DirectoryId(7, 7)));
+            () -> new DirectoryId(7, 7), OptionalLong.empty(), List.of()));
     }
 
     private Path write(RecoveryPlan plan) throws Exception {
@@ -202,7 +202,8 @@ final class RecoveredLogTest {
             "version=1\ncluster.id=kRaftAuditSampleClust0\nnode.id=11\ndirectory.id=AAAAAAAAAAcAAAAAAAAABw\n");
         CaptureInput read = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         RecoveryPlan plan = Planner.plan(read, read.clusters().get(0),
-            new Request(WantedVoter.parse("1=new:9093"), Optional.of("node1"), false, 10, 0, () -> new DirectoryId(7, 7)));
+            new Request(WantedVoter.parse("1=new:9093"), Optional.of("node1"), false, 10, 0, () -> new DirectoryId(7, 7),
+                    OptionalLong.empty(), List.of()));
         assertEquals(List.of(11), plan.nodes().stream().filter(RecoveryPlan.Node::ahead).map(RecoveryPlan.Node::id).toList());
         assertTrue(PlanText.markdown(plan).replaceAll("\\s+", " ").contains("11. Do this only if all earlier steps succeeded: "
             + "on another log, a broker can discard its partitions. The script stops the node if it is running, moves its"));
@@ -267,7 +268,7 @@ final class RecoveredLogTest {
     void aStaticQuorumBecomesDynamic() throws Exception {
         CaptureInput read = CaptureLoader.load(List.of(Samples.folder("static-3.9")), Pipe.Settings.defaults());
         Request request = new Request(WantedVoter.parse("1=new:9093,2=other:9093"), Optional.empty(), true, 10, 0,
-            () -> new DirectoryId(7, 7));
+            () -> new DirectoryId(7, 7), OptionalLong.empty(), List.of());
         RecoveryPlan plan = Planner.plan(read, read.clusters().get(0), request);
         try (KafkaReplay kafka = kafka(write(plan).resolve("node2"))) {
             assertEquals(List.of(0, 1), List.of(kafka.kraftVersionAt(plan.source().endOffset()),

@@ -8,6 +8,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
@@ -56,6 +57,6 @@ class SplitQuorumTest {
 
     private static RecoveryPlan plan(CaptureInput capture, CaptureHistory cluster) throws RecoveryRefused {
         return Planner.plan(capture, cluster, new Request(WantedVoter.parse("1"), Optional.empty(), false, 0, 1_800_000_000_000L,
-            () -> new DirectoryId(7, 7)));
+            () -> new DirectoryId(7, 7), OptionalLong.empty(), List.of()));
     }
 }

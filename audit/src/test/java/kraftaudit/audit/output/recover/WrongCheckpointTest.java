@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
@@ -54,11 +56,11 @@ class WrongCheckpointTest {
 
     private static String loss(String onlyCopy) throws Exception {
         CaptureInput capture = CaptureLoader.load(List.of(SAMPLE.resolve(onlyCopy)), Pipe.Settings.defaults());
-        return String.join(" ", Sentences.loss(plan(capture)));
+        return String.join(" ", Sentences.loss(plan(capture), UnaryOperator.identity()));
     }
 
     private static RecoveryPlan plan(CaptureInput capture) throws RecoveryRefused {
         return Planner.plan(capture, capture.clusters().get(0), new Request(WantedVoter.parse("1"), Optional.empty(), false, 0,
-            1_800_000_000_000L, () -> new DirectoryId(7, 7)));
+            1_800_000_000_000L, () -> new DirectoryId(7, 7), OptionalLong.empty(), List.of()));
     }
 }

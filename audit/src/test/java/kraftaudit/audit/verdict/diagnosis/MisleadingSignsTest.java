@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntFunction;
@@ -227,7 +228,7 @@ class MisleadingSignsTest {
         List<String> partitions = IntStream.range(0, 5_000).mapToObj(i -> "orders-" + i).toList();
         Triage triage = new Triage(List.of(new Diagnosis(Urgency.OVER, "", "", List.of(), OptionalLong.empty(), List.of(),
             partitions, List.of(), List.of(), Optional.empty(), CauseKind.NOT_SHOWN.name(), List.of())), List.of(), List.of(),
-            List.of(), Optional.empty());
+            List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty());
         String cell = new Ran(0, TriageTables.diagnosesCsv(triage, CsvForm.of(false)), "").csv().get(0).get("partitions");
 
         assertTrue(cell.length() <= 32_767);

@@ -218,7 +218,7 @@ class LogChartTest {
         Clock clock = times.build();
         LogChart.Side lost = new LogChart.Side(new LogChart.Stretch(clock, offset -> true,
             new LogChart.Place(clock.timeAt(5_000_000), 5_000_000), new LogChart.Place(clock.timeAt(5_000_010), 5_000_010)),
-            List.of("10 records lost"));
+            List.of("10 records lost"), false);
         LogChart week = new LogChart(new LogChart.Stretch(clock, offset -> true, new LogChart.Place(start, 0),
             new LogChart.Place(end, 10_000_000)), new Bounds(List.of(), List.of()), 0, 10_000_000, List.of(), List.of(lost),
             List.of());
