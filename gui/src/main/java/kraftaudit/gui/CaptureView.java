@@ -131,8 +131,7 @@ final class CaptureView extends BorderPane implements Links {
             button(Feather.EDIT_3, Action.NOTE, run), button(Feather.MAP_PIN, Action.PIN, run),
             button(Feather.CHEVRONS_UP, Action.ENLARGE, run)), pages(ofCluster));
         model.selected().addListener((of, old, now) -> now.ifPresentOrElse(
-            item -> details.show(item, shown -> Json.write(model.lane(shown).map(lane -> TimelineDocuments.onLane(lane, shown))
-                .orElseGet(() -> TimelineDocuments.item(shown)))), this::showAtCursor));
+            item -> details.show(item, shown -> Json.write(TimelineDocuments.item(shown))), this::showAtCursor));
         model.cursor().addListener(any -> {
             if (model.selected().get().filter(item -> item.offsetFrom() + 1 == model.cursor().get()).isEmpty()) {
                 showAtCursor();

@@ -66,7 +66,7 @@ enum Export {
             case CSV -> TimelineCsv.render(model.whole(), chosen(model), view.services().csvForm())
                 .getBytes(StandardCharsets.UTF_8);
             case JSON -> Json.write(chosen(model).stream()
-                .map(c -> WithNotice.of(TimelineDocuments.onLane(c.lane(), c.item()), isRedacted)).toList())
+                .map(c -> WithNotice.of(TimelineDocuments.item(c.item()), isRedacted)).toList())
                 .getBytes(StandardCharsets.UTF_8);
         };
     }

@@ -156,7 +156,7 @@ final class Landmarks {
         if (isSplit(mark)) {
             return told(diagnosis -> diagnosis.rules().contains(SPLIT)).orElse(Story.NONE);
         }
-        if (mark.kind() != Kind.DAMAGE && explorer.quorumMarks().figure(mark).isPresent()) {
+        if (!mark.kind().isFailure() && explorer.quorumMarks().figure(mark).isPresent()) {
             return Stream.concat(explorer.diagnoses().stream().map(Story::of),
                     explorer.analysis().incidents().stream().map(Story::of))
                 .filter(story -> explorer.quorumMarks().isPartOf(story, mark)).findFirst().orElse(Story.NONE);
@@ -169,7 +169,7 @@ final class Landmarks {
             case UNDER_MIN_ISR -> during(mark, Episode.Type.BELOW_MIN_ISR);
             case UNCLEAN_LEADER -> during(mark, Episode.Type.UNCLEAN_ELECTION);
             case FENCED, STARTING_OR_STOPPING -> during(mark, Episode.Type.BROKER_DOWN);
-            case DAMAGE -> told(diagnosis -> isMarkOf(diagnosis, mark));
+            case DAMAGE, CHECK_FAILED -> told(diagnosis -> isMarkOf(diagnosis, mark));
             case SILENCE -> during(mark, Episode.Type.NO_QUORUM_LEADER);
             default -> mark.status().equals(Optional.of(Status.LOST)) ? lost(mark) : Optional.empty();
         };

@@ -95,7 +95,7 @@ final class Loading extends Reading<Loading.Loaded> {
     private Loaded earlier(Analysis generation, AuditReport present) {
         CaptureInput capture = present.alone(generation);
         AuditReport report = ComplianceCheck.applyRules(capture);
-        Answers answers = Answers.of(Audit.audit(Rules.ALL.stream().filter(rule -> RuleId.R03.is(rule.id())).toList(), capture));
+        Answers answers = Answers.of(Audit.audit(Rules.ALL.stream().filter(rule -> rule.key() == RuleId.R03).toList(), capture));
         Explorer explorer = new Explorer(capture, present, report.clusters().get(0), answers.triage(), services.verdict());
         return new Loaded(capture, report, answers, List.of(explorer), archives, List.of());
     }

@@ -208,7 +208,7 @@ final class OverviewStrip extends Region {
     private static boolean isShown(Item item) {
         return switch (item.kind()) {
             case VIOLATION, IRREGULAR, NOTE, EPOCH, VOTERS, DEAD_BRANCH, DAMAGE, GAP, CLUSTER_ID, LEADERLESS, UNDER_MIN_ISR,
-                LOGGED_ERROR -> true;
+                LOGGED_ERROR, CHECK_PASSED, CHECK_FAILED -> true;
             default -> false;
         };
     }

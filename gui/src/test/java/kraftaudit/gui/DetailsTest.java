@@ -43,7 +43,7 @@ class DetailsTest extends LostVoterChange {
     void whatIsCopiedTheCommandLineTakes(FxRobot robot) {
         opened.run(() -> {
             opened.view().timeline().requestFocus();
-            model().show(opened.item("voter changes of controller 4", Kind.RECORD));
+            model().show(opened.item("voter changes of controller 4", Kind.VOTER_CHANGE));
         });
         opened.until(() -> !fields().getItems().isEmpty());
         robot.push(KeyCode.C);

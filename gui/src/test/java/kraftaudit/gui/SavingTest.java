@@ -129,7 +129,7 @@ class SavingTest {
                 case JSON -> assertTrue(new ObjectMapper().readTree(bytes).size() > 10);
             }
         }
-        opened.run(() -> opened.model().show(opened.item("voter changes of controller 4", Kind.RECORD)));
+        opened.run(() -> opened.model().show(opened.item("voter changes of controller 4", Kind.VOTER_CHANGE)));
         opened.run(() -> opened.window().export(Export.CSV, folder.resolve("one.csv")));
         assertEquals(2, Files.readAllLines(folder.resolve("one.csv")).size(), "a selection is exported alone");
     }

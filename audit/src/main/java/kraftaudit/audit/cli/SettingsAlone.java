@@ -202,7 +202,7 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
         if (together.stream().anyMatch(problem -> problem.effect() != Problem.Effect.NOTE)) {
             return Answer.IMPAIRED;
         }
-        boolean hasOpenAddress = together.stream().anyMatch(problem -> RuleId.N09.is(problem.rule()));
+        boolean hasOpenAddress = together.stream().anyMatch(problem -> problem.rule() == RuleId.N09);
         boolean hasDoubt = nodes.stream().anyMatch(node -> !node.notExamined().isEmpty());
         boolean lacksFiles = !remarks.isEmpty() || !absent.isEmpty() || nodes.isEmpty();
         return hasOpenAddress || hasDoubt || lacksFiles ? Answer.UNKNOWN : Answer.NO_OBSTACLE;
@@ -219,7 +219,8 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
     }
 
     List<SettingsDocument.Finding> findings() {
-        Stream<SettingsDocument.Finding> ofCluster = together.stream().map(problem -> new SettingsDocument.Finding(problem.rule(),
+        Stream<SettingsDocument.Finding> ofCluster = together.stream().map(problem -> new SettingsDocument.Finding(problem.rule()
+                .name(),
             problem.effect().severity(), IncidentWords.sentence(problem.what()),
             problem.fix().stream().map(step -> step.words()).collect(Collectors.joining(" "))));
         Stream<SettingsDocument.Finding> ofVariables = nodes.stream()

@@ -25,7 +25,7 @@ public record ClusterReport(CaptureHistory cluster, List<RuleOutcome> outcomes, 
 
     /** Names of the copies with a checkpoint whose state is wrong (C11). */
     public Set<String> wrongCheckpoints() {
-        return findings.stream().filter(finding -> RuleId.C11.is(finding.ruleId()) && finding.severity() != Severity.NOTE)
+        return findings.stream().filter(finding -> finding.is(RuleId.C11) && finding.severity() != Severity.NOTE)
             .map(finding -> finding.where().copy()).collect(Collectors.toSet());
     }
 

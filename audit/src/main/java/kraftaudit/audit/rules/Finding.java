@@ -33,7 +33,11 @@ public record Finding(Rule rule, Severity severity, Where where, String subject,
         return Objects.hash(rule.id(), where, found);
     }
 
-    /** Id of the rule. */
+    public boolean is(RuleId id) {
+        return rule.key() == id;
+    }
+
+    /** The id of the rule as reports spell it. */
     public String ruleId() {
         return rule.id();
     }

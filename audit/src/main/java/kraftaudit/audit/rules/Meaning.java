@@ -31,7 +31,7 @@ public record Meaning(Subject subject, Optional<Bearing> bearing, List<RuleId> c
         KNOWN_BUG_OF_KAFKA;
 
         public boolean isOf(String ruleId) {
-            return RuleId.of(ruleId).meaning().traits().contains(this);
+            return RuleId.valueOf(ruleId).meaning().traits().contains(this);
         }
     }
 

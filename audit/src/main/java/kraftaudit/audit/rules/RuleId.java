@@ -26,9 +26,6 @@ import static kraftaudit.audit.rules.Subject.VOTER_ENTRIES;
 import static kraftaudit.audit.rules.Subject.WORKING_QUORUM;
 
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Meaning.Trait;
 import kraftaudit.replay.nodes.CauseKind;
@@ -174,21 +171,12 @@ public enum RuleId {
     N16(about(NEXT_START).causedBy(CauseKind.SETTING)),
     D01(about(NEXT_START).causedBy(CauseKind.DISK_FULL)),
     D02(about(PARTITIONS)),
-    D03(about(NEXT_START)),
-    /** Any rule that a program has added. */
-    CUSTOM(about(Subject.OTHER));
-
-    private static final Map<String, RuleId> BY_NAME = Stream.of(values()).collect(Collectors.toMap(RuleId::name, id -> id));
+    D03(about(NEXT_START));
 
     private final Meaning meaning;
 
     RuleId(Meaning meaning) {
         this.meaning = meaning;
-    }
-
-    /** The released types have the id of a rule as a string. */
-    public static RuleId of(String id) {
-        return BY_NAME.getOrDefault(id, CUSTOM);
     }
 
     public boolean is(String id) {

@@ -32,11 +32,10 @@ public enum Subject {
     /** Whether a node can load its log directories. */
     DIRECTORIES,
     /** Anything else that a node needs in order to start and work. */
-    NEXT_START,
-    OTHER;
+    NEXT_START;
 
     public boolean includes(String ruleId) {
-        return RuleId.of(ruleId).meaning().subject() == this;
+        return RuleId.valueOf(ruleId).meaning().subject() == this;
     }
 
     public Stream<RuleId> rules() {

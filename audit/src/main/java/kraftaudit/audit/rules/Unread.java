@@ -41,12 +41,12 @@ public final class Unread {
     /** Whether a finding says that a log lacks its last records. */
     public static boolean isLogEnd(Finding finding, CaptureHistory history) {
         OptionalLong from = finding.where().offset();
-        return RuleId.F14.is(finding.ruleId()) && from.isPresent() && history.copy(finding.where().copy())
+        return finding.is(RuleId.F14) && from.isPresent() && history.copy(finding.where().copy())
             .filter(copy -> from.getAsLong() >= copy.held().endOffset()).isPresent();
     }
 
     /** Whether a finding is about a file that the answers need. */
     static boolean isOne(Finding finding) {
-        return RuleId.F01.is(finding.ruleId()) && finding.severity() != Severity.NOTE;
+        return finding.is(RuleId.F01) && finding.severity() != Severity.NOTE;
     }
 }

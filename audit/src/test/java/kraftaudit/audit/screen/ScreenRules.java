@@ -24,6 +24,7 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.MemberRows;
 import kraftaudit.audit.rules.start.NextStart;
 import kraftaudit.audit.rules.start.Problem;
@@ -335,7 +336,7 @@ public final class ScreenRules {
             .flatMap(log -> log.events().stream()).filter(event -> first.evidence().contains(event.line().toString()))
             .flatMap(event -> event.known().flatMap(KnownMessage::rule).stream()).filter(rule -> !rule.equals("H10")).toList();
         List<Integer> faulty = screen.analysisOf(first).map(NextStart::of).stream()
-            .flatMap(start -> explaining.stream().flatMap(rule -> start.of(rule).stream()))
+            .flatMap(start -> explaining.stream().flatMap(rule -> start.of(RuleId.valueOf(rule)).stream()))
             .filter(problem -> problem.effect() == Problem.Effect.REFUSES).map(Problem::node).toList();
         for (ShownNode node : screen.nodes()) {
             forbid(11, !faulty.isEmpty() && !faulty.contains(node.id()) && node.leadsOrFollows()

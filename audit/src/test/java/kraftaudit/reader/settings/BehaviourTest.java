@@ -58,7 +58,7 @@ class BehaviourTest {
                 Behaviour.REFUSES_FUTURE_TIMESTAMPS, ahead.flatMap(Definition::defaultValue).equals(Optional.of("3600000")),
                 Behaviour.CHECKS_SMALL_SEGMENTS, settings.get("log.segment.bytes").has("least=1048576"));
             defined.forEach((behaviour, has) -> assertEquals(has, behaviour.isIn(release), behaviour + " in " + release));
-            assertEquals(release.refuses("segment.bytes", "100"), Behaviour.CHECKS_SMALL_TOPIC_SEGMENTS.isIn(release));
+            assertEquals(release.isAtLeast(new Release(4, 1)), Behaviour.CHECKS_SMALL_TOPIC_SEGMENTS.isIn(release));
         }
     }
 }

@@ -24,7 +24,6 @@ import kraftaudit.audit.views.timeline.ChangeFigure;
 import kraftaudit.audit.views.timeline.Clock;
 import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
-import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.audit.views.timeline.Planned;
@@ -242,7 +241,7 @@ public final class ClusterViewModel {
         double place = lane(item).map(lane -> lane.from(item, viewport.get().axis()))
             .orElse(whole.place(viewport.get().axis(), item.offsetFrom()));
         Viewport view = viewport.get().showing(place, limits());
-        boolean hasOnlyTime = item.locator().isEmpty() && item.timestampFrom() >= 0 && item.kind() != Kind.DAMAGE;
+        boolean hasOnlyTime = item.locator().isEmpty() && item.timestampFrom() >= 0 && !item.kind().isFailure();
         // The high watermark behind the record of a delayed change belongs to a later time.
         boolean isDelayed = lane(item).flatMap(lane -> lane.figure(item))
             .filter(figure -> figure instanceof ChangeFigure mark && mark.stall().isPresent()).isPresent();

@@ -76,7 +76,7 @@ final class Rows {
 
     private static boolean hasEmergency(Row row) {
         return row.group() == Group.CLUSTER && row.lanes().stream().flatMap(lane -> lane.items().stream().limit(1))
-            .anyMatch(item -> item.kind() == Kind.DAMAGE);
+            .anyMatch(item -> item.kind().isFailure());
     }
 
     /** Whether a row is one of those that are always on top. */
@@ -199,7 +199,7 @@ final class Rows {
 
     private static boolean hasOwnTrouble(ClusterReport report, Row row, Lane log) {
         return row.lanes().stream().flatMap(lane -> lane.items().stream())
-            .anyMatch(item -> item.kind() == Kind.DAMAGE || item.kind() == Kind.GAP)
+            .anyMatch(item -> item.kind().isFailure() || item.kind() == Kind.GAP)
             || report.findings().stream().anyMatch(finding -> finding.where().copy().equals(log.copy())
             && finding.severity() != Severity.NOTE && OWN.contains(finding.rule().family()));
     }

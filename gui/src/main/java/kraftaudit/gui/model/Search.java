@@ -18,7 +18,6 @@ import kraftaudit.audit.print.Zone;
 import kraftaudit.audit.views.timeline.ChangeFigure;
 import kraftaudit.audit.views.timeline.Figure;
 import kraftaudit.audit.views.timeline.Item;
-import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
@@ -188,14 +187,11 @@ public final class Search {
      * their own type.
      */
     private static String recordTypes(Lane lane, Item item) {
-        if (lane.hasFigures() && item.kind() != Kind.CLUSTER_ID) {
-            return "";
-        }
         return switch (item.kind()) {
             case EPOCH -> "LeaderChangeMessage LeaderChangeRecord";
             case VOTERS, COMMITTED, PENDING, PENDING_REMOVAL, LOST, LOST_REMOVAL -> "KRaftVotersRecord VotersRecord";
             case LEVEL -> lane.subject().is(Subject.Type.KRAFT_VERSION) ? "KRaftVersionRecord" : "FeatureLevelRecord";
-            case CLUSTER_ID -> "ClusterIdRecord";
+            case CLUSTER_ID, CHECK_PASSED -> "ClusterIdRecord";
             case TRANSACTION -> "BeginTransactionRecord EndTransactionRecord AbortTransactionRecord";
             case CHECKPOINT, BOOTSTRAP -> "SnapshotHeaderRecord SnapshotFooterRecord";
             default -> "";

@@ -31,6 +31,9 @@ public final class JsonText extends FieldVisitor {
 
     private final TextBytes out = new TextBytes();
 
+    public JsonText() {
+    }
+
     /** The text so far, to which the caller can append anything. */
     public TextBytes raw() {
         return out;

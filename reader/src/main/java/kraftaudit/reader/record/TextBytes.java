@@ -13,6 +13,9 @@ public final class TextBytes {
     private byte[] bytes = new byte[512];
     private int length;
 
+    TextBytes() {
+    }
+
     public int length() {
         return length;
     }

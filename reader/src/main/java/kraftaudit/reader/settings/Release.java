@@ -36,24 +36,6 @@ public record Release(int major, int minor) {
         return isAtLeast(FOUR) && REMOVED_IN_FOUR.contains(key);
     }
 
-    /**
-     * Whether it rejects a value that earlier releases accepted.
-     *
-     * @deprecated It knows only the sizes of segments. An audit with a release to upgrade to checks all settings.
-     */
-    @Deprecated
-    public boolean refuses(String key, String value) {
-        return switch (key) {
-            case "segment.bytes" -> isAtLeast(new Release(4, 1)) && isSmall(value);
-            case "log.segment.bytes" -> isAtLeast(FOUR) && isSmall(value);
-            default -> false;
-        };
-    }
-
-    private static boolean isSmall(String value) {
-        return value.trim().matches("\\+?[0-9]{1,9}") && Integer.parseInt(value.trim()) < LEAST_SEGMENT;
-    }
-
     @Override
     public String toString() {
         return major + "." + minor;

@@ -60,7 +60,7 @@ public final class BreakFindings {
     }
 
     public static boolean isAboutBreak(Finding finding) {
-        return RuleId.R03.is(finding.ruleId()) && finding.subject().equals(SUBJECT);
+        return finding.is(RuleId.R03) && finding.subject().equals(SUBJECT);
     }
 
     /** For a rule that sees the copies on both sides of a break. Its assessment joins the diagnosis of the break. */

@@ -356,7 +356,7 @@ final class CheckpointRules {
         }
         // Predicting a start replays all metadata, which the commands about the voters do not need otherwise.
         if (isAheadOfLog(highest, input.cluster())) {
-            StartRules.report(RuleId.C07.name(), input.analysis(), verdict);
+            StartRules.report(RuleId.C07, input.analysis(), verdict);
         }
         verdict.otherwise("no bootstrap file records a metadata.version");
     }

@@ -20,10 +20,10 @@ public final class QuorumFindings {
     }
 
     private static Rule withoutCauses(Rule rule) {
-        if (!RuleId.V10.is(rule.id())) {
+        if (rule.key() != RuleId.V10) {
             return rule;
         }
         Check.OnCluster check = (input, verdict) -> VoterChangeRules.notLost(input, verdict, false);
-        return new Rule(rule.id(), rule.title(), rule.severity(), rule.needs(), rule.explainedBy(), check);
+        return new Rule(rule.key(), rule.title(), rule.severity(), rule.needs(), rule.explainedBy(), check);
     }
 }

@@ -84,16 +84,16 @@ public final class Rules {
 
     static boolean isAboutQuorum(Rule rule) {
         if (rule.onCapture()) {
-            return RuleId.M16.is(rule.id());
+            return rule.key() == RuleId.M16;
         }
         return rule.family() == Family.V || rule.needs().contains(Need.PROFILE) || mayStrain(rule)
-            || RuleId.E12.is(rule.id()) || RuleId.R01.is(rule.id());
+            || rule.key() == RuleId.E12 || rule.key() == RuleId.R01;
     }
 
     /** Only a violation strains a proof. The rules that are left out never find one, and would replay every partition. */
     private static boolean mayStrain(Rule rule) {
         boolean isCostly = Subject.ELECTION_PACE.includes(rule.id()) || Subject.WORKING_QUORUM.includes(rule.id());
-        return Strain.mayCome(rule.id()) && !isCostly && !RuleId.F14.is(rule.id());
+        return Strain.mayCome(rule.id()) && !isCostly && rule.key() != RuleId.F14;
     }
 
     /** The rule with an id, in upper or lower case. */

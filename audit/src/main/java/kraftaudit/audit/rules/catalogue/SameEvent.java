@@ -299,7 +299,7 @@ final class SameEvent {
         if (trouble.kind() != LogTrouble.Kind.DOWN && trouble.kind() != LogTrouble.Kind.BLOCKED) {
             return List.of();
         }
-        List<Assessment> ofBootstrap = on(node, start.of(RuleId.C07.name()).stream());
+        List<Assessment> ofBootstrap = on(node, start.of(RuleId.C07).stream());
         if (!ofBootstrap.isEmpty() && trouble.cause().filter(cause -> cause.is("UNSUPPORTED_LEVEL")).isPresent()) {
             return ofBootstrap;
         }
@@ -307,11 +307,11 @@ final class SameEvent {
             Optional<String> named = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule);
             boolean onSettings = named.filter(Subject.SETTINGS::includes).isPresent() || trouble.blame()
                 .kind() == CauseKind.SETTING;
-            return on(node, Stream.concat(named.stream(), onSettings ? Subject.SETTINGS.rules().map(RuleId::name)
+            return on(node, Stream.concat(named.map(RuleId::valueOf).stream(), onSettings ? Subject.SETTINGS.rules()
                 : Stream.empty()).distinct()
                 .flatMap(rule -> start.of(rule).stream()));
         }
-        List<Problem> obstacles = StartRules.ROWS.stream().flatMap(rule -> start.of(rule.id()).stream())
+        List<Problem> obstacles = StartRules.ROWS.stream().flatMap(rule -> start.of(rule.key()).stream())
             .filter(problem -> problem.effect() == Problem.Effect.REFUSES || problem.effect() == Problem.Effect.BROKEN).toList();
         List<Assessment> own = on(node, obstacles.stream());
         List<Integer> hindered = obstacles.stream().map(Problem::node).filter(nodes.quorum().voters()::contains).toList();

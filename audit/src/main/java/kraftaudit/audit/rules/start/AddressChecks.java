@@ -16,6 +16,7 @@ import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.state.Brokers;
@@ -112,7 +113,7 @@ final class AddressChecks {
         List<Origin> times = brokers.stream().map(AddressChecks::since).sorted(Comparator.comparingLong(Origin::offset)).toList();
         Origin since = times.get(times.size() > 1 && listeners(brokers.get(0)).equals(listeners(brokers.get(1))) ? 1 : 0);
         String effect = ids.containsAll(running) && alone > 0 ? "replication is dead: " : "not every broker can be reached: ";
-        return Optional.of(Problem.ofCluster("N09", Effect.BROKEN, effect + Names.nodes("broker", ids)
+        return Optional.of(Problem.ofCluster(RuleId.N09, Effect.BROKEN, effect + Names.nodes("broker", ids)
             + " registered " + address + " (" + (since.checkpoint() ? "before" : "since") + " offset " + since.offset() + ", "
             + Times.second(since.timestamp()) + ")"
             + (alone == 0 ? "" : ", and only the leader is in sync in " + Names.count(alone, "partition")),

@@ -12,6 +12,7 @@ import kraftaudit.audit.facts.settings.Releases;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.node.Disk;
@@ -27,7 +28,7 @@ import kraftaudit.replay.state.Kind;
 
 /** N14: what the metadata demands of a node before it can register and load its partitions. */
 final class AdmissionChecks {
-    static final String RULE = "N14";
+    static final RuleId RULE = RuleId.N14;
     /** 3.7-IV2, from which the metadata knows the directory of each replica. */
     private static final int FIRST_WITH_DIRECTORIES = 17;
     private static final String TIERING = "remote.log.storage.system.enable";

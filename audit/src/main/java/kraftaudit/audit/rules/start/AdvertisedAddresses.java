@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.settings.NodeSettings;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.ContainerNode.Arrival;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.event.Endpoint;
@@ -57,14 +58,14 @@ final class AdvertisedAddresses {
         String host = address.host().toLowerCase(Locale.ROOT);
         boolean isForBrokers = node.brokerListener().equals(Optional.of(address.name())) && hasPeer();
         if (isLoopback(host) && isForBrokers) {
-            container.add("N09", Effect.BROKEN, "advertises " + address
+            container.add(RuleId.N09, Effect.BROKEN, "advertises " + address
                 + " to the other brokers, where that means their own container",
                 "Advertise the name of its container on the inter-broker listener.");
             return;
         }
         Optional<String> fault = isLoopback(host) ? faultOnHost(address, bound) : faultInNetwork(host, address.port(), bound);
         if (fault.isPresent()) {
-            container.add("N09", isForBrokers ? Effect.BROKEN : Effect.AT_RISK, "advertises " + address + ", " + fault.get(),
+            container.add(RuleId.N09, isForBrokers ? Effect.BROKEN : Effect.AT_RISK, "advertises " + address + ", " + fault.get(),
                 "Make " + ADVERTISED + " lead to that listener.");
         } else if (!isLoopback(host) && container.isUnlisted(host, address.port())) {
             container.unlisted("advertises " + address);

@@ -47,7 +47,7 @@ final class BootstrapCheck {
         Releases known = Releases.of(analysis, node.id());
         String release = known.possible().stream().anyMatch(own -> supports(own, level)) ? "the release of its last start"
             : known.toString();
-        Problem refusal = Problem.of(RuleId.C07.name(), Problem.Effect.REFUSES, node, "bootstrap.checkpoint has metadata.version "
+        Problem refusal = Problem.of(RuleId.C07, Problem.Effect.REFUSES, node, "bootstrap.checkpoint has metadata.version "
             + MetadataVersions.shown(level) + ", which " + release + " cannot read",
             new DiskCommands(node, node.node().disks().get(0)).moveOut("bootstrap.checkpoint")
                 .repair("Move bootstrap.checkpoint aside. Only the first start of a cluster needs it"));

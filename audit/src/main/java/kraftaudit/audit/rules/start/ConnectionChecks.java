@@ -20,6 +20,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.KafkaCommand;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.nodefacts.NodeFacts;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.batch.Scan;
@@ -42,7 +43,7 @@ import kraftaudit.replay.state.Kind;
 
 /** N16: nodes that cannot connect or log in to each other, or that are not allowed to. */
 final class ConnectionChecks {
-    static final String RULE = "N16";
+    static final RuleId RULE = RuleId.N16;
     private static final String BROKER_MECHANISM = "sasl.mechanism.inter.broker.protocol";
     private static final Pattern OF_CONNECTIONS = Pattern.compile("listener|sasl|security");
     private static final String MAPPING_RULES = "ssl.principal.mapping.rules";

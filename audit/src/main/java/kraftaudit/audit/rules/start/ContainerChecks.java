@@ -15,6 +15,7 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.settings.ClusterSettings;
 import kraftaudit.audit.facts.settings.NodeSettings;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Site;
@@ -87,7 +88,7 @@ final class ContainerChecks {
         for (String directory : meant.isPresent() ? node.directories() : List.<String>of()) {
             boolean isKept = site.volumeOf(directory).filter(own -> own.lasts() || !meant.get().lasts()).isPresent();
             if (directory.matches("/[^$]*") && !isKept) {
-                container.add("N01", Effect.AT_RISK, "keeps data in " + directory + ", outside its volume at "
+                container.add(RuleId.N01, Effect.AT_RISK, "keeps data in " + directory + ", outside its volume at "
                     + meant.get().target() + ", so that data is lost when the container is recreated",
                     "Copy any data out of the container, and then put the log directory on a volume.");
             }
@@ -97,12 +98,14 @@ final class ContainerChecks {
     private void storage() {
         List<String> own = storage(node);
         if (!own.isEmpty() && launch(node).replicas() > 1) {
-            container.add("N01", Effect.BROKEN, "runs " + launch(node).replicas() + " times with one log directory, so only one "
+            container.add(RuleId.N01, Effect.BROKEN, "runs " + launch(node).replicas()
+                    + " times with one log directory, so only one "
                 + "can start", "Give each container a volume of its own.");
         }
         container.together().stream().takeWhile(other -> other != node && !own.isEmpty())
             .filter(other -> !Collections.disjoint(own, storage(other))).findFirst()
-            .ifPresent(other -> container.add("N01", Effect.BROKEN, "has its log directory on the same volume as " + name(other)
+            .ifPresent(other -> container.add(RuleId.N01, Effect.BROKEN, "has its log directory on the same volume as "
+                    + name(other)
                 + ", so only one of them can start", "Give each container a volume of its own."));
     }
 
@@ -116,7 +119,7 @@ final class ContainerChecks {
         long factor = node.number(OFFSETS_FACTOR).orElse(0L);
         boolean isWholeCluster = container.together().size() == 1 && node.given().isBroker() && voters == replicas;
         if (voters > 0 && voters < replicas) {
-            container.add("N02", Effect.BROKEN, "runs as " + replicas + " controllers, but " + QuorumChecks.VOTERS
+            container.add(RuleId.N02, Effect.BROKEN, "runs as " + replicas + " controllers, but " + QuorumChecks.VOTERS
                 + " lists only " + voters,
                 MemberAdvice.forNewCluster("Every controller of a new cluster has to be in that list."));
         } else if (isWholeCluster && factor > replicas) {

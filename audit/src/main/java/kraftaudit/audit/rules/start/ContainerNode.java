@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.settings.NodeSettings;
 import kraftaudit.audit.remedy.Action;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.settings.Launch;
@@ -77,11 +78,11 @@ final class ContainerNode {
         return LOOPBACK.matcher(host).matches();
     }
 
-    void add(String rule, Effect effect, String what, String fix) {
+    void add(RuleId rule, Effect effect, String what, String fix) {
         add(rule, effect, what, Action.of(Action.Type.CHANGE_SETTING, fix));
     }
 
-    void add(String rule, Effect effect, String what, Action fix) {
+    void add(RuleId rule, Effect effect, String what, Action fix) {
         List<Integer> ids = hasId(node) ? List.of(node.id()) : List.of();
         found.add(Problem.ofNodes(rule, effect, ids, name(node) + " " + what, fix.on(ids)));
     }
@@ -96,7 +97,7 @@ final class ContainerNode {
 
     /** The file does not show whether such a name resolves. */
     void unlisted(String what) {
-        add("N09", Effect.NOTE, what + ", but no container or Service of its deployment has that name",
+        add(RuleId.N09, Effect.NOTE, what + ", but no container or Service of its deployment has that name",
             "Check that the name resolves.");
     }
 

@@ -29,6 +29,7 @@ import kraftaudit.audit.remedy.members.OtherClusterIds;
 import kraftaudit.audit.remedy.repair.BestLog;
 import kraftaudit.audit.remedy.repair.OffsetWords;
 import kraftaudit.audit.remedy.repair.RestartModel;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.crash.AssumedRecovery;
@@ -39,7 +40,7 @@ import kraftaudit.replay.crash.Step;
 
 /** N06: what the model of a restart says about starting the nodes as they are. The repair itself is added to the plan later. */
 final class CrashChecks {
-    static final String RULE = "N06";
+    static final RuleId RULE = RuleId.N06;
     static final Action FOLLOW_THE_PLAN = Action.of(Type.KEEP_DOWN, "");
 
     private final Analysis analysis;

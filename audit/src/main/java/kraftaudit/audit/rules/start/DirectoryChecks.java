@@ -11,6 +11,7 @@ import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Purpose;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
@@ -51,7 +52,7 @@ final class DirectoryChecks {
         }
         DiskCommands commands = new DiskCommands(node, disk);
         names.forEach(commands::moveOut);
-        return Optional.of(Problem.of("N04", Effect.REFUSES, node, Problem.some(names.stream()
+        return Optional.of(Problem.of(RuleId.N04, Effect.REFUSES, node, Problem.some(names.stream()
             .map(name -> disk.label() + "/" + name)) + Names.verb(names.size(), "is", "are") + " not named like a partition",
             commands.repair("Move every folder that is not a partition out of the log directory")
                 .about(Purpose.Simple.MISNAMED_FOLDERS)));
@@ -76,7 +77,7 @@ final class DirectoryChecks {
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Problem.of("N08", Effect.AT_RISK, node, Problem.some(names.stream())
+        return Optional.of(Problem.of(RuleId.N08, Effect.AT_RISK, node, Problem.some(names.stream())
             + Names.verb(names.size(), "is", "are") + " in UTF-16, which makes Kafka take the log directory offline",
             Action.of(Action.Type.CHECK, "Check whether the files are in UTF-16 on the node too: PowerShell's > converts "
                 + "text while copying. If they are, save them as UTF-8 without a byte order mark.")));

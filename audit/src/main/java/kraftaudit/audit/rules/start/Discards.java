@@ -20,6 +20,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.repair.OffsetWords;
 import kraftaudit.audit.remedy.repair.RestartModel;
 import kraftaudit.audit.remedy.repair.Traces;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.node.MessageCount;
 import kraftaudit.replay.crash.ClusterAtEnd.Partition;
@@ -102,7 +103,7 @@ final class Discards {
             .anyMatch(loss -> !loss.records().below(folder(loss).committedEnd()).isEmpty() && folder(loss).discard()
                 .map(Replica.Discard::losesCommitted).orElse(true));
         boolean isDamage = List.of(Reason.HOLE, Reason.GAP, Reason.GIVEN_UP, Reason.FILLS_GAP).contains(reason);
-        String rule = isDamage ? "N08" : CrashChecks.RULE;
+        RuleId rule = isDamage ? RuleId.N08 : CrashChecks.RULE;
         Map<String, Offsets> offsets = OffsetWords.byPartition(losses);
         String name = nodes.name(List.of(node.id()));
         String why = why(reason, name, folders, OffsetWords.some(offsets));

@@ -19,16 +19,16 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
-import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Rule;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Verdict;
 import kraftaudit.reader.settings.Behaviour;
 
 /** D01 to D03: free space, retention, and who may write the log directories. */
 final class DiskRules {
-    private static final String RETENTION = "D02";
+    private static final RuleId RETENTION = RuleId.D02;
     private static final String NOT_NOTED = "needs an archive of kraft-audit collect";
 
     /** The rows of the catalogue. */
@@ -90,7 +90,7 @@ final class DiskRules {
             return Assessment.of(Urgency.UNCERTAIN, Blocked.class, "").because(segment + " Add the broker's "
                 + "server.properties or server.log to see whether the topic is deleted by time.");
         }
-        return Assessment.of(Urgency.AT_RISK, new RootCause.OfRule(RETENTION), "")
+        return Assessment.of(Urgency.AT_RISK, RETENTION.rootCause(), "")
             .because(segment + " Kafka deletes segments in order, so this one and all later ones stay "
                 + (isDate ? "until " + Times.second(obstacle.until().orElseThrow()) : "for good") + ".")
             .needs(Action.of(Action.Type.FOLLOW_UP, "Find the producer with the wrong clock. " + prevention(releases)

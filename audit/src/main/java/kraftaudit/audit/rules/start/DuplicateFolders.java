@@ -19,12 +19,13 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 
 /** N04: partitions that have a folder in two log directories of one broker. */
 final class DuplicateFolders {
 
-    private static final String RULE = "N04";
+    private static final RuleId RULE = RuleId.N04;
 
     private final Analysis analysis;
     private final BrokerRows rows;

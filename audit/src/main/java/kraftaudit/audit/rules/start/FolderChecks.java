@@ -11,6 +11,7 @@ import kraftaudit.audit.facts.settings.Releases;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Purpose;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.node.Disk;
@@ -52,14 +53,14 @@ final class FolderChecks {
         List<Replica> missing = rows.with(Why.LEADS_WITHOUT_FOLDER);
         for (Replica folder : rows.with(Why.BAD_NAME)) {
             missing.stream().map(Replica::partition).filter(name -> folder.folderName().matches(Pattern.quote(name) + "\\D.*"))
-                .findFirst().ifPresentOrElse(name -> found.add(Problem.of("N04", Effect.REFUSES, node, folder.place()
+                .findFirst().ifPresentOrElse(name -> found.add(Problem.of(RuleId.N04, Effect.REFUSES, node, folder.place()
                     + " is not named like a partition, and may hold the messages of " + name, Action.of(Action.Type.HOLD,
                     "Without it, the "
                     + "partition starts empty. Rename it to " + name + ", and audit again before the start."))),
                     () -> misnamed.add(folder));
         }
         if (!misnamed.isEmpty()) {
-            found.add(Problem.of("N04", Effect.REFUSES, node, Problem.some(misnamed.stream().map(Replica::place))
+            found.add(Problem.of(RuleId.N04, Effect.REFUSES, node, Problem.some(misnamed.stream().map(Replica::place))
                 + Names.verb(misnamed.size(), "is", "are") + " not named like a partition",
                 DiskCommands.forEach(Action.Type.REPAIR_FILES, node, misnamed,
                     "Move every folder that is not a partition out of the log directory",
@@ -74,10 +75,10 @@ final class FolderChecks {
         disk.contents().offsets().files().forEach((name, file) -> {
             if (file.notRead()) {
                 FileReading.Oddity why = file.oddities().get(0);
-                found.add(Problem.of("N08", Effect.AT_RISK, node, file.file().name() + " could not be read: expected "
+                found.add(Problem.of(RuleId.N08, Effect.AT_RISK, node, file.file().name() + " could not be read: expected "
                     + why.expected() + ", found " + why.found(), COPY_AGAIN));
             } else if (file.value().isEmpty() && name.equals(OffsetCheckpoints.OF_CLEANER)) {
-                found.add(Problem.of("N08", Effect.AT_RISK, node, "Kafka cannot parse " + file.file().name()
+                found.add(Problem.of(RuleId.N08, Effect.AT_RISK, node, "Kafka cannot parse " + file.file().name()
                     + DirectoryChecks.markNote(DirectoryFiles.hasByteOrderMark(file.file())) + ", and gives up "
                     + "the directory when the cleaner runs", new DiskCommands(node, disk).moveOut(name).repair("Move it away")
                         .about(Purpose.Simple.CLEANER_CHECKPOINT)));
@@ -111,20 +112,21 @@ final class FolderChecks {
     private Problem takesOffline(Disk disk, List<String> files, Action repair) {
         String what = "Kafka cannot parse " + Problem.some(files.stream()) + ", and takes " + disk.label() + " offline";
         if (duplicates.needShutdown()) {
-            return Problem.of("N04", Effect.AT_RISK, node, what);
+            return Problem.of(RuleId.N04, Effect.AT_RISK, node, what);
         }
         boolean usesOtherDirectory = !duplicates.exist() && node.node().disks().stream().filter(Disk::servedBroker).count() > 1
             && Releases.of(analysis, node.id()).certainly(Behaviour.RECREATES_OFFLINE_REPLICAS);
         if (usesOtherDirectory && analysis.replicas().liveness(node.id()).mayBeDown()) {
-            return Problem.of("N04", Effect.ENDANGERS, node, what, repair).assessed(own -> own.because("This release of Kafka "
+            return Problem.of(RuleId.N04, Effect.ENDANGERS, node, what, repair)
+                    .assessed(own -> own.because("This release of Kafka "
                 + "can create the replicas of that directory again, empty, in another one."));
         }
         boolean refuses = DirectoryFailure.needs(node, disk) && !usesOtherDirectory;
-        return Problem.of("N04", refuses ? Effect.REFUSES : Effect.BROKEN, node, what, repair);
+        return Problem.of(RuleId.N04, refuses ? Effect.REFUSES : Effect.BROKEN, node, what, repair);
     }
 
     private void unread(String name) {
-        found.add(Problem.of("N08", Effect.AT_RISK, node, name + " could not be read", COPY_AGAIN));
+        found.add(Problem.of(RuleId.N08, Effect.AT_RISK, node, name + " could not be read", COPY_AGAIN));
     }
 
     private void damage() {
@@ -135,7 +137,7 @@ final class FolderChecks {
                 if (flaw.type() == Flaw.Type.UNREAD) {
                     unread.add(file);
                 } else if (flaw.type() == Flaw.Type.TORN || flaw.type() == Flaw.Type.BAD_HEADER) {
-                    found.add(Problem.of("N08", replica.isServed() ? Effect.AT_RISK : Effect.NOTE, node, file
+                    found.add(Problem.of(RuleId.N08, replica.isServed() ? Effect.AT_RISK : Effect.NOTE, node, file
                         + (flaw.type() == Flaw.Type.TORN ? " is cut short" : " has an impossible batch header") + " at position "
                         + flaw.position(), new DiskCommands(node, replica.disk().orElseThrow()).copyOut(replica.folderName())
                             .moveIndexesOut(replica.folderName())

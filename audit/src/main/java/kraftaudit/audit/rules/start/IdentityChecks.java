@@ -25,6 +25,7 @@ import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.remedy.members.OtherClusterIds;
 import kraftaudit.audit.remedy.tools.KafkaTools;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.identity.CopyNotes;
@@ -74,7 +75,7 @@ final class IdentityChecks {
     }
 
     private void refuses(String what, Action... fix) {
-        found.add(Problem.of("N01", Effect.REFUSES, node, what, fix));
+        found.add(Problem.of(RuleId.N01, Effect.REFUSES, node, what, fix));
     }
 
     /** The quorum's id; if no record shows that, the id of this node's older file. */
@@ -106,7 +107,7 @@ final class IdentityChecks {
             }
         } else if (disk.meta().isEmpty()) {
             if (!file.get().notRead()) {
-                found.add(Problem.of("N01", disk.hasMetadataLog() ? Effect.REFUSES : Effect.BROKEN, node,
+                found.add(Problem.of(RuleId.N01, disk.hasMetadataLog() ? Effect.REFUSES : Effect.BROKEN, node,
                     "Kafka cannot read " + disk.label() + "/" + FILE, rewrite(disk, true, "Do not format the directory")));
             }
         } else if (disk.clusterId().isPresent() && !disk.clusterId().equals(cluster)) {
@@ -129,7 +130,7 @@ final class IdentityChecks {
     private void otherCluster(String what, Disk disk) {
         Members members = Members.of(analysis);
         if (members.formatsForClusterId(node.id())) {
-            found.add(Problem.of("N01", Effect.REFUSES, node, what, MemberAdvice.REFERRAL).ofMembers());
+            found.add(Problem.of(RuleId.N01, Effect.REFUSES, node, what, MemberAdvice.REFERRAL).ofMembers());
             return;
         }
         boolean wasRefused = analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
@@ -140,8 +141,8 @@ final class IdentityChecks {
             .flatMap(log -> log.current().stream()).anyMatch(process -> process.ending().isPresent());
         boolean mayRun = wasRefused || isWholeNode && !hasEnded;
         Action fix = takeId(disk);
-        Problem problem = mayRun ? Problem.of("N01", Effect.REFUSES, node, what, Action.of(Type.SHUT_DOWN, ""), fix,
-            Action.start(List.of())) : Problem.of("N01", Effect.REFUSES, node, what, fix);
+        Problem problem = mayRun ? Problem.of(RuleId.N01, Effect.REFUSES, node, what, Action.of(Type.SHUT_DOWN, ""), fix,
+            Action.start(List.of())) : Problem.of(RuleId.N01, Effect.REFUSES, node, what, fix);
         if (isWholeNode && analysis.last().offset() < 0) {
             found.add(problem.assessed(one -> withoutAnyRecord(one, members.otherIds())));
         } else {
@@ -208,12 +209,12 @@ final class IdentityChecks {
             .filter(launch -> launch.image() == Launch.Image.BITNAMI).isPresent();
         boolean allAreNew = disks.stream().allMatch(one -> one.meta().isEmpty());
         if (inImage && (allAreNew || skipsFormatted) || formatsItself()) {
-            found.add(Problem.of("N01", Effect.AT_RISK, node, disk.label() + " is empty, and "
+            found.add(Problem.of(RuleId.N01, Effect.AT_RISK, node, disk.label() + " is empty, and "
                 + (inImage ? "the container image" : "a broker with KIP-1262") + " will format it at the next start",
                 Action.of(Type.CHECK, "The log directory is empty, so its volume may not be mounted. Check the mount before you "
                     + "start the " + (inImage ? "container." : "broker."))));
         } else if (Members.of(analysis).concerned(Concern.Type.EMPTY_VOTER).contains(node.id())) {
-            found.add(Problem.of("N01", Effect.REFUSES, node, what, MemberAdvice.REFERRAL).ofMembers());
+            found.add(Problem.of(RuleId.N01, Effect.REFUSES, node, what, MemberAdvice.REFERRAL).ofMembers());
         } else {
             refuses(what, format(""));
         }
@@ -236,7 +237,8 @@ final class IdentityChecks {
 
     /** Kafka does not create the directory, and treats it like one that is not formatted. */
     private void missing(String path) {
-        Problem problem = Problem.of("N01", Effect.REFUSES, node, "its log directory " + path + " did not exist when collect ran",
+        Problem problem = Problem.of(RuleId.N01, Effect.REFUSES, node, "its log directory " + path
+                + " did not exist when collect ran",
             format("Check that Kafka does not see " + path + " either: collect may have run without that volume. "));
         found.add(SettingsChecks.atItsNextStart(analysis, node, problem));
     }
@@ -252,7 +254,7 @@ final class IdentityChecks {
             fix = Action.of(Type.CHANGE_SETTING, "Name " + English.and(leftOut) + " in its settings in place of " + path
                 + ", unless Kafka sees that disk at another path than collect did. Do not format " + path + ".");
         }
-        Problem problem = Problem.of("N01", Effect.REFUSES, node, what, fix);
+        Problem problem = Problem.of(RuleId.N01, Effect.REFUSES, node, what, fix);
         found.add(SettingsChecks.atItsNextStart(analysis, node, problem));
     }
 
@@ -305,7 +307,7 @@ final class IdentityChecks {
             String what = "its settings have the node id " + settings.nodeId().getAsInt() + ", but meta.properties has "
                 + node.id();
             if (settings.isController()) {
-                found.add(Problem.of("N01", Effect.REFUSES, node, what, MemberAdvice.REFERRAL).ofMembers());
+                found.add(Problem.of(RuleId.N01, Effect.REFUSES, node, what, MemberAdvice.REFERRAL).ofMembers());
             } else {
                 refuses(what, Action.of(Type.CHANGE_SETTING, "Set node.id=" + node.id() + " in its settings, unless another "
                     + "machine has that id. If you meant to change the id, give the node empty disks instead. Do not change "
@@ -336,7 +338,7 @@ final class IdentityChecks {
         Optional<String> stored = disks.get(0).clusterId();
         Optional<String> set = settings.wholeValue("cluster.id").filter(id -> id.matches("[\\w-]{1,64}"));
         if (settings.launch().isEmpty() && set.isPresent() && stored.isPresent() && !set.equals(stored)) {
-            found.add(Problem.of("N01", Effect.AT_RISK, node, "Kafka ignores cluster.id=" + set.get()
+            found.add(Problem.of(RuleId.N01, Effect.AT_RISK, node, "Kafka ignores cluster.id=" + set.get()
                 + " in its settings, and uses " + stored.get() + " from meta.properties", Action.of(Type.FOLLOW_UP,
                 "Keep the id of the disk, and use that for "
                 + "every new node. Take the line out of the settings, so that nobody goes by it.")));
@@ -353,7 +355,7 @@ final class IdentityChecks {
         for (Disk disk : disks) {
             List<String> unseen = partitions(disk).filter(name -> !seen.contains(name)).toList();
             if (!unseen.isEmpty()) {
-                found.add(Problem.of("N01", Effect.ENDANGERS, node, "the directory " + disk.label()
+                found.add(Problem.of(RuleId.N01, Effect.ENDANGERS, node, "the directory " + disk.label()
                     + " is missing from log.dirs, so Kafka would not find " + Problem.some(unseen.stream()),
                     Action.of(Type.CHANGE_SETTING,
                     "Put the original path of " + disk.label() + " back into log.dirs. Skip this step if the directory was "

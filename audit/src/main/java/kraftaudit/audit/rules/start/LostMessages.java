@@ -19,6 +19,7 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.repair.OffsetWords;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.node.MessageCount;
 import kraftaudit.reader.node.PartitionFolder;
@@ -26,7 +27,7 @@ import kraftaudit.replay.health.Episode;
 
 /** N12: messages that an earlier capture shows, and that are gone. What unclean elections cost is told with those elections. */
 final class LostMessages {
-    static final String RULE = "N12";
+    static final RuleId RULE = RuleId.N12;
     private static final int NAMED = 3;
     private static final Action KEEP_EARLIER = Action.of(Action.Type.FOLLOW_UP, "Keep the earlier capture. It holds lost "
         + "messages, which `kafka-dump-log.sh` reads so that they can be produced again.");
@@ -88,7 +89,7 @@ final class LostMessages {
         }
         String what = "an earlier capture holds messages that were discarded after a crash, and that may have been acknowledged: "
             + losses.stream().map(LostMessages::range).collect(Collectors.joining("; "));
-        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, new RootCause.OfRule(RULE), IncidentWords.sentence(what))
+        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, RULE.rootCause(), IncidentWords.sentence(what))
             .affecting(losses.stream().map(loss -> loss.outlook().name()).toList())
             .shownBy(losses.stream().map(loss -> loss.witness().place()).toList()).needs(KEEP_EARLIER);
         return Optional.of(new Problem(RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));

@@ -13,6 +13,7 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.KafkaCommand;
 import kraftaudit.audit.remedy.tools.KafkaTools;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.nodes.QuorumAtEnd;
@@ -61,7 +62,7 @@ final class MembershipChecks {
         boolean works = quorum.worksWithout(brokers);
         String what = Names.nodes("node", brokers) + Names.verb(brokers.size(), "is a voter", "are voters")
             + ", but process.roles lacks controller there" + (works ? "" : ", so the others cannot elect a leader");
-        found.add(Problem.ofNodes("N02", works ? Effect.AT_RISK : atNextStart(brokers), brokers, what,
+        found.add(Problem.ofNodes(RuleId.N02, works ? Effect.AT_RISK : atNextStart(brokers), brokers, what,
             MemberAdvice.REFERRAL.on(brokers)));
     }
 
@@ -85,7 +86,7 @@ final class MembershipChecks {
     private Problem formerBroker(BrokerCopy node, List<PartitionState> replicas) {
         KafkaCommand unregister = new KafkaTools(analysis).unregisterBroker(node.id());
         if (replicas.isEmpty()) {
-            return Problem.of("N15", Effect.AT_RISK, node,
+            return Problem.of(RuleId.N15, Effect.AT_RISK, node,
                 Clause.it("is still registered as a broker, but process.roles lacks broker"),
                 Action.of(Type.ADMINISTER, "If it is to remain a controller only, unregister it.").run(unregister));
         }
@@ -93,12 +94,13 @@ final class MembershipChecks {
             + ", but process.roles lacks broker, so nothing serves them");
         boolean canBeMoved = replicas.stream().allMatch(partition -> partition.leader() >= 0);
         if (canBeMoved && analysis.replicas().states().runsWithoutBroker(node.id())) {
-            return Problem.of("N15", Effect.AT_RISK, node, unserved, Action.of(Type.ADMINISTER, "Move the replicas of broker "
+            return Problem.of(RuleId.N15, Effect.AT_RISK, node, unserved,
+                    Action.of(Type.ADMINISTER, "Move the replicas of broker "
                 + node.id() + " to other brokers with kafka-reassign-partitions.sh. When that has finished, unregister it with "
                 + "this command. To keep the broker instead, put broker back into process.roles and restart the node.")
                 .run(unregister));
         }
-        return Problem.of("N15", atNextStart(List.of(node.id())), node, unserved, Action.of(Type.CHANGE_SETTING,
+        return Problem.of(RuleId.N15, atNextStart(List.of(node.id())), node, unserved, Action.of(Type.CHANGE_SETTING,
             "Put broker back into process.roles. To retire the broker instead, move its replicas with "
             + "kafka-reassign-partitions.sh, and then unregister it."));
     }

@@ -24,6 +24,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Purpose;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.MessageCount;
@@ -67,11 +68,11 @@ final class MessageChecks {
         return checks.found;
     }
 
-    private void add(String rule, Effect effect, List<Replica> replicas, String what, Action... fix) {
+    private void add(RuleId rule, Effect effect, List<Replica> replicas, String what, Action... fix) {
         add(rule, effect, replicas, Clause.onNode(what), fix);
     }
 
-    private void add(String rule, Effect effect, List<Replica> replicas, Clause what, Action... fix) {
+    private void add(RuleId rule, Effect effect, List<Replica> replicas, Clause what, Action... fix) {
         if (!replicas.isEmpty()) {
             found.add(Problem.of(rule, effect, node, what, fix).affecting(replicas));
         }
@@ -102,7 +103,8 @@ final class MessageChecks {
         List<Replica> alone = rows.where(one -> one.why() == Why.LEADS_WITHOUT_FOLDER && spare(one).isEmpty()
             && rows.outlook(one).best(Replica::isServed).filter(best -> best.holdsMoreThan(one)).isEmpty()
             && (node.notedEnd(one.partition()) > 0 || hasLostDirectory(one)));
-        add("N06", alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES : Effect.ENDANGERS, alone,
+        add(RuleId.N06, alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES
+                : Effect.ENDANGERS, alone,
             "it would lead " + BrokerRows.names(alone) + " with an empty log. The audit could not find the missing messages on "
                 + "any other disk",
             Action.of(Type.CHECK, "Partition folders are missing. Look for them on each of this broker's disks, and check "
@@ -127,7 +129,7 @@ final class MessageChecks {
             && rows.outlook(one).replicas().stream().noneMatch(other -> leadsBadly(other) && one.holdsMoreThan(other))
             && (one.discard().orElseThrow().losesCommitted() || followsUncleanElection(one)));
         boolean certain = cut.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted());
-        add("N06", certain ? Effect.LOST : Effect.AT_RISK, cut, Clause.its("copy holds " + count(cut) + " of "
+        add(RuleId.N06, certain ? Effect.LOST : Effect.AT_RISK, cut, Clause.its("copy holds " + count(cut) + " of "
             + BrokerRows.names(cut) + " that the leader lacks"), Action.of(Type.FOLLOW_UP,
             "Keep this copy: the broker itself may have discarded them already."));
     }
@@ -140,7 +142,7 @@ final class MessageChecks {
         byCause.values().forEach(told::addAll);
         List<Replica> rest = rows.where(one -> (one.why() == Why.NO_TOPIC_ID || one.why() == Why.WRONG_NAME
             || one.why() == Why.UNKNOWN_PARTITION) && one.log().hasRecords() && !told.contains(one));
-        add("N05", Effect.AT_RISK, rest, "the next start leaves " + Problem.some(rest.stream().map(Replica::place))
+        add(RuleId.N05, Effect.AT_RISK, rest, "the next start leaves " + Problem.some(rest.stream().map(Replica::place))
             + " unused, because the name or the topic id is wrong",
             Action.of(Type.CHECK, "Check that another replica leads these partitions, and that the disk has room for a second "
                 + "copy of them. Kafka fetches them again from their leaders. " + StrayFolders.of(analysis, node.id()).advice()));
@@ -165,7 +167,7 @@ final class MessageChecks {
         String which = spare.size() == 1 ? "partition " + spare.get(0).partition() : Names.count(spare.size(), "partition");
         String summary = "Do not start " + Nodes.of(analysis).name(List.of(node.id())) + ": " + which + " would come up empty "
             + "and lose " + count(spare) + ".";
-        found.add(Problem.of("N05", Effect.LOSES, node, loss + ", because " + cause,
+        found.add(Problem.of(RuleId.N05, Effect.LOSES, node, loss + ", because " + cause,
             DiskCommands.forEach(Type.REPAIR_FILES, node, spare, repair, this::takeBack)).affecting(spare)
             .assessed(assessment -> assessment.saying(summary).because(IncidentWords.sentence(cause))));
     }
@@ -199,7 +201,8 @@ final class MessageChecks {
         boolean keepsStrays = StrayFolders.of(analysis, node.id()) == StrayFolders.RENAMED;
         String places = Problem.some(aside.stream().map(Replica::place));
         String deleted = keepsStrays ? "" : ", and may delete one that the metadata does not assign to the broker";
-        add("N06", aside.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted()) ? Effect.LOST : Effect.AT_RISK,
+        add(RuleId.N06, aside.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted()) ? Effect.LOST
+                : Effect.AT_RISK,
             aside, Clause.it("still has " + count(aside) + " of " + BrokerRows.names(aside) + " that the leader lacks, in "
                 + places),
             Action.of(Type.CHECK, "Copy " + places + " to a place outside the log directory. Kafka deletes any folder "
@@ -213,7 +216,8 @@ final class MessageChecks {
             return;
         }
         for (Disk disk : node.node().disks().stream().filter(one -> one.stoppedInOrder() && !one.isClosed()).toList()) {
-            found.add(Problem.of("N05", Effect.ENDANGERS, node, "it would not recover the logs in " + disk.label() + " after "
+            found.add(Problem.of(RuleId.N05, Effect.ENDANGERS, node, "it would not recover the logs in " + disk.label()
+                    + " after "
                 + "its crash, because a later process left a clean-shutdown file there", new DiskCommands(node, disk)
                     .moveOut(".kafka_cleanshutdown")
                     .repair("Move the clean-shutdown file away, so that Kafka recovers the logs")));
@@ -222,7 +226,7 @@ final class MessageChecks {
 
     private void expires() {
         List<Replica> expiring = rows.with(Why.EXPIRES);
-        add("N05", expiring.stream().anyMatch(one -> one.discard().isPresent()) ? Effect.LOSES : Effect.ENDANGERS, expiring,
+        add(RuleId.N05, expiring.stream().anyMatch(one -> one.discard().isPresent()) ? Effect.LOSES : Effect.ENDANGERS, expiring,
             "retention would delete a segment of " + BrokerRows.names(expiring) + " early, because its time index ends in "
                 + "zeros", DiskCommands.forEach(Type.REPAIR_FILES, node, expiring,
                 "Move the indexes away, so that Kafka builds them again",
@@ -232,7 +236,8 @@ final class MessageChecks {
     /** Moving the indexes makes Kafka recover just these logs, and leaves the broker's shutdown clean for the controller. */
     private void keepsStaleIndexes() {
         List<Replica> shortened = rows.where(one -> !node.changing() && one.isServed() && isShortAfterCleanShutdown(one));
-        add("N05", Effect.ENDANGERS, shortened, "it would fail to append to " + BrokerRows.names(shortened) + ", because the "
+        add(RuleId.N05, Effect.ENDANGERS, shortened, "it would fail to append to " + BrokerRows.names(shortened)
+                + ", because the "
             + "log has lost its end since a clean shutdown, and Kafka would keep the old indexes",
             DiskCommands.forEach(Type.REPAIR_FILES, node, shortened, "Move the indexes away, so that Kafka builds them again",
                 (commands, one) -> commands.moveIndexesOut(one.folderName())).about(Purpose.Simple.STALE_INDEXES));
@@ -256,7 +261,7 @@ final class MessageChecks {
         if (!shorter.isEmpty() && Releases.of(analysis, node.id()).possibly(Behaviour.PROMOTES_FUTURE_FOLDERS)) {
             boolean certain = shorter.stream().anyMatch(future -> future.log().exact() && rows.outlook(future).replicas().stream()
                 .anyMatch(current -> current.why() == Why.REPLACED_BY_FUTURE && current.committedEnd() > future.log().end()));
-            add("N05", certain ? Effect.LOSES : Effect.ENDANGERS, shorter, "it would replace " + BrokerRows.names(shorter)
+            add(RuleId.N05, certain ? Effect.LOSES : Effect.ENDANGERS, shorter, "it would replace " + BrokerRows.names(shorter)
                 + " with a *-future folder that " + (certain ? "lacks" : "may lack") + " the newest messages, and delete the "
                 + "current one", DiskCommands.forEach(Type.REPAIR_FILES, node, shorter, "Move the *-future folder away, so that "
                     + "Kafka keeps the current one. The move between the directories can be repeated later",
@@ -271,7 +276,7 @@ final class MessageChecks {
         List<Replica> left = rows.where(one -> one.why() == Why.NOT_IN_LOG_DIRS && one.log().hasRecords()
             && rows.outlook(one).replicas().stream()
                 .noneMatch(other -> other.isServed() && other.log().end() >= one.log().end()));
-        add("N05", Effect.AT_RISK, left, "the messages in " + Problem.some(left.stream().map(Replica::place))
+        add(RuleId.N05, Effect.AT_RISK, left, "the messages in " + Problem.some(left.stream().map(Replica::place))
             + " are not served, because that directory is not in log.dirs and Kafka has created " + BrokerRows.names(left)
             + " again elsewhere",
             Action.of(Type.FOLLOW_UP, "Keep that directory. To serve its messages again, stop the broker and move the newer "
@@ -284,7 +289,8 @@ final class MessageChecks {
         List<Replica> moved = rows.where(one -> !node.changing() && one.isServed() && one.why() != Why.TWICE
             && node.node().disks().stream().anyMatch(disk -> disk != one.disk().orElseThrow()
                 && disk.contents().offsets().logStart(one.partition()) > one.log().start()));
-        add("N05", Effect.AT_RISK, moved, "deleted records of " + BrokerRows.names(moved) + " become readable again, because the "
+        add(RuleId.N05, Effect.AT_RISK, moved, "deleted records of " + BrokerRows.names(moved)
+                + " become readable again, because the "
             + "folder was moved to another log directory", Action.of(Type.REPAIR_FILES, "Move the folder back before the start. "
                 + "To move a partition between log directories, use kafka-reassign-partitions.sh, which keeps its log start "
                 + "offset."));
@@ -296,7 +302,8 @@ final class MessageChecks {
     private void aheadOfMetadata() {
         List<Replica> ahead = rows.where(one -> analysis.recovery().isEmpty() && one.isServed() && isAheadOfMetadata(one));
         String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
-        add("N05", Effect.BROKEN, ahead, BrokerRows.names(ahead) + " cannot come back into sync, because the disk has a later "
+        add(RuleId.N05, Effect.BROKEN, ahead, BrokerRows.names(ahead)
+                + " cannot come back into sync, because the disk has a later "
             + "leader epoch than the metadata",
             Action.of(Type.FOLLOW_UP, "Recover the quorum, using files that were copied while all nodes were stopped. The "
                 + "metadata is older than the partitions, so the recovery raises the leader epochs in the metadata.")
@@ -319,7 +326,8 @@ final class MessageChecks {
         List<Replica> empty = rows.where(one -> one.why() == Why.IN_USE && one.log().exact() && one.log().end() == 0
             && rows.outlook(one).partition().filter(offline::contains).isPresent()
             && rows.outlook(one).candidates().equals(List.of(node.id())));
-        add("N06", Effect.ENDANGERS, empty, "it would lead " + BrokerRows.names(empty) + " with an empty folder, because the "
+        add(RuleId.N06, Effect.ENDANGERS, empty, "it would lead " + BrokerRows.names(empty)
+                + " with an empty folder, because the "
             + "log directory with the only replica in sync is missing", DiskCommands.forEach(Type.REPAIR_FILES, node, empty,
             "Put the missing directory back into log.dirs, and move the empty folder away",
             (to, one) -> to.moveEmptyOut(one.folderName())).about(Purpose.Simple.EMPTY_FOLDERS));

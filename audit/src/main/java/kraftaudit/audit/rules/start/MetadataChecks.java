@@ -19,6 +19,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.CopyHistory;
@@ -66,7 +67,8 @@ final class MetadataChecks {
         boolean hasGoneBack = analysis.lineage().breaks().stream()
             .anyMatch(event -> event.isCertain() && event.kind().isSuccession());
         if (birth.isEmpty() && unknown.size() < held.size() && !hasGoneBack) {
-            return Optional.of(Problem.of("N07", Effect.NOTE, node, folders.plus(", whose topics may have been deleted before "
+            return Optional.of(Problem.of(RuleId.N07, Effect.NOTE, node,
+                    folders.plus(", whose topics may have been deleted before "
                 + "the log begins"), Action.of(Type.FOLLOW_UP,
                 "If those topics were deleted, nothing is wrong. " + (coming ? strays : StrayFolders.RENAMED).advice())));
         }
@@ -85,7 +87,7 @@ final class MetadataChecks {
         boolean namesakes = coming && !most && unknown.stream().allMatch(one -> today.contains(one.partition()));
         Action[] fix = namesakes ? new Action[] {save(node, unknown, "that have an unknown topic id")}
             : keep(analysis, unknown);
-        Problem problem = Problem.of("N07", effect, node, folders.plus(", because " + cause), fix).affecting(unknown);
+        Problem problem = Problem.of(RuleId.N07, effect, node, folders.plus(", because " + cause), fix).affecting(unknown);
         String name = Nodes.of(analysis).name(List.of(node.id()));
         String summary = coming ? "Do not start " + name + ": " + folders.withPronoun() + "."
             : IncidentWords.sentence(name + " has renamed " + Names.count(unknown.size(), "partition folder") + " with messages "
@@ -134,7 +136,7 @@ final class MetadataChecks {
             return Optional.empty();
         }
         Action save = save(node, lost, "of partitions that the recovered log does not assign there");
-        return Optional.of(Problem.of("N07", Effect.ENDANGERS, node, "the recovered log does not assign "
+        return Optional.of(Problem.of(RuleId.N07, Effect.ENDANGERS, node, "the recovered log does not assign "
             + BrokerRows.names(lost) + " to it, so it would give up those messages", save).affecting(lost));
     }
 
@@ -143,7 +145,7 @@ final class MetadataChecks {
             || node.node().settings().filter(one -> !one.isController()).isPresent() && analysis.nodes().size() == 1
             || analysis.neighbours().stream().anyMatch(other -> other.last().offset() >= 0);
         return mayBeElsewhere ? Optional.empty()
-            : Optional.of(Problem.of("N07", Effect.ENDANGERS, node, "without its metadata log, which is gone or was not "
+            : Optional.of(Problem.of(RuleId.N07, Effect.ENDANGERS, node, "without its metadata log, which is gone or was not "
                 + "copied, it would " + StrayFolders.of(analysis, node.id()).fateOf(withMessages(held)), KEEP).affecting(held));
     }
 }

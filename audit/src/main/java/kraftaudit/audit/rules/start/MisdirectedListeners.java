@@ -18,6 +18,7 @@ import kraftaudit.audit.facts.words.RegistrationWords;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.tools.KafkaTools;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.cluster.Field;
@@ -128,11 +129,11 @@ final class MisdirectedListeners {
 
     private static Problem broken(NodeSettings node, String what, Action fix) {
         Effect effect = node.given().isBroker() ? Effect.BROKEN : Effect.AT_RISK;
-        return Problem.ofNodes("N09", effect, List.of(node.id()), what, fix);
+        return Problem.ofNodes(RuleId.N09, effect, List.of(node.id()), what, fix);
     }
 
     private static Problem look(int node, String what, String why) {
-        return new Problem("N09", Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(Assessment.worthALook(
+        return new Problem(RuleId.N09, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(Assessment.worthALook(
             MisdirectedListeners.class, why, node, IncidentWords.sentence(what)).because(why)), Clause.ofCluster(what));
     }
 }

@@ -25,6 +25,7 @@ import kraftaudit.audit.facts.settings.BorrowedDirectory;
 import kraftaudit.audit.facts.settings.ClusterSettings;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.identity.FileReading;
@@ -141,7 +142,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
     }
 
     private static Problem unread(FileReading<ServerSettings> file) {
-        return Problem.ofCluster("N08", Effect.AT_RISK, file.file().name() + " could not be read: "
+        return Problem.ofCluster(RuleId.N08, Effect.AT_RISK, file.file().name() + " could not be read: "
             + file.oddities().get(0).found() + (file.notRead() ? ", expected " + file.oddities().get(0).expected() : ""),
             Action.of(Type.FOLLOW_UP, "Check the file on the node."
                 + (file.notRead() ? "" : " A backslash in a path has to be doubled.")));
@@ -255,7 +256,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
     }
 
     /** The problems that one rule reports. */
-    public List<Problem> of(String rule) {
+    public List<Problem> of(RuleId rule) {
         return problems.stream().filter(problem -> problem.rule().equals(rule)).toList();
     }
 }

@@ -8,6 +8,7 @@ import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.remedy.Action;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.space.Account;
@@ -16,7 +17,7 @@ import kraftaudit.reader.space.Ownership;
 
 /** D03: Kafka's user has to write its folders, segments and indexes, and to read its other files. */
 final class OwnerChecks {
-    static final String RULE = "D03";
+    static final RuleId RULE = RuleId.D03;
 
     private OwnerChecks() {
     }

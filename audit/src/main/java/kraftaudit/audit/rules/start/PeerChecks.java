@@ -17,6 +17,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.tools.KafkaTools;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.FileReading;
@@ -53,7 +54,7 @@ final class PeerChecks {
         return checks.found;
     }
 
-    private void add(String rule, Effect effect, List<Integer> nodes, String what, String fix) {
+    private void add(RuleId rule, Effect effect, List<Integer> nodes, String what, String fix) {
         found.add(Problem.ofNodes(rule, effect, nodes, what, Action.of(Action.Type.CHANGE_SETTING, nodes, fix)));
     }
 
@@ -70,7 +71,7 @@ final class PeerChecks {
         containers.forEach((where, count) -> {
             if (count > 1) {
                 List<Integer> ids = List.of(where.getValue());
-                found.add(Problem.ofNodes("N01", Effect.BROKEN, ids, count + " containers in " + where.getKey()
+                found.add(Problem.ofNodes(RuleId.N01, Effect.BROKEN, ids, count + " containers in " + where.getKey()
                     + " have the node id " + where.getValue(),
                     MemberAdvice.forNewCluster("Each container of a new cluster needs a node.id of its own.").on(ids)));
             }
@@ -107,7 +108,7 @@ final class PeerChecks {
         boolean isCalledRemotely = !asked.isEmpty() && asked.stream()
             .allMatch(address -> address.matches("(?!127\\.|0\\.)[0-9.]+:[0-9]+"));
         if (isLocal && isCalledRemotely && controller.given().launch().isEmpty() && settings.byId().size() > 1) {
-            add("N09", Effect.BROKEN, List.of(controller.id()), "controller " + controller.id() + " listens only on "
+            add(RuleId.N09, Effect.BROKEN, List.of(controller.id()), "controller " + controller.id() + " listens only on "
                 + KafkaTools.hostAndPort(bound.get(0)) + ", but the nodes look for the quorum at " + English.and(asked),
                 "In listeners, bind the controller listener to an address that the other nodes can reach.");
         }
@@ -123,7 +124,7 @@ final class PeerChecks {
         }
         users.forEach((place, ids) -> {
             if (ids.size() > 1) {
-                add("N01", Effect.BROKEN, ids, Names.nodes("node", ids) + " run on " + place.get(0) + " with the same log "
+                add(RuleId.N01, Effect.BROKEN, ids, Names.nodes("node", ids) + " run on " + place.get(0) + " with the same log "
                     + "directory " + place.get(1) + ", so only one of them can start", "Give each node its own log.dirs.");
             }
         });
@@ -154,7 +155,7 @@ final class PeerChecks {
             .filter(nodes -> nodes.stream().anyMatch(node -> node.given().isController())).count();
         List<String> lists = new ArrayList<>();
         byVoters.forEach((voters, nodes) -> lists.add(English.and(voters) + " on " + Names.nodes("node", WorkChecks.ids(nodes))));
-        found.add(Problem.ofNodes("N02", amongControllers > 1 ? Effect.BROKEN : Effect.AT_RISK,
+        found.add(Problem.ofNodes(RuleId.N02, amongControllers > 1 ? Effect.BROKEN : Effect.AT_RISK,
             List.copyOf(settings.byId().keySet()), "the nodes disagree on the voters: " + QuorumChecks.VOTERS + " lists "
                 + String.join(", but ", lists), MemberAdvice.forNewCluster("All nodes of a new cluster need the same list.")));
     }
@@ -166,7 +167,8 @@ final class PeerChecks {
         if (byId.size() > 1) {
             String wrapped = byId.keySet().stream().anyMatch(id -> id.startsWith("Some("))
                 ? " Do not use the tag 3.7.0, which formats with Some(ID) instead of the id (KAFKA-16473)." : "";
-            add("N01", Effect.BROKEN, byId.values().stream().flatMap(List::stream).sorted().toList(), "new log directories get "
+            add(RuleId.N01, Effect.BROKEN, byId.values().stream().flatMap(List::stream).sorted().toList(),
+                    "new log directories get "
                 + "different cluster ids: " + English.and(byId.values().stream().map(ids -> "one on " + Names.nodes("node", ids))
                 .toList()), "Give all containers the same cluster id in their environment." + wrapped);
         }

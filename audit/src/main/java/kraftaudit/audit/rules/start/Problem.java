@@ -17,6 +17,7 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.Script;
+import kraftaudit.audit.rules.RuleId;
 
 /**
  * Something that keeps a node from starting, makes its start harmful, or stands in the way of an upgrade.
@@ -28,14 +29,14 @@ import kraftaudit.audit.remedy.Script;
  * @param assessment what it adds to the diagnoses and the plan; empty for a note
  * @param clause the words of {@code what}, for a sentence that names the node
  */
-public record Problem(String rule, Effect effect, int node, Where where, String what, List<Step> fix,
+public record Problem(RuleId rule, Effect effect, int node, Where where, String what, List<Step> fix,
                       Optional<Assessment> assessment, Clause clause) {
     public Problem {
         fix = List.copyOf(fix);
     }
 
     /** A problem whose words have no pronoun for the node. */
-    public Problem(String rule, Effect effect, int node, Where where, String what, List<Step> fix,
+    public Problem(RuleId rule, Effect effect, int node, Where where, String what, List<Step> fix,
         Optional<Assessment> assessment) {
         this(rule, effect, node, where, what, fix, assessment, Clause.onNode(what));
     }
@@ -94,28 +95,28 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
         }
     }
 
-    static Problem of(String rule, Effect effect, BrokerCopy node, String what, Action... fix) {
+    static Problem of(RuleId rule, Effect effect, BrokerCopy node, String what, Action... fix) {
         return of(rule, effect, node, Clause.onNode(what), fix);
     }
 
     /** An action without nodes is meant for this node, unless it needs Kafka's tools. */
-    static Problem of(String rule, Effect effect, BrokerCopy node, Clause what, Action... fix) {
+    static Problem of(RuleId rule, Effect effect, BrokerCopy node, Clause what, Action... fix) {
         List<Action> actions = Stream.of(fix).map(action -> action.nodes().isEmpty() && action.type() != Action.Type.ADMINISTER
             ? action.on(List.of(node.id())) : action).toList();
         return of(rule, effect, node.id(), Where.copy(node.node().disks().get(0).label()), what, actions);
     }
 
-    static Problem ofCluster(String rule, Effect effect, String what, Action... fix) {
+    static Problem ofCluster(RuleId rule, Effect effect, String what, Action... fix) {
         return of(rule, effect, -1, Where.nowhere(), Clause.ofCluster(what), List.of(fix));
     }
 
     /** A problem of the cluster that the settings of some nodes cause. */
-    static Problem ofNodes(String rule, Effect effect, List<Integer> nodes, String what, Action fix) {
+    static Problem ofNodes(RuleId rule, Effect effect, List<Integer> nodes, String what, Action fix) {
         return ofCluster(rule, effect, what, fix).assessed(one -> one.about(nodes));
     }
 
     /** Problems of one rule with one urgency are one diagnosis, whichever nodes have them. */
-    private static Problem of(String rule, Effect effect, int node, Where where, Clause what, List<Action> actions) {
+    private static Problem of(RuleId rule, Effect effect, int node, Where where, Clause what, List<Action> actions) {
         List<Action> before = effect.forbidsStart() ? List.of(Action.keepDown(List.of(node))) : List.of();
         return new Problem(rule, effect, node, where, what.withPronoun(), Step.of(actions), effect.urgency()
             .map(urgency -> Assessment.of(urgency, RootCause.own(Problem.class, rule, urgency), "").about(List.of(node))

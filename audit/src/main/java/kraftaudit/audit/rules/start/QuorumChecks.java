@@ -23,6 +23,7 @@ import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.members.ControllerPorts;
 import kraftaudit.audit.remedy.members.Members;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -77,7 +78,8 @@ final class QuorumChecks {
             || analysis.last().offset() >= 0 || !QuorumSigns.atEnd(analysis).voters().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Problem.ofNodes("N02", Effect.BROKEN, WorkChecks.ids(controllers), "no leader can be elected, because "
+        return Optional.of(Problem.ofNodes(RuleId.N02, Effect.BROKEN, WorkChecks.ids(controllers),
+                "no leader can be elected, because "
             + "no copied controller was formatted with voters, and " + VOTERS + " is not set", MemberAdvice.REFERRAL));
     }
 
@@ -112,15 +114,16 @@ final class QuorumChecks {
         List<Integer> known = staticVoters(analysis);
         Action fix = MemberAdvice.REFERRAL;
         if (settings.isController() && !known.isEmpty() && !settings.has(VOTERS) && QuorumSigns.isStatic(analysis.cluster())) {
-            return Optional.of(Problem.of("N02", Effect.BROKEN, node, Clause.it("does not vote, because the quorum is static and "
+            return Optional.of(Problem.of(RuleId.N02, Effect.BROKEN, node,
+                    Clause.it("does not vote, because the quorum is static and "
                 + VOTERS + " is not set"), fix));
         } else if (!configured.isEmpty() && !known.isEmpty() && !configured.equals(known)) {
-            return Optional.of(Problem.of("N02", settings.isController() ? Effect.ENDANGERS : Effect.AT_RISK, node, VOTERS
+            return Optional.of(Problem.of(RuleId.N02, settings.isController() ? Effect.ENDANGERS : Effect.AT_RISK, node, VOTERS
                 + " lists " + Names.nodes("node", configured)
                 + (known.size() == 1 ? ", but the only voter is " : ", but the voters are ") + Names.nodes("node", known)
                 + (settings.isController() ? ". A node without the metadata could become the leader" : ""), fix));
         }
-        return ControllerPorts.missedBy(analysis, settings).map(wrong -> Problem.of("N09",
+        return ControllerPorts.missedBy(analysis, settings).map(wrong -> Problem.of(RuleId.N09,
             settings.isController() ? Effect.BROKEN : Effect.REFUSES, node, Clause.it(wrong.words()), fix).ofMembers());
     }
 
@@ -144,26 +147,29 @@ final class QuorumChecks {
                 .noneMatch(event -> event instanceof Event.Lookalike && event.at().offset() == record.at().offset()))
             .filter(record -> record.at().offset() >= loaded && !record.at().checkpoint()
                 && analysis.cluster().status(record.at().offset(), record.at().epoch()) != Status.LOST).findFirst()
-            .ifPresent(record -> found.add(Problem.of("N03", isOnlyBroker(analysis, node) ? Effect.BROKEN : Effect.REFUSES, node,
+            .ifPresent(record -> found.add(Problem.of(RuleId.N03, isOnlyBroker(analysis, node) ? Effect.BROKEN
+                    : Effect.REFUSES, node,
                 "Kafka cannot replay the record at offset " + record.at().offset() + ". That record " + record.words(),
                 Action.of(Type.HOLD, "Do not delete the log or format the node. "
                     + "`kraft-audit recover --plan --before " + record.at().offset()
                     + "` says how to start again without that record, and what that costs."))
                 .at(Where.copy(copy.id().name()).atOffset(record.at().offset()))));
         if (copy.scan().quorumState().filter(file -> file.value().isEmpty() && !file.notRead()).isPresent()) {
-            found.add(Problem.of("I02", Effect.REFUSES, node, "Kafka cannot read its quorum-state",
+            found.add(Problem.of(RuleId.I02, Effect.REFUSES, node, "Kafka cannot read its quorum-state",
                 new DiskCommands(node, disk).moveOut(FileNames.METADATA_FOLDER + "/quorum-state").repair("Move the file away. It "
                     + "holds a voter's last vote").about(Purpose.Simple.QUORUM_STATE)));
         }
         if (copy.scan().leaderEpochs().filter(file -> file.value().isEmpty() && !file.notRead()).isPresent()) {
-            found.add(Problem.of("I03", Effect.REFUSES, node, "Kafka cannot read the leader-epoch-checkpoint of its metadata log",
+            found.add(Problem.of(RuleId.I03, Effect.REFUSES, node,
+                    "Kafka cannot read the leader-epoch-checkpoint of its metadata log",
                 new DiskCommands(node, disk).moveOut(FileNames.METADATA_FOLDER + "/leader-epoch-checkpoint")
                     .repair("Move the file away. Kafka rebuilds it from the log")));
         }
         List<CapturedFile> stuck = copy.scan().directory().all(FileKind.CHECKPOINT_DELETED).stream()
             .filter(file -> isOnWindows(node) && isReadOnly(file.path())).toList();
         if (!stuck.isEmpty()) {
-            found.add(Problem.of("N04", Effect.AT_RISK, node, stuck.get(0).ownName() + " is read-only, which can stop Kafka's "
+            found.add(Problem.of(RuleId.N04, Effect.AT_RISK, node, stuck.get(0).ownName()
+                    + " is read-only, which can stop Kafka's "
                 + "start on Windows", Action.of(Type.REPAIR_FILES,
                 "In its __cluster_metadata-0, run: attrib -R *.checkpoint.deleted")));
         }

@@ -11,6 +11,7 @@ import kraftaudit.audit.facts.settings.NodeSettings;
 import kraftaudit.audit.facts.settings.Refusal;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.cluster.Broker;
@@ -18,7 +19,7 @@ import kraftaudit.replay.crash.Liveness;
 
 /** N13: settings with which Kafka does not start. Those about voters and addresses go under N02 and N09. */
 final class SettingsChecks {
-    static final String RULE = "N13";
+    static final RuleId RULE = RuleId.N13;
     private static final String ADVERTISED = "advertised.listeners";
 
     private SettingsChecks() {
@@ -82,11 +83,11 @@ final class SettingsChecks {
         return refusal.key().equals(QuorumChecks.VOTERS) || refusal.key().equals(QuorumChecks.SERVERS);
     }
 
-    private static String rule(Refusal refusal) {
+    private static RuleId rule(Refusal refusal) {
         if (isAboutVoters(refusal)) {
-            return "N02";
+            return RuleId.N02;
         }
-        return refusal.key().equals(ADVERTISED) ? "N09" : RULE;
+        return refusal.key().equals(ADVERTISED) ? RuleId.N09 : RULE;
     }
 
     private static Action fix(Analysis analysis, int node, Refusal refusal) {

@@ -14,6 +14,7 @@ import kraftaudit.audit.facts.replicas.Why;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.space.Account;
@@ -23,7 +24,7 @@ import kraftaudit.replay.crash.Liveness;
 
 /** D01: a node needs free space to start, and halts when it runs out. */
 final class SpaceChecks {
-    static final String RULE = "D01";
+    static final RuleId RULE = RuleId.D01;
     /** File systems refuse writes somewhat before their last block is used. */
     private static final long NO_ROOM_TO_START = 64 << 10;
     private static final long NO_ROOM_TO_WORK = 1 << 20;

@@ -32,21 +32,21 @@ public final class StartRules {
 
     /** The rows of the catalogue. */
     public static final List<Rule> ROWS = List.of(
-        row("N01", "The log directories and the settings of a node agree on who it is", "only metadata logs were copied",
+        row(RuleId.N01, "The log directories and the settings of a node agree on who it is", "only metadata logs were copied",
             nodes(node -> node.hasFolders() || node.settings().isPresent() || node.disks().size() > 1)),
-        row("N02", "The settings of a node name the voters of its quorum", "no server.properties",
+        row(RuleId.N02, "The settings of a node name the voters of its quorum", "no server.properties",
             nodes(node -> node.settings().isPresent())),
-        row("N03", "Kafka can replay the metadata log of every node", "no copy holds a log",
+        row(RuleId.N03, "Kafka can replay the metadata log of every node", "no copy holds a log",
             nodes(node -> node.disks().get(0).hasMetadataLog())),
-        row("N04", "A node can load everything in its log directories", NO_FOLDERS, StartRules::folders),
-        row("N05", "A broker takes every folder of its partitions as it is", NO_FOLDERS, StartRules::folders),
-        rule("N06", "The leader of a partition has every committed message", Severity.VIOLATION,
-            check("N06", NO_FOLDERS, StartRules::folders)),
-        row("N07", "The metadata knows the topics that are on the disks", NO_FOLDERS, StartRules::folders),
-        row("N08", "Settings, offset checkpoints and the ends of partitions can be read", NO_FOLDERS, StartRules::folders),
-        row("N09", "Nodes have addresses at which they can reach each other", "no broker is registered",
+        row(RuleId.N04, "A node can load everything in its log directories", NO_FOLDERS, StartRules::folders),
+        row(RuleId.N05, "A broker takes every folder of its partitions as it is", NO_FOLDERS, StartRules::folders),
+        rule(RuleId.N06, "The leader of a partition has every committed message", Severity.VIOLATION,
+            check(RuleId.N06, NO_FOLDERS, StartRules::folders)),
+        row(RuleId.N07, "The metadata knows the topics that are on the disks", NO_FOLDERS, StartRules::folders),
+        row(RuleId.N08, "Settings, offset checkpoints and the ends of partitions can be read", NO_FOLDERS, StartRules::folders),
+        row(RuleId.N09, "Nodes have addresses at which they can reach each other", "no broker is registered",
             analysis -> analysis.end().map(end -> end.count(Kind.BROKER)).orElse(0)),
-        row("N10", "A migration from ZooKeeper is finalised", "the cluster shows no trace of ZooKeeper",
+        row(RuleId.N10, "A migration from ZooKeeper is finalised", "the cluster shows no trace of ZooKeeper",
             analysis -> analysis.migration().stream().count()),
         row(UpgradeChecks.RULE, "Nothing stands in the way of an upgrade", "no copy holds a log",
             analysis -> analysis.last().offset() < 0 ? 0 : 1),
@@ -89,12 +89,12 @@ public final class StartRules {
             .mapToLong(disk -> disk.contents().folders().size()).sum();
     }
 
-    static Rule row(String id, String title, String otherwise, ToLongFunction<Analysis> examined) {
+    static Rule row(RuleId id, String title, String otherwise, ToLongFunction<Analysis> examined) {
         return rule(id, title, Severity.IRREGULAR, check(id, otherwise, examined));
     }
 
-    static Rule rule(String id, String title, Severity severity, Check check) {
-        return new Rule(id, title, severity, Set.of(), RuleId.of(id).explainedBy(), check);
+    static Rule rule(RuleId id, String title, Severity severity, Check check) {
+        return new Rule(id, title, severity, Set.of(), id.explainedBy(), check);
     }
 
     private static List<Assessment> assess(Analysis analysis, NextStart start, Problem problem) {
@@ -106,13 +106,13 @@ public final class StartRules {
     }
 
     /** Reports the problems of the next start that belong to a rule. */
-    public static void report(String id, Analysis analysis, Verdict verdict) {
+    public static void report(RuleId id, Analysis analysis, Verdict verdict) {
         NextStart start = NextStart.of(analysis);
         start.of(id).forEach(problem -> verdict.broken(problem.effect().severity(), problem.where(), "", "",
             start.words(problem), assess(analysis, start, problem)));
     }
 
-    private static Check.OnCluster check(String id, String otherwise, ToLongFunction<Analysis> examined) {
+    private static Check.OnCluster check(RuleId id, String otherwise, ToLongFunction<Analysis> examined) {
         return (input, verdict) -> {
             Analysis analysis = input.analysis();
             report(id, analysis, verdict);

@@ -26,6 +26,7 @@ import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.remedy.tools.KafkaTools;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.identity.ServerSettings;
@@ -49,7 +50,7 @@ import kraftaudit.replay.state.Value;
 /** N10 and N11: what keeps a cluster from moving on. Unless a release is asked about, only what fails without warning counts. */
 public final class UpgradeChecks {
     /** The id of the rule about upgrades. */
-    public static final String RULE = "N11";
+    public static final RuleId RULE = RuleId.N11;
     private static final long LONG_GONE_MS = 3_600_000;
     private static final long RESTART_MS = 120_000;
 
@@ -209,7 +210,8 @@ public final class UpgradeChecks {
         String state = "the migration from ZooKeeper is " + (migration.phase() == Migration.Phase.DUAL_WRITE ? "in " : "")
             + MigrationWords.phase(migration);
         String progress = MigrationWords.progress(migration);
-        found.add(Problem.ofCluster("N10", migration.isBeforeImport() ? Effect.AT_RISK : Effect.NOTE, state + ": " + progress,
+        found.add(Problem.ofCluster(RuleId.N10, migration.isBeforeImport() ? Effect.AT_RISK
+                : Effect.NOTE, state + ": " + progress,
             next).pressing(next).assessed(one -> one.saying(MigrationWords.headline(migration))
                 .because(IncidentWords.sentence(progress))));
     }

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.facts.settings.NodeSettings;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.ContainerNode.Arrival;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.settings.Network;
@@ -52,10 +53,10 @@ final class VoterAddresses {
                 + port;
             Optional<String> fault = faultOfController(id, host, port);
             if (fault.isPresent()) {
-                container.add("N09", Effect.BROKEN, looks + ", " + fault.get(),
+                container.add(RuleId.N09, Effect.BROKEN, looks + ", " + fault.get(),
                     MemberAdvice.forNewCluster("In a new cluster, make " + key + " and the controller's address agree."));
             } else if (container.isUnlisted(host, port) && isCutOff()) {
-                container.add("N09", Effect.BROKEN, looks + ", but no container has that name",
+                container.add(RuleId.N09, Effect.BROKEN, looks + ", but no container has that name",
                     MemberAdvice.forNewCluster("In a new cluster, add that container, or correct " + key + "."));
             } else if (container.isUnlisted(host, port)) {
                 container.unlisted(looks);
@@ -129,14 +130,15 @@ final class VoterAddresses {
             .allMatch(labels -> gate.services().contains(labels[areReplicas && labels.length > 1 ? 1 : 0]));
         String waits = "is only ready once it has a quorum, but ";
         if (areReplicas && gate.nextPod()) {
-            container.add("N09", Effect.BROKEN, waits + "the StatefulSet starts the other voters only when it is ready",
+            container.add(RuleId.N09, Effect.BROKEN, waits + "the StatefulSet starts the other voters only when it is ready",
                 "Set podManagementPolicy: Parallel.");
         }
         if (needsService) {
-            container.add("N09", Effect.BROKEN, waits + "the Service of the voters only leads to pods that are ready",
+            container.add(RuleId.N09, Effect.BROKEN, waits + "the Service of the voters only leads to pods that are ready",
                 "Set publishNotReadyAddresses: true on that Service.");
         } else if (hosts.size() == 1 && isShortNameOfPod(hosts.get(0), gate)) {
-            container.add("N09", Effect.NOTE, "is only ready once its broker has reached " + hosts.get(0) + ", but Kubernetes "
+            container.add(RuleId.N09, Effect.NOTE, "is only ready once its broker has reached " + hosts.get(0)
+                    + ", but Kubernetes "
                 + "normally resolves that name only for a pod that is ready",
                 "Use the pod's fully qualified name, or set publishNotReadyAddresses: true on its Service.");
         }

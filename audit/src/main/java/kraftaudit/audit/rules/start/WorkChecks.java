@@ -18,6 +18,7 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.members.Members;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.settings.Behaviour;
@@ -27,7 +28,7 @@ import kraftaudit.replay.state.Kind;
 
 /** N15: settings that each node accepts, and with which a function of the cluster cannot work. */
 final class WorkChecks {
-    static final String RULE = "N15";
+    static final RuleId RULE = RuleId.N15;
     private static final String AUTHORIZER = "authorizer.class.name";
     private static final String TIERING = "remote.log.storage.system.enable";
     /** Whose value counts was looked up in the sources of Kafka 3.9.1 and 4.3.1. */

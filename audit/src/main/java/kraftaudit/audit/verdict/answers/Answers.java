@@ -54,24 +54,6 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         nodeFacts = List.copyOf(nodeFacts);
     }
 
-    /** About original files. */
-    public Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared,
-            List<Transition> told, Triage triage, List<NodeFact> nodeFacts) {
-        this(headline, worst, clusters, shared, told, triage, nodeFacts, false);
-    }
-
-    /** Without facts about nodes. */
-    public Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared,
-            List<Transition> told, Triage triage) {
-        this(headline, worst, clusters, shared, told, triage, List.of());
-    }
-
-    /** Without diagnoses or a plan. */
-    public Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared,
-        List<Transition> told) {
-        this(headline, worst, clusters, shared, told, Triage.NONE);
-    }
-
     /** The answers of an audit. */
     public static Answers of(AuditReport report) {
         return of(report, false);

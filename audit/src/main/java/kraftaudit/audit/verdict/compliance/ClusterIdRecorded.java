@@ -38,7 +38,8 @@ final class ClusterIdRecorded implements PeriodControl {
     }
 
     private Judgement failure(QuorumRow row) {
-        Optional<RuleId> rule = row.brokenRules(Family.M).stream().map(RuleId::of).filter(id -> id != RuleId.M16).findFirst();
+        Optional<RuleId> rule = row.brokenRules(Family.M).stream().map(RuleId::valueOf).filter(id -> id != RuleId.M16)
+                .findFirst();
         return row.facts().flatMap(QuorumRow.Facts::problem).filter(problem -> row.facts().get().check().fails())
             .or(() -> ClusterIdSentences.ofRule(rule.orElseThrow(), whole)).map(ClusterIdRecorded::judgement)
             .orElseGet(() -> Judgement.fail(ClusterIdWords.sentence(rule.orElseThrow()), RuleControls.AUDIT));

@@ -47,7 +47,7 @@ final class FilesIntact implements PeriodControl {
 
     /** Whether a finding is about the end of a log, which {@link #objections} decides. */
     static boolean isAboutEnd(Finding finding, CaptureHistory cluster) {
-        return RuleId.F14.is(finding.ruleId()) && cluster.copy(finding.where().copy())
+        return finding.is(RuleId.F14) && cluster.copy(finding.where().copy())
             .map(copy -> MissingRecords.of(copy, cluster.copies()))
             .filter(missing -> missing.atEnd() && finding.where().offset().equals(OptionalLong.of(missing.end()))).isPresent();
     }

@@ -147,10 +147,10 @@ final class OpenChanges {
 
     /** Whether a finding only says that the static lists of today differ from each other, or from the last election. */
     static boolean isAboutLists(Finding finding, CaptureHistory cluster) {
-        if (RuleId.I08.is(finding.ruleId())) {
+        if (finding.is(RuleId.I08)) {
             return true;
         }
-        return RuleId.E08.is(finding.ruleId()) && finding.severity() == Severity.IRREGULAR && QuorumSigns.isStatic(cluster)
+        return finding.is(RuleId.E08) && finding.severity() == Severity.IRREGULAR && QuorumSigns.isStatic(cluster)
             && cluster.main().orElseThrow().copies().contains(finding.where().copy())
             && finding.where().epoch().equals(cluster.main().orElseThrow().held().epochAt(finding.where().offset().orElse(-1)));
     }
@@ -161,7 +161,7 @@ final class OpenChanges {
         List<String> evidence = Stream.concat(whole.cluster().findings().stream()
             .filter(finding -> isAboutLists(finding, cluster))
             // With --static-voters, E08 compares the election with that statement instead of the nodes' files.
-            .filter(finding -> RuleId.I08.is(finding.ruleId()) || cluster.options().staticVoters().isEmpty())
+            .filter(finding -> finding.is(RuleId.I08) || cluster.options().staticVoters().isEmpty())
             .map(RuleControls::evidence), newerLists()).toList();
         if (nodes.isEmpty() && evidence.isEmpty()) {
             return Optional.empty();

@@ -44,7 +44,7 @@ final class RuleControls {
     }
 
     private static Optional<Bearing> bearing(Rule rule) {
-        return RuleId.of(rule.id()).meaning().bearing();
+        return rule.key().meaning().bearing();
     }
 
     private static IfIrregular ifIrregular(Rule rule) {
@@ -64,7 +64,7 @@ final class RuleControls {
             // BreakRulings knows when each break happened.
             .filter(finding -> !BreakFindings.isAboutBreak(finding))
             .map(finding -> ClusterIdSentences.problemOf(finding, report).map(ClusterIdRecorded::judgement)
-                .or(() -> RuleId.M16.is(finding.ruleId()) ? ClusterIdSame.failure(capture) : Optional.empty())
+                .or(() -> finding.is(RuleId.M16) ? ClusterIdSame.failure(capture) : Optional.empty())
                 .orElseGet(() -> judgement(finding)).shownBy(evidence(finding)).during(extent(finding, report, extents)));
         Stream<Ruling> defects = Stream.concat(report.outcomes().stream(), capture.shared().stream())
             .filter(one -> belongs.test(one.rule()) && one.outcome() instanceof Outcome.Undecided open && open.defect())
@@ -75,7 +75,7 @@ final class RuleControls {
     }
 
     private static Extent extent(Finding finding, ClusterReport report, FindingExtents extents) {
-        Optional<Extent> dated = RuleId.R03.is(finding.ruleId()) ? BreakRulings.ofSecondLog(report.analysis()) : Optional.empty();
+        Optional<Extent> dated = finding.is(RuleId.R03) ? BreakRulings.ofSecondLog(report.analysis()) : Optional.empty();
         return dated.orElseGet(() -> extents.of(finding));
     }
 
@@ -84,19 +84,19 @@ final class RuleControls {
     }
 
     private static Judgement judgement(Finding finding) {
-        Subject subject = RuleId.of(finding.ruleId()).meaning().subject();
+        Subject subject = finding.rule().key().meaning().subject();
         String copy = finding.where().copy();
         Optional<String> unread = Unread.sentence(List.of(finding));
         NextStep step = AUDIT;
         if (unread.isPresent()) {
             step = NextStep.of("Replace what could not be read with a new copy, or move it out of the folder.");
-        } else if (RuleId.V22.is(finding.ruleId())) {
+        } else if (finding.is(RuleId.V22)) {
             step = NextStep.of("If this was a recovery, keep its manifest as evidence, and begin the period after the quorum "
                 + "came back. Otherwise, follow the steps of `kraft-audit audit`.");
-        } else if (RuleId.R04.is(finding.ruleId())) {
+        } else if (finding.is(RuleId.R04)) {
             step = NextStep.of("If one of the two copies is of a replaced disk, put it in a folder that is named after its date, "
                 + "or leave it out. Otherwise, follow the steps of `kraft-audit audit`.");
-        } else if (RuleId.C12.is(finding.ruleId())) {
+        } else if (finding.is(RuleId.C12)) {
             step = NextStep.of("If that node has been added to the voters since, begin the period after that. Otherwise, follow "
                 + "the steps of `kraft-audit audit`.");
         } else if ((subject == Subject.FILES || subject == Subject.CHECKPOINTS || lacksPart(finding)) && !copy.isEmpty()) {
@@ -107,7 +107,7 @@ final class RuleControls {
     }
 
     private static boolean lacksPart(Finding finding) {
-        return MISSING_PART.contains(RuleId.of(finding.ruleId()));
+        return MISSING_PART.contains(finding.rule().key());
     }
 
     /** For a reader who does not know the records. The evidence has the technical message. */
@@ -116,15 +116,15 @@ final class RuleControls {
         if (lacksPart(finding)) {
             return "Part of the metadata log" + copy + " is missing or out of place.";
         }
-        if (RuleId.C12.is(finding.ruleId())) {
+        if (finding.is(RuleId.C12)) {
             return "The disk" + copy + " was formatted with other initial voters or directory ids than the rest of the quorum.";
         }
-        if (RuleId.V22.is(finding.ruleId())) {
+        if (finding.is(RuleId.V22)) {
             return "The voters were set by editing the log" + Times.ifKnown(" at ", finding.where().timestamp().orElse(-1))
                 + ", as in a forced recovery.";
         }
         if (subject == Subject.CLUSTER_ID && fails(finding)) {
-            return ClusterIdWords.sentence(RuleId.of(finding.ruleId()));
+            return ClusterIdWords.sentence(finding.rule().key());
         }
         String written = Times.ifKnown(" from ", finding.where().timestamp().orElse(-1));
         String what = switch (subject) {

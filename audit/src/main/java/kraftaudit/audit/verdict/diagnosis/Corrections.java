@@ -35,7 +35,7 @@ final class Corrections {
         }
         long offset = last.get().record().offset();
         // A finding that stands for several has only the offset of the first.
-        boolean isSound = RuleId.V01.is(finding.ruleId()) && main.get().lastVoters().filter(set -> set.voters().size()
+        boolean isSound = finding.is(RuleId.V01) && main.get().lastVoters().filter(set -> set.voters().size()
             == Math.min(set.ids().size(), set.voters().stream().map(Voter::directoryId).distinct().count())).isPresent();
         boolean allEarlier = isSound || scene.cluster().get().findings().stream().filter(other -> other.ruleId()
             .equals(finding.ruleId()))
@@ -66,7 +66,7 @@ final class Corrections {
     /** Kafka loads only the newest checkpoint, so wrong voters in an earlier one do no harm once that has the right ones. */
     static boolean isSupersededCheckpoint(Scene scene) {
         Finding finding = scene.finding();
-        if (!RuleId.C03.is(finding.ruleId()) || scene.cluster().isEmpty() || finding.where().offset().isEmpty()) {
+        if (!finding.is(RuleId.C03) || scene.cluster().isEmpty() || finding.where().offset().isEmpty()) {
             return false;
         }
         CaptureHistory cluster = scene.cluster().get().cluster();
@@ -90,7 +90,7 @@ final class Corrections {
     private static boolean precedesRecovery(Scene scene) {
         long offset = scene.finding().where().offset().orElse(Long.MAX_VALUE);
         return scene.finding().count() == 1 && scene.cluster().stream().flatMap(report -> report.findings().stream())
-            .anyMatch(other -> RuleId.V22.is(other.ruleId()) && other.where().offset().orElse(-1) > offset);
+            .anyMatch(other -> other.is(RuleId.V22) && other.where().offset().orElse(-1) > offset);
     }
 
     private static Optional<Step<?>> lastStep(String rule, Branch main) {

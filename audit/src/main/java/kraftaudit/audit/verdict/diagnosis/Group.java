@@ -57,7 +57,7 @@ final class Group {
         /** A node that cannot connect also affects its peers. */
         private boolean affects(List<Integer> nodes) {
             return !Collections.disjoint(assessment.nodes(), nodes)
-                || finding.map(Finding::ruleId).filter(RuleId.N16::is).isPresent();
+                || finding.filter(one -> one.is(RuleId.N16)).isPresent();
         }
 
         /** A cause that is in doubt is not over, even if all that it has brought about is. */
@@ -175,7 +175,7 @@ final class Group {
 
     /** The rule of the finding that gives the headline, or else of its first finding. */
     Optional<RuleId> leadingRule() {
-        return findings().stream().findFirst().map(Finding::ruleId).map(RuleId::of);
+        return findings().stream().findFirst().map(finding -> finding.rule().key());
     }
 
     List<Integer> nodes() {

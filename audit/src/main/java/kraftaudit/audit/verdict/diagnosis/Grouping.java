@@ -159,7 +159,7 @@ final class Grouping {
     /** With the message of the finding and the cause of its rule, unless it has its own. */
     private Assessment completed(Assessment assessment, Finding finding) {
         Assessment worded = assessment.summary().isEmpty() ? assessment.saying(FindingWords.sentence(finding)) : assessment;
-        CauseKind cause = RuleId.of(finding.ruleId()).meaning().causeKind();
+        CauseKind cause = finding.rule().key().meaning().causeKind();
         return assessment.blame().isEmpty() && cause.isShown() ? worded.blaming(new Blame(cause, assessment.nodes())) : worded;
     }
 

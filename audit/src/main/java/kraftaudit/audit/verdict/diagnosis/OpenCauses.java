@@ -46,7 +46,7 @@ final class OpenCauses {
         boolean isIncident = urgency == Urgency.OVER ? group.incident().isPresent()
             : urgency.isPressing() && group.isOneIncident();
         return isIncident && group.actions().isEmpty() && !group.blame().kind().isShown()
-            && group.findings().stream().noneMatch(finding -> RuleId.R03.is(finding.ruleId()));
+            && group.findings().stream().noneMatch(finding -> finding.is(RuleId.R03));
     }
 
     /** The nodes whose logs may have the cause. */

@@ -53,14 +53,14 @@ final class QuorumFaults {
     static Optional<Assessment> of(Scene scene, boolean first) {
         Finding finding = scene.finding();
         if (finding.severity() == Severity.NOTE) {
-            return RuleId.R07.is(finding.ruleId()) ? Optional.of(observerIsAhead(scene)) : Optional.empty();
+            return finding.is(RuleId.R07) ? Optional.of(observerIsAhead(scene)) : Optional.empty();
         }
         if (Corrections.isOutlived(scene)) {
             Fault fault = ofElections(scene);
             return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), fault.what())
                 .about(scene.concerned()).at(finding.where().timestamp().orElse(-1))
                 .because("All copied voters now follow one leader.").because(fault.reasons(scene))
-                .needs(RuleId.V22.is(finding.ruleId()) ? fault.steps() : List.of()));
+                .needs(finding.is(RuleId.V22) ? fault.steps() : List.of()));
         }
         if (Corrections.isSupersededCheckpoint(scene)) {
             return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), "An earlier "
@@ -86,7 +86,7 @@ final class QuorumFaults {
     /** A build that wrote the cluster id late will do so again, while a corrected address needs nothing more. */
     private static Assessment over(Scene scene, long corrected) {
         Finding finding = scene.finding();
-        boolean ofClusterId = RuleId.M10.is(finding.ruleId());
+        boolean ofClusterId = finding.is(RuleId.M10);
         String summary = ofClusterId ? ofClusterId(scene).what()
             : ofElections(scene).what() + " That is corrected in the last list, at offset " + corrected + ".";
         Assessment over = Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), summary)

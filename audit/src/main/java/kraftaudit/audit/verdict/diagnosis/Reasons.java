@@ -54,7 +54,7 @@ final class Reasons {
     private static boolean isOvercome(Group.Member member, Group.Member lead) {
         return lead.assessment().urgency().isPressing() && member.assessment().urgency() == Urgency.OVER
             && member.assessment().nodes().equals(lead.assessment().nodes())
-            && member.finding().filter(finding -> RuleId.H10.is(finding.ruleId())).isPresent();
+            && member.finding().filter(finding -> finding.is(RuleId.H10)).isPresent();
     }
 
     /** @param ranked the first one gives the headline */

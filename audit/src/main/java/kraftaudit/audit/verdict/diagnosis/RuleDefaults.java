@@ -52,7 +52,7 @@ final class RuleDefaults {
     static Optional<Headline> headline(Scene scene) {
         Finding finding = scene.finding();
         List<String> seeThere = finding.where().place().isPresent() ? List.of(scene.evidence()) : List.of();
-        return switch (RuleId.of(finding.ruleId())) {
+        return switch (finding.rule().key()) {
             case F01 -> Optional.of(new Headline("The audit may be incomplete, because it could not rely on "
                 + finding.subject() + ".", List.of(FindingWords.found(finding))));
             case F14 -> Optional.of(new Headline("Part of the metadata log of " + scene.nodeName()

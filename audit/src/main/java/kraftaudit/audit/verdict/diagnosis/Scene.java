@@ -22,7 +22,7 @@ import kraftaudit.replay.copy.CopyHistory;
 /** The nodes that have to do with a finding, and the steps that many diagnoses share. */
 record Scene(Finding finding, Optional<ClusterReport> cluster) {
     RuleId rule() {
-        return RuleId.of(finding.ruleId());
+        return finding.rule().key();
     }
 
     private Optional<CopyHistory> copy() {

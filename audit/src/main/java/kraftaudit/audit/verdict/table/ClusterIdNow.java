@@ -35,7 +35,7 @@ public record ClusterIdNow(Result result, Optional<Integer> level, Optional<Stri
     /** One version of KIP-1262 allows a voter without a cluster.id, so M15 only leaves the check undecided. */
     static boolean isFailedBy(Finding finding) {
         return finding.rule().needs().contains(Need.PROFILE) && finding.severity() != Severity.NOTE
-            && !RuleId.M15.is(finding.ruleId());
+            && !finding.is(RuleId.M15);
     }
 
     /** The result in the terms of a row. */

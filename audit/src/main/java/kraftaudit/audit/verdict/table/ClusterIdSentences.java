@@ -31,10 +31,10 @@ public final class ClusterIdSentences {
 
     /** The problem that a finding reports. One about a lost record may have none. */
     public static Optional<ClusterIdProblem> problemOf(Finding finding, ClusterReport report) {
-        if (RuleId.M11.is(finding.ruleId()) || RuleId.M17.is(finding.ruleId())) {
-            return ofRule(RuleId.of(finding.ruleId()), CheckedLog.undated(report));
+        if (finding.is(RuleId.M11) || finding.is(RuleId.M17)) {
+            return ofRule(finding.rule().key(), CheckedLog.undated(report));
         }
-        Set<ClusterIdProblem.Kind> kinds = KINDS.get(RuleId.of(finding.ruleId()));
+        Set<ClusterIdProblem.Kind> kinds = KINDS.get(finding.rule().key());
         if (kinds == null) {
             return Optional.empty();
         }

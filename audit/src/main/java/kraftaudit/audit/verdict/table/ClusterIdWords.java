@@ -159,9 +159,9 @@ public final class ClusterIdWords {
         }
         List<String> rules = table.brokenClusterIdRules();
         String otherwise = rules.isEmpty() ? ClusterIdSentences.differentIds(directories(table.cluster().cluster()))
-            : whyBroken(RuleId.of(rules.get(0))) + " (" + English.list(rules) + ")";
+            : whyBroken(RuleId.valueOf(rules.get(0))) + " (" + English.list(rules) + ")";
         return failures(table).or(() -> rules.stream().findFirst()
-                .flatMap(rule -> ClusterIdSentences.ofRule(RuleId.of(rule), table)).map(ClusterIdSentences::why))
+                .flatMap(rule -> ClusterIdSentences.ofRule(RuleId.valueOf(rule), table)).map(ClusterIdSentences::why))
             .or(() -> Optional.of(otherwise));
     }
 
@@ -211,7 +211,7 @@ public final class ClusterIdWords {
                 : NOT_SHOWN);
         }
         return facts.problem().map(ClusterIdSentences::why)
-            .or(() -> row.brokenRules(Family.M).stream().findFirst().map(RuleId::of).map(ClusterIdWords::whyBroken));
+            .or(() -> row.brokenRules(Family.M).stream().findFirst().map(RuleId::valueOf).map(ClusterIdWords::whyBroken));
     }
 
     /** For a rule that fails the check although the log has the right id in force, such as one about a checkpoint. */

@@ -140,7 +140,7 @@ public final class QuorumRows {
     /** Some rules point at one record or file, but are broken for as long as its effect lasts. */
     private boolean isBrokenIn(QuorumRow row, Finding finding) {
         Facts facts = row.facts().orElseThrow();
-        boolean lasts = switch (RuleId.of(finding.ruleId())) {
+        boolean lasts = switch (finding.rule().key()) {
             case M10 -> facts.check() == ClusterIdCheck.MISSING;
             case M12, M14 -> facts.check() == ClusterIdCheck.DIFFERS;
             case M13 -> facts.check() == ClusterIdCheck.PREMATURE;
@@ -155,7 +155,7 @@ public final class QuorumRows {
     /** A rule about the cluster id or a safety rule about the voters. M10 points at its level, and the row shows its effect. */
     private static boolean failsTheTable(Finding finding) {
         if (finding.rule().needs().contains(Need.PROFILE)) {
-            return ClusterIdNow.isFailedBy(finding) && !RuleId.M10.is(finding.ruleId());
+            return ClusterIdNow.isFailedBy(finding) && !finding.is(RuleId.M10);
         }
         return finding.rule().family() == Family.V && finding.severity() == Severity.VIOLATION;
     }

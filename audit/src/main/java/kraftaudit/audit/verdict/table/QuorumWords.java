@@ -218,7 +218,7 @@ public final class QuorumWords {
                     : "FAILS: missing";
                 case DIFFERS -> "FAILS: differs";
                 case PREMATURE -> "FAILS: too early";
-                default -> switch (RuleId.of(row.brokenRules(Family.M).get(0))) {
+                default -> switch (RuleId.valueOf(row.brokenRules(Family.M).get(0))) {
                     case M16 -> "FAILS: nodes differ";
                     case M17 -> "FAILS: checkpoint";
                     default -> "FAILS " + English.list(row.brokenRules(Family.M));

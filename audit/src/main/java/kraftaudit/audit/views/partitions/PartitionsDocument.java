@@ -76,7 +76,8 @@ public record PartitionsDocument(int schemaVersion, List<DiagnosisEntry> diagnos
         }
         return new ClusterPartitions(String.join(";", analysis.cluster().clusterIds()), start.nodes().stream()
             .map(node -> new NodeEntry(known(node.id()), node.result(), List.copyOf(node.unexamined()))).toList(),
-            start.problems().stream().map(one -> new ProblemEntry(one.rule(), one.effect(), known(one.node()), start.words(one),
+            start.problems().stream().map(one -> new ProblemEntry(one.rule().name(), one.effect(), known(one.node()),
+                    start.words(one),
                 one.fix())).toList(), LeaderAdvice.of(analysis, chosen.partitions()), rows, chosen.limits());
     }
 

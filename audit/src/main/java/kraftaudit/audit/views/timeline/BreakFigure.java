@@ -13,8 +13,8 @@ import kraftaudit.replay.lineage.Break;
  */
 public record BreakFigure(Break event, List<String> undone) implements Figure {
     @Override
-    public RowKind kind() {
-        return RowKind.BREAK;
+    public Kind kind() {
+        return Kind.BREAK;
     }
 
     @Override

@@ -29,8 +29,8 @@ import kraftaudit.replay.quorum.watermark.Stall;
 public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall, Optional<TookEffect> effect,
     Optional<Stall> stall, List<CommitTimes.LateVoter> late) implements Figure {
     @Override
-    public RowKind kind() {
-        return RowKind.VOTER_CHANGE;
+    public Kind kind() {
+        return Kind.VOTER_CHANGE;
     }
 
     @Override

@@ -10,12 +10,12 @@ import kraftaudit.reader.settings.MetadataVersions;
 /** A bar for consecutive rows of {@code voters} with the same cluster id check and metadata.version. */
 public record CheckFigure(QuorumRow first, QuorumRow last) implements Figure {
     @Override
-    public RowKind kind() {
+    public Kind kind() {
         return switch (first.clusterIdResult()) {
-            case PASS -> RowKind.CHECK_PASSED;
-            case FAIL -> RowKind.CHECK_FAILED;
-            case NOT_APPLICABLE -> RowKind.CHECK_NOT_APPLICABLE;
-            case UNDECIDED -> RowKind.CHECK_UNDECIDED;
+            case PASS -> Kind.CHECK_PASSED;
+            case FAIL -> Kind.CHECK_FAILED;
+            case NOT_APPLICABLE -> Kind.CHECK_NOT_APPLICABLE;
+            case UNDECIDED -> Kind.CHECK_UNDECIDED;
         };
     }
 

@@ -31,14 +31,8 @@ final class CheckLane {
     }
 
     private static Item item(CheckFigure bar, String copy) {
-        Kind kind = switch (bar.first().clusterIdResult()) {
-            case PASS -> Kind.CLUSTER_ID;
-            case FAIL -> Kind.DAMAGE;
-            case NOT_APPLICABLE -> Kind.LEVEL;
-            case UNDECIDED -> Kind.UNKNOWN;
-        };
         long from = Math.max(0, bar.first().first().orElseThrow() - 1);
-        return new Item(kind, from, bar.last().last().orElseThrow(), bar.first().from(), bar.last().until(),
+        return new Item(bar.kind(), from, bar.last().last().orElseThrow(), bar.first().from(), bar.last().until(),
             Optional.empty(), QuorumWords.check(bar.first()), Locator.offset(copy, from));
     }
 }

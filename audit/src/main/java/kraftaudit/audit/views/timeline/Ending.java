@@ -47,8 +47,8 @@ public record Ending(Map<String, List<Last>> byRow) {
                 byRow.computeIfAbsent(lane.group() + "/" + lane.row(), key -> new ArrayList<>()).add(new Last(lane, item)));
         }
         // A row has room for one bar, and an emergency says more than the state of its broker.
-        byRow.values().stream().filter(lasts -> lasts.stream().anyMatch(last -> last.item().kind() == Kind.DAMAGE))
-            .forEach(lasts -> lasts.removeIf(last -> last.item().kind() != Kind.DAMAGE));
+        byRow.values().stream().filter(lasts -> lasts.stream().anyMatch(last -> last.item().kind().isFailure()))
+            .forEach(lasts -> lasts.removeIf(last -> !last.item().kind().isFailure()));
         return new Ending(byRow);
     }
 
@@ -117,7 +117,7 @@ public record Ending(Map<String, List<Last>> byRow) {
 
     private static boolean lasts(Item item, long end) {
         return item.offsetTo() >= end && switch (item.kind()) {
-            case FENCED, STARTING_OR_STOPPING, LEADERLESS, UNDER_MIN_ISR, DAMAGE -> true;
+            case FENCED, STARTING_OR_STOPPING, LEADERLESS, UNDER_MIN_ISR, DAMAGE, CHECK_FAILED -> true;
             default -> false;
         };
     }

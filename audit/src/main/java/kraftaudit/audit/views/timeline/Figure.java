@@ -21,13 +21,7 @@ public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, 
         }
     }
 
-    /** Its kind in CSV and JSON. No other row of a timeline has one of these. */
-    enum RowKind {
-        LEADER, CONTROLLER_STATE, VOTER_CHANGE, INCIDENT, CHECK_PASSED, CHECK_FAILED, CHECK_NOT_APPLICABLE, CHECK_UNDECIDED,
-        BREAK
-    }
-
-    RowKind kind();
+    Kind kind();
 
     Symbol symbol();
 

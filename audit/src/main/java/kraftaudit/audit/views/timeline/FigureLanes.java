@@ -30,11 +30,7 @@ import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.watermark.Stall;
 
-/**
- * The lanes of the leader, the controllers, the voter changes and the incidents. {@link Kind} cannot grow, so their bars are
- * of the kind LEVEL and their marks of the kind RECORD. Each item's {@link Figure} has its meaning, and the kind
- * that is printed.
- */
+/** The lanes of the leader, the controllers, the voter changes and the incidents. Each item has a {@link Figure}. */
 final class FigureLanes {
     private final Clocks clocks;
     private final Analysis analysis;
@@ -124,7 +120,7 @@ final class FigureLanes {
             || figure instanceof LeaderFigure bar && bar.period().leader().isPresent();
         long end = leads ? offsets.after(until) : offsets.at(until);
         String copy = branch.copies().stream().findFirst().orElse("");
-        return new Item(Kind.LEVEL, first, Math.max(first, end), from, until, Optional.empty(), figure.title(),
+        return new Item(figure.kind(), first, Math.max(first, end), from, until, Optional.empty(), figure.title(),
             Locator.offset(copy, offsets.isRecord(from) ? first : -1));
     }
 
@@ -140,7 +136,7 @@ final class FigureLanes {
                     stall, stall.map(its -> Stalls.lateVoters(analysis.quorum(), its)).orElse(List.of()));
                 // Without a time, only their lines tell two attempts apart.
                 String where = time < 0 ? change.line().map(line -> " (" + line + ")").orElse("") : "";
-                marks.put(new Item(Kind.RECORD, offset, change.offset().isPresent() ? offset + 1 : offset, time, time,
+                marks.put(new Item(figure.kind(), offset, change.offset().isPresent() ? offset + 1 : offset, time, time,
                     status(change), figure.title() + where, record(change)), figure);
             }
         }
@@ -171,7 +167,7 @@ final class FigureLanes {
         for (Incident incident : analysis.unplanned()) {
             Figure figure = new IncidentFigure(incident);
             long from = Math.max(0, incident.from().offset());
-            bands.put(new Item(Kind.LEVEL, from, Math.max(from, incident.until().offset()), incident.began(),
+            bands.put(new Item(figure.kind(), from, Math.max(from, incident.until().offset()), incident.began(),
                 incident.until().timestamp(), Optional.empty(), figure.title(), Locator.offset("", -1)), figure);
         }
         add(Subject.of(Subject.Type.CLUSTER), "incidents", "incidents", "", clocks.main(), bands);
@@ -196,7 +192,7 @@ final class FigureLanes {
             long until = Math.max(from, Math.min(end, event.during().last()));
             previous = event.cause().isSuccession() ? until : previous;
             Figure figure = new BreakFigure(event, UndoneChanges.sentences(event, analysis));
-            marks.put(new Item(Kind.LEVEL, clock.firstAfter(from).orElse(main.held().endOffset()),
+            marks.put(new Item(figure.kind(), clock.firstAfter(from).orElse(main.held().endOffset()),
                 clock.firstAfter(until).orElse(main.held().endOffset()), from, until, Optional.empty(), figure.title(),
                 Locator.offset("", -1)), figure);
         }

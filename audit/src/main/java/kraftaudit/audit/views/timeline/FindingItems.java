@@ -45,7 +45,7 @@ public final class FindingItems {
         // A damaged file can name the highest offset, which has no next one.
         long from = Math.max(-1, Math.min(offset, Long.MAX_VALUE - 1));
         return new Item(Kind.ofSeverity(finding.severity().word()), from, from < 0 ? -1 : from + 1, time,
-            time, RuleId.V10.is(finding.ruleId()) ? Optional.of(Status.LOST) : Optional.empty(),
+            time, finding.is(RuleId.V10) ? Optional.of(Status.LOST) : Optional.empty(),
             finding.ruleId() + " " + message, locator).with(new Fact.Found(finding.ruleId(), message));
     }
 

@@ -8,8 +8,8 @@ import kraftaudit.replay.health.Incident;
 /** The band behind the lanes for a row of {@code incidents}. */
 public record IncidentFigure(Incident incident) implements Figure {
     @Override
-    public RowKind kind() {
-        return RowKind.INCIDENT;
+    public Kind kind() {
+        return Kind.INCIDENT;
     }
 
     @Override

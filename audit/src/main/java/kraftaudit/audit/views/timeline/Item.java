@@ -50,9 +50,9 @@ public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom
     int weight() {
         return switch (kind) {
             case VIOLATION -> 7;
-            case LOST, LOST_REMOVAL, DAMAGE -> 6;
+            case LOST, LOST_REMOVAL, DAMAGE, CHECK_FAILED -> 6;
             case IRREGULAR, DEAD_BRANCH, GAP, UNCLEAN_LEADER, LOGGED_ERROR -> 5;
-            case UNKNOWN, LEADERLESS, FENCED -> planned ? 3 : 4;
+            case UNKNOWN, CHECK_UNDECIDED, LEADERLESS, FENCED -> planned ? 3 : 4;
             case PENDING, PENDING_REMOVAL, UNPROVEN, UNDER_MIN_ISR -> 3;
             case NOTE -> status.isPresent() ? 5 : 2;
             default -> status.filter(s -> s == Status.LOST).isPresent() ? 6 : 1;

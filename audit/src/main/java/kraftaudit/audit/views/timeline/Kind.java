@@ -62,6 +62,18 @@ public enum Kind {
     /** A record that changes none of the lanes above. */
     RECORD("record"),
 
+    // ---- items with a figure ----
+    LEADER("leader"),
+    CONTROLLER_STATE("state of a controller"),
+    VOTER_CHANGE("voter change"),
+    INCIDENT("incident"),
+    /** A restore, a wipe or a split. */
+    BREAK("break"),
+    CHECK_PASSED("cluster id"),
+    CHECK_FAILED("failed"),
+    CHECK_NOT_APPLICABLE("not applicable"),
+    CHECK_UNDECIDED("unknown"),
+
     // ---- the cluster, in the window only ----
 
     ONLINE("online"),
@@ -99,7 +111,7 @@ public enum Kind {
 
     /** Whether it is drawn as a mark, because it belongs to one offset rather than a range. */
     public boolean isMark() {
-        return isFinding() || this == CHECKPOINT || this == BOOTSTRAP || this == RECORD
+        return isFinding() || this == CHECKPOINT || this == BOOTSTRAP || this == RECORD || this == VOTER_CHANGE
             || this == UNCLEAN_LEADER || this == CREATED || this == CHANGED || this == DELETED
             || this == STARTED || this == STOPPED || this == LOGGED_ERROR;
     }
@@ -107,5 +119,10 @@ public enum Kind {
     /** The kind for a finding of this severity. */
     static Kind ofSeverity(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
+    /** Whether it is damage, or a failed cluster id check. */
+    public boolean isFailure() {
+        return this == DAMAGE || this == CHECK_FAILED;
     }
 }

@@ -96,11 +96,6 @@ public final class Lane {
         return hasFigures() ? Optional.ofNullable(figures.get(item)) : Optional.empty();
     }
 
-    /** The kind of an item in CSV and JSON. For one with a figure, {@link Item#kind} only says how it is drawn. */
-    public String kindOf(Item item) {
-        return figure(item).map(figure -> figure.kind().name()).orElse(item.kind().name());
-    }
-
     boolean shows(Class<? extends Figure> type) {
         return hasFigures() && type.isInstance(figures.values().iterator().next());
     }
@@ -199,12 +194,12 @@ public final class Lane {
 
     /** What is broken in the cluster, and not in the bytes of a copy, has the strongest look. */
     Look look(Planned planned, Item item, int index) {
-        return item.kind() == Kind.DAMAGE && group() != Group.COPIES ? Look.LEADERLESS : planned.look(item, index);
+        return item.kind().isFailure() && group() != Group.COPIES ? Look.LEADERLESS : planned.look(item, index);
     }
 
     /** The offset of a lost change now belongs to the next leader. Its mark stands just before that leader's first record. */
     private double drawnAt(Item item, long offset) {
-        if (item.kind() == Kind.RECORD && hasFigures() && figures.get(item) instanceof ChangeFigure mark) {
+        if (item.kind() == Kind.VOTER_CHANGE && figures.get(item) instanceof ChangeFigure mark) {
             return mark.shortfall().flatMap(Shortfall::tail).map(tail -> tail.offset() - 0.5).orElse((double) offset);
         }
         return offset;

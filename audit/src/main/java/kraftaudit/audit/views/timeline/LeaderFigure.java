@@ -13,8 +13,8 @@ import kraftaudit.audit.rules.controllers.Leadership;
  */
 public record LeaderFigure(Leadership period, boolean isLast, boolean isSplit, boolean isCalm) implements Figure {
     @Override
-    public RowKind kind() {
-        return RowKind.LEADER;
+    public Kind kind() {
+        return Kind.LEADER;
     }
 
     @Override

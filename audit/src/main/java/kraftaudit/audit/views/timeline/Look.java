@@ -112,7 +112,7 @@ public enum Look {
             case UNPROVEN -> UNPROVEN;
             case PROOF -> PROOF;
             case VOTERS -> lost ? LOST : unproven ? PENDING : VOTERS;
-            case UNKNOWN -> UNKNOWN;
+            case UNKNOWN, CHECK_UNDECIDED -> UNKNOWN;
             case COMMITTED -> COMMITTED;
             case PENDING -> PENDING;
             case PENDING_REMOVAL -> PENDING_REMOVAL;
@@ -126,11 +126,11 @@ public enum Look {
             case SEGMENT -> SEGMENT;
             case CHECKPOINT -> CHECKPOINT;
             case BOOTSTRAP -> BOOTSTRAP;
-            case DAMAGE -> DAMAGE;
-            case LEVEL -> lost ? LOST : LEVEL;
-            case CLUSTER_ID -> lost ? LOST : CLUSTER_ID;
+            case DAMAGE, CHECK_FAILED -> DAMAGE;
+            case LEVEL, LEADER, CONTROLLER_STATE, INCIDENT, BREAK, CHECK_NOT_APPLICABLE -> lost ? LOST : LEVEL;
+            case CLUSTER_ID, CHECK_PASSED -> lost ? LOST : CLUSTER_ID;
             case TRANSACTION -> TRANSACTION;
-            case RECORD -> RECORD;
+            case RECORD, VOTER_CHANGE -> RECORD;
             case ONLINE -> ONLINE;
             case FENCED -> FENCED;
             case STARTING_OR_STOPPING -> STARTING_OR_STOPPING;

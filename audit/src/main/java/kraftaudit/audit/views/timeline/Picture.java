@@ -316,7 +316,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 case BAR, DASHED -> {
                     ofEarlierLanes.replaceAll(its -> its.beside(x1, x2));
                     Signs.draw(pen, x1, top + bar - high, x2 - x1, high, look, item, count);
-                    boolean trouble = look == Look.FENCED || look == Look.LOST || item.kind() == Kind.DAMAGE;
+                    boolean trouble = look == Look.FENCED || look == Look.LOST || item.kind().isFailure();
                     if (trouble && x2 - x1 < CountChart.LEAST_TROUBLE) {
                         slivers.add(new Sliver(x1, top, CountChart.LEAST_TROUBLE, bar, look, item, count));
                     } else if (look == Look.STARTING_OR_STOPPING && x2 - x1 <= GRAIN) {

@@ -17,8 +17,8 @@ import kraftaudit.replay.nodes.CauseKind;
  */
 public record StateFigure(ControllerState state, boolean isLast, boolean isCalm) implements Figure {
     @Override
-    public RowKind kind() {
-        return RowKind.CONTROLLER_STATE;
+    public Kind kind() {
+        return Kind.CONTROLLER_STATE;
     }
 
     @Override

@@ -15,7 +15,7 @@ public final class TimelineCsv {
         .with("copy", row -> row.lane().copy().isEmpty() ? row.item().locator().copy() : row.lane().copy(),
             "The copy that shows the item.")
         .with("lane", row -> row.lane().name(), "The line of the timeline that it is on.")
-        .with("kind", row -> row.lane().kindOf(row.item()), "The type of item, such as EPOCH, VOTERS, or BREAK for a restore, "
+        .with("kind", row -> row.item().kind(), "The type of item, such as EPOCH, VOTERS, or BREAK for a restore, "
             + "a wipe or a split. The controllers' lanes have LEADER, CONTROLLER_STATE, VOTER_CHANGE and INCIDENT, and the "
             + "cluster id check has CHECK_PASSED, CHECK_FAILED, CHECK_UNDECIDED and CHECK_NOT_APPLICABLE.")
         .with("offset_from", row -> row.item().isPlaced() ? row.item().offsetFrom() : "", "Its first offset.")

@@ -1,7 +1,5 @@
 package kraftaudit.audit.views.timeline;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,13 +35,11 @@ public final class TimelineDocuments {
     }
 
     /**
-     * @param kind       how it is drawn
-     * @param kindName   the kind that is printed; see {@link Lane#kindOf}
      * @param offsetFrom inclusive; null for a finding without a place in the log
      * @param offsetTo   exclusive
      * @param locator    for {@code dump} and {@code gui}
      */
-    public record ItemDocument(@JsonIgnore Kind kind, @JsonProperty("kind") String kindName, OptionalLong offsetFrom,
+    public record ItemDocument(String kind, OptionalLong offsetFrom,
                                OptionalLong offsetTo, Optional<String> timestampFrom, Optional<String> timestampTo,
                                Optional<Status> status, String label, Optional<String> locator, String copy,
                                Optional<String> file, OptionalLong position) {
@@ -72,23 +68,14 @@ public final class TimelineDocuments {
 
     private static LaneDocument lane(Lane lane) {
         return new LaneDocument(lane.group(), lane.row(), lane.name(), lane.copy(),
-            lane.items().stream().map(item -> onLane(lane, item)).toList());
+            lane.items().stream().map(TimelineDocuments::item).toList());
     }
 
     /** One item. */
     public static ItemDocument item(Item item) {
-        return document(item, item.kind().name());
-    }
-
-    /** One item, with the kind that it has on its lane. */
-    public static ItemDocument onLane(Lane lane, Item item) {
-        return document(item, lane.kindOf(item));
-    }
-
-    private static ItemDocument document(Item item, String kindName) {
         Locator locator = item.locator();
         boolean file = !locator.file().isEmpty();
-        return new ItemDocument(item.kind(), kindName, offset(item, item.offsetFrom()), offset(item, item.offsetTo()),
+        return new ItemDocument(item.kind().name(), offset(item, item.offsetFrom()), offset(item, item.offsetTo()),
             Times.iso(item.timestampFrom()), Times.iso(item.timestampTo()), item.status(), item.label(),
             locator.isEmpty() ? Optional.empty()
             : Optional.of(locator.text()),

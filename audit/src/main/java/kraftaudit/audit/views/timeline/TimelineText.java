@@ -21,7 +21,9 @@ public final class TimelineText {
     private static final int NAMES = 26;
     private static final int LISTED = 60;
     private static final Set<Kind> EVENTS =
-        EnumSet.of(Kind.EPOCH, Kind.VOTERS, Kind.UNKNOWN, Kind.LEVEL, Kind.CLUSTER_ID, Kind.DEAD_BRANCH,
+        EnumSet.of(Kind.EPOCH, Kind.VOTERS, Kind.UNKNOWN, Kind.LEVEL, Kind.CLUSTER_ID, Kind.LEADER, Kind.CONTROLLER_STATE,
+                Kind.INCIDENT, Kind.BREAK, Kind.CHECK_PASSED, Kind.CHECK_FAILED, Kind.CHECK_NOT_APPLICABLE, Kind.CHECK_UNDECIDED,
+                Kind.DEAD_BRANCH,
         Kind.GAP, Kind.DAMAGE, Kind.CHECKPOINT, Kind.UNPROVEN, Kind.VIOLATION, Kind.IRREGULAR, Kind.NOTE,
         Kind.SILENCE, Kind.LEADERLESS, Kind.UNDER_MIN_ISR, Kind.UNCLEAN_LEADER, Kind.ONLINE, Kind.FENCED,
         Kind.STARTING_OR_STOPPING, Kind.CREATED, Kind.CHANGED, Kind.DELETED);
@@ -191,7 +193,7 @@ public final class TimelineText {
 
     /** A gap counts for a period that begins within it. */
     private static boolean isUnknownAtStart(Period part, Item item) {
-        return item.kind() == Kind.UNKNOWN && item.timestampFrom() >= 0
+        return (item.kind() == Kind.UNKNOWN || item.kind() == Kind.CHECK_UNDECIDED) && item.timestampFrom() >= 0
             && part.timeFrom().stream().anyMatch(time -> item.timestampFrom() <= time && time < item.timestampTo());
     }
 
