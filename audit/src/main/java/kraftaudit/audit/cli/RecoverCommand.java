@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.UnaryOperator;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.shell.CopyName;
 import kraftaudit.audit.cli.shell.Formats;
@@ -170,8 +169,8 @@ final class RecoverCommand extends CaptureCommand {
     /** @param folder empty if nothing was written, because the loss was not accepted */
     static String summary(Style style, RecoveryPlan made, Optional<Path> folder) {
         Page page = new Page(style);
-        page.line(0, 0, Sentences.result(made, UnaryOperator.identity())).blank();
-        Sentences.loss(made, UnaryOperator.identity()).forEach(loss -> page.line(0, 0, loss).blank());
+        page.line(0, 0, Sentences.result(made)).blank();
+        Sentences.loss(made).forEach(loss -> page.line(0, 0, loss).blank());
         if (!made.loss().changes().isEmpty()) {
             page.table(2, Sentences.changes(made.loss(), SHOWN)).blank();
         }

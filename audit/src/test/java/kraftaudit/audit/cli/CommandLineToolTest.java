@@ -330,7 +330,7 @@ class CommandLineToolTest {
         assertEquals(4, rows.size(), rows::toString);
         assertTrue(run("voters", "--format", "csv", "--csv-raw", STATIC).out().lines().skip(1)
             .allMatch(l -> l.matches("kRaftAuditSampleClust0,(0,34,PROVEN,[A-Z_;]+|35,61,UNPROVEN,),STATIC,,,,0?,[123],,"
-                + "(,node1;node2;node3){2},(34,committed|,undecided),1,NOT_APPLICABLE,,,")),
+                + ",node1;node2;node3,(34,committed|,undecided),1,NOT_APPLICABLE,,,")),
             run("voters", "--format", "csv", STATIC).out());
     }
 }

@@ -2,7 +2,6 @@ package kraftaudit.audit.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -108,12 +107,6 @@ class AuditTest {
         Finding earlier = finding("F03", Severity.VIOLATION, Where.place("node2", new Place("b", 3, 1)));
         Finding note = finding("F11", Severity.NOTE, Where.copy("node0"));
         assertEquals(List.of(earlier, cause, consequence, note), Audit.sorted(List.of(note, consequence, cause, earlier)));
-    }
-
-    @Test
-    void idsAreChecked() {
-        assertThrows(IllegalArgumentException.class, () -> rule("X01", (input, verdict) -> { }));
-        assertThrows(IllegalArgumentException.class, () -> rule("F1", (input, verdict) -> { }));
     }
 
     @Test

@@ -156,6 +156,8 @@ class ReleasedContractTest {
                 gone.removeAll(names(today.resolve(name)));
                 // That list has the jars of the build, and tests may run without any.
                 gone.removeIf(field -> field.startsWith("$.tool.build[]"));
+                // 0.8.0 dropped these older names, with a step in the changelog.
+                gone.removeIf(field -> field.matches("replicas?|.*\\.replica|.*\\.branches\\[]\\.replicas(\\[])?"));
                 assertEquals(Set.of(), gone, name);
             }
         }

@@ -42,6 +42,14 @@ public final class Absences {
     private final List<Absence> restarts;
     private final List<WrongAddress> wrongAddresses;
 
+    /**
+     * @param terms     those of the main branch
+     * @param sightings by node id
+     */
+    Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings) {
+        this(terms, logs, sightings, Map.of(), Map.of(), List.of());
+    }
+
     private Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings, Map<Integer, Long> retired,
         Map<Integer, Long> renewed, List<Interval> undone) {
         this.renewed = Map.copyOf(renewed);
@@ -214,8 +222,7 @@ public final class Absences {
     /** What became of a node at the end, if the files show that it went away and has not served since. */
     Optional<Absence> atEnd(int node) {
         return Optional.ofNullable(sightings.get(node))
-            .map(seen -> explain(new Notice(node, Notice.Type.END_OF_COPY, seen.last(), OptionalLong.empty(), false, -1,
-                    Optional.empty())))
+            .map(seen -> explain(new Notice(node, Notice.Type.END_OF_COPY, seen.last(), OptionalLong.empty())))
             .filter(absence -> absence.cause().isShown() && !precedesRenewal(absence))
             .or(() -> Stream.concat(lostLeads.stream(), restarts.stream())
                 .filter(absence -> absence.node() == node && absence.lasts() && absence.isFault()).findFirst());
@@ -239,7 +246,7 @@ public final class Absences {
             Term next = terms.all().get(i);
             if (lost.brokeOff() && undone.stream().noneMatch(Interval.at(lost.last() + 1)::overlaps)) {
                 Notice notice = new Notice(lost.leader(), Notice.Type.LOST_LEAD, new Origin(-1, next.epoch(), next.elected(),
-                    false), OptionalLong.of(next.elected()), false, -1, Optional.empty());
+                    false), OptionalLong.of(next.elected()));
                 Absence open = Absence.unexplained(notice, Optional.of(lost));
                 told(notice).map(log -> withReturn(stalls.ofLeader(open, log, next), log))
                     .filter(absence -> isTold(absence) || absence.calls().isPresent()).findFirst().ifPresent(found::add);

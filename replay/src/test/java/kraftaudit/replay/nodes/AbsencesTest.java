@@ -118,9 +118,8 @@ class AbsencesTest {
 
     private static Absence absence(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {
         Sighting sighting = new Sighting(new Origin(40, 1, at(91), false), process, at(120), true);
-        return new Absences(List.of(new Term(1, 1, ZERO, at(120), OptionalLong.empty(), true)), logs(lines), Map.of(11, sighting),
-                Map.of(), Map.of(), List.of())
-            .explain(new Notice(11, type, new Origin(50, 1, at(100), false), back, false, -1, Optional.empty()));
+        return new Absences(List.of(new Term(1, 1, ZERO, at(120), OptionalLong.empty(), true)), logs(lines), Map.of(11, sighting))
+            .explain(new Notice(11, type, new Origin(50, 1, at(100), false), back));
     }
 
     /** The line {@code late} says that the process stood still for 18.7 s. */
@@ -153,10 +152,8 @@ class AbsencesTest {
     void aBrokerThatStillCallsTheFormerLeaderIsNotCutOff(CauseKind kind, int node, String lines) {
         Absences absences = new Absences(List.of(new Term(1, 1, ZERO, at(90), OptionalLong.of(at(94)), true),
             new Term(2, 2, at(94), at(120), OptionalLong.empty(), true)),
-            logs("1 1 release; 1 1 ready; 2 93 fetch; 11 92 heartbeat; 11 96 heartbeat; " + lines), Map.of(), Map.of(), Map.of(),
-                    List.of());
-        Notice notice = new Notice(11, Notice.Type.STALL, new Origin(50, 2, at(100), false), OptionalLong.of(at(103)), false, -1,
-                Optional.empty());
+            logs("1 1 release; 1 1 ready; 2 93 fetch; 11 92 heartbeat; 11 96 heartbeat; " + lines), Map.of());
+        Notice notice = new Notice(11, Notice.Type.STALL, new Origin(50, 2, at(100), false), OptionalLong.of(at(103)));
         assertEquals(new Blame(kind, List.of(node)), absences.explain(notice).blame());
     }
 
@@ -165,7 +162,7 @@ class AbsencesTest {
     @CsvSource({"true, 70", "false, 90"})
     void aLostTermIsNoPartOfAnAbsenceAfterTheNodeWasBack(boolean expected, int upSince) {
         Absences absences = new Absences(List.of(new Term(11, 1, ZERO, at(80), OptionalLong.of(at(84)), true),
-            new Term(2, 2, at(84), at(120), OptionalLong.empty(), true)), TextLogs.NONE, Map.of(), Map.of(), Map.of(), List.of());
+            new Term(2, 2, at(84), at(120), OptionalLong.empty(), true)), TextLogs.NONE, Map.of());
         Notice notice = new Notice(11, Notice.Type.FAILURE, new Origin(50, 2, at(100), false), OptionalLong.empty(), false,
             at(upSince), Optional.empty());
         assertEquals(expected, absences.explain(notice).lostTerm().isPresent());
@@ -260,7 +257,7 @@ class AbsencesTest {
         """)
     void aLeaderThatNobodyReachesIsTheCause(CauseKind kind, int node, String lines) {
         Absences absences = new Absences(List.of(new Term(1, 2, at(94), at(120), OptionalLong.empty(), true)), logs(lines),
-            Map.of(), Map.of(), Map.of(), List.of());
+            Map.of());
         assertEquals(new Blame(kind, List.of(node)), absences.ofFailedCalls(11, at(100)).blame());
     }
 
@@ -289,7 +286,7 @@ class AbsencesTest {
     void aFormerLeaderIsOutOfReachUntilACallGetsThrough(Reachability expected, int end, String lines) {
         Absences absences = new Absences(List.of(new Term(1, 1, ZERO, at(90), OptionalLong.of(at(94)), true),
             new Term(2, 2, at(94), at(end), OptionalLong.empty(), true)),
-            logs("2 92 fetch; 1 93 resigned; " + lines + "; 11 " + end + " idle"), Map.of(), Map.of(), Map.of(), List.of());
+            logs("2 92 fetch; 1 93 resigned; " + lines + "; 11 " + end + " idle"), Map.of());
         assertEquals(List.of(expected), absences.lostLeads().stream().map(absences::reach).toList());
     }
 
@@ -302,8 +299,7 @@ class AbsencesTest {
         """)
     void aRunningLeaderThatOnlyTheOthersMissIsCutOff(CauseKind expected, String lines) {
         Absences absences = new Absences(List.of(new Term(1, 1, ZERO, at(90), OptionalLong.of(at(94)), true),
-            new Term(2, 2, at(94), at(105), OptionalLong.empty(), true)), logs(lines + "; 1 93 resigned; 11 105 idle"), Map.of(),
-                    Map.of(), Map.of(), List.of());
+            new Term(2, 2, at(94), at(105), OptionalLong.empty(), true)), logs(lines + "; 1 93 resigned; 11 105 idle"), Map.of());
         assertEquals(Stream.ofNullable(expected).toList(), absences.lostLeads().stream().map(Absence::cause).toList());
     }
 

@@ -30,6 +30,11 @@ public final class AbsenceWords {
         return predicate(absence, Naming.BY_ROLE).isPresent();
     }
 
+    /** A clause for each cause, in the order in which they first occur. */
+    public static List<String> clauses(List<Absence> absences) {
+        return clauses(absences, Naming.BY_ROLE);
+    }
+
     /** @param names says what to call some nodes */
     public static List<String> clauses(List<Absence> absences, Function<List<Integer>, String> names) {
         return clauses(absences, Naming.always(names));

@@ -40,7 +40,7 @@ public final class IncidentFactSheet {
             : ", after " + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + lasted;
         facts.add(incident.lasts() ? List.of("Ongoing", "it had lasted " + lasted + " by the end of the log")
             : List.of("Ended", Times.second(incident.until().timestamp(), from.timestamp()) + after + ": "
-            + IncidentWords.end(incident, Naming.BY_ROLE)));
+            + IncidentWords.end(incident)));
         List<String> before = new ArrayList<>(IncidentWords.before(incident, most));
         if (incident.before().size() > most) {
             before.add("and " + Names.count(incident.before().size() - most, "more change"));

@@ -188,6 +188,11 @@ public final class IncidentWords {
             : Names.count(reach.partitions(), "partition") + " were";
     }
 
+    /** What ended the worst of it, or that it lasts. */
+    public static String end(Incident incident) {
+        return end(incident, Naming.BY_ROLE);
+    }
+
     /** When it ended, and how its partitions came back, for an incident that had some offline and is over. */
     public static String backOnline(Incident incident, Function<List<Integer>, String> names) {
         List<Episode> all = incident.of(Episode.Type.OFFLINE);

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.UnaryOperator;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Times;
@@ -81,8 +80,7 @@ public record PlanDocument(int schemaVersion, Product tool, String clusterId, St
         RecoveryPlan.Source from = plan.source();
         RecoveryPlan.Addition addition = plan.addition();
         GuideBuilder steps = new GuideBuilder(plan);
-        return new PlanDocument(SCHEMA_VERSION, Product.THIS, plan.clusterId(), Sentences.result(plan, UnaryOperator.identity()),
-                plan.dynamic(),
+        return new PlanDocument(SCHEMA_VERSION, Product.THIS, plan.clusterId(), Sentences.result(plan), plan.dynamic(),
             plan.metadataVersion(),
             new Source(from.copy(), from.chosen(), from.lastEpoch(), from.endOffset(), Times.iso(from.timestamp()),
                 from.brokenAt(), from.openFrom()),
@@ -102,6 +100,6 @@ public record PlanDocument(int schemaVersion, Product tool, String clusterId, St
         return new Lost(loss.none(), loss.proven(), loss.unproven(), loss.unseen().stream().map(Voter::id).toList(),
             loss.changes().stream().map(change -> new Change(change.offset(), Times.iso(change.timestamp()),
                 change.status() == Status.PROVEN, change.what())).toList(),
-            loss.more(), Sentences.loss(plan, UnaryOperator.identity()));
+            loss.more(), Sentences.loss(plan));
     }
 }

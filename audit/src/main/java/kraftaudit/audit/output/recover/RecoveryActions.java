@@ -23,6 +23,7 @@ import kraftaudit.replay.crash.Step;
 
 /** What a recovery adds to the one plan, by the role of each node. */
 final class RecoveryActions {
+
     private static final String EMPTY_BROKER = " The plan protects only partitions whose brokers were copied. If a broker that "
         + "was not copied comes back empty and was the last replica in sync, THE OTHER REPLICAS DISCARD THEIR MESSAGES. "
         + "Back up those replicas first.";
@@ -82,8 +83,7 @@ final class RecoveryActions {
     }
 
     private Plan planOf(List<Action> wanted) {
-        return Plan.of(nodes, recovery.preparation().cluster(), Optional.empty(), wanted, recovery.clusterId(), "", 1,
-                StepWords.Commands.USUAL);
+        return Plan.of(nodes, recovery.preparation().cluster(), wanted, recovery.clusterId(), "", 1);
     }
 
     /** Such as {@code controllers 1 and 2}. */

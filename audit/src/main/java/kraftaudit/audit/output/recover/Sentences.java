@@ -24,6 +24,11 @@ public final class Sentences {
     private Sentences() {
     }
 
+    /** What the new quorum is and what it starts from. */
+    public static String result(RecoveryPlan plan) {
+        return result(plan, UnaryOperator.identity());
+    }
+
     /** @param quote is applied to text from the capture */
     static String result(RecoveryPlan plan, UnaryOperator<String> quote) {
         RecoveryPlan.Source source = plan.source();
@@ -56,6 +61,11 @@ public final class Sentences {
         String release = MetadataVersions.name(plan.dynamic() ? Math.max(level, DYNAMIC) : level).replaceFirst("-.*", "");
         return "This needs Kafka %s or later%s, and metadata.version is %s.".formatted(release,
             level < MetadataVersions.LEAST_READ ? ", below 4.0" : "", MetadataVersions.shown(level));
+    }
+
+    /** What is lost, or may be, a paragraph each. */
+    public static List<String> loss(RecoveryPlan plan) {
+        return loss(plan, UnaryOperator.identity());
     }
 
     /** @param quote is applied to text from the capture */

@@ -66,6 +66,7 @@ final class RepeatedTrouble {
 
     /** An incident, or a fault that is in none. */
     private record Occasion(RootCause root, List<Absence> faults) {
+
         boolean hasOutage() {
             return root instanceof RootCause.OfIncident whole && whole.incident().episodes().stream()
                 .anyMatch(episode -> episode.isOutage() || episode.type() == Episode.Type.NO_QUORUM_LEADER);
@@ -135,7 +136,7 @@ final class RepeatedTrouble {
             Where first = new Where("", OptionalLong.empty(), OptionalInt.empty(), OptionalLong.of(faults.get(0).from()),
                 Optional.empty(), false);
             verdict.brokenDuring(Histories.of(analysis).interval(faults.get(0)), Severity.NOTE, first,
-                String.join(", ", AbsenceWords.clauses(faults, Naming.BY_ROLE)), List.of(assessment));
+                String.join(", ", AbsenceWords.clauses(faults)), List.of(assessment));
         });
     }
 

@@ -25,7 +25,7 @@ import kraftaudit.replay.state.Kind;
 /** N01 to N16: the {@link Problem}s as findings. */
 public final class StartRules {
     /** The id of the rule about connections between nodes. */
-    public static final String CONNECTIONS = ConnectionChecks.RULE;
+    public static final RuleId CONNECTIONS = ConnectionChecks.RULE;
 
     private static final String NO_SETTINGS = "no server.properties";
     private static final String NO_FOLDERS = "no partition folder was copied";

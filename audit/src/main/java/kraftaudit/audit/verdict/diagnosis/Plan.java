@@ -24,6 +24,17 @@ import kraftaudit.replay.members.Quorum;
  * @param steps the same actions with their numbers and words
  */
 public record Plan(List<Action> actions, List<PlanStep> steps) {
+
+    /**
+     * @param cluster what the gate applies the plan to
+     * @param wanted  what the diagnoses ask for, the most urgent first
+     * @param prefix  stands before the words of each step
+     */
+    public static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix,
+        int firstNumber) {
+        return of(nodes, cluster, Optional.empty(), wanted, clusterId, prefix, firstNumber, StepWords.Commands.USUAL);
+    }
+
     static Plan of(Nodes nodes, ClusterAtEnd cluster, Optional<Quorum> quorum, List<Action> wanted, String clusterId,
         String prefix, int firstNumber, StepWords.Commands commands) {
         List<Action> checked = StartsUnderWay.awaited(CheckedPlan.of(nodes, cluster, quorum, wanted), commands.starting());

@@ -111,7 +111,6 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
     private static Plan plan(ClusterReport cluster, List<Action> actions) {
         Analysis analysis = cluster.analysis();
         List<Action> worded = Releases.isConfluent(analysis) ? actions.stream().map(Action::forConfluent).toList() : actions;
-        return Plan.of(Nodes.of(analysis), RestartModel.of(analysis).cluster(), Optional.empty(), worded, cluster.clusterId(), "",
-                1, StepWords.Commands.USUAL);
+        return Plan.of(Nodes.of(analysis), RestartModel.of(analysis).cluster(), worded, cluster.clusterId(), "", 1);
     }
 }

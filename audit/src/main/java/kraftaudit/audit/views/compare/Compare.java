@@ -27,7 +27,7 @@ public final class Compare {
      * @param wrong   names of copies with a checkpoint whose state is wrong
      */
     public static Comparison compare(CaptureHistory history, Schemas schemas, Set<String> wrong) {
-        return compare(history, schemas, Recovering.recovery(history, wrong, List.of()));
+        return compare(history, schemas, Recovering.recovery(history, wrong));
     }
 
     /** The same for an audited cluster, where text logs can show that a restore undid a branch. */

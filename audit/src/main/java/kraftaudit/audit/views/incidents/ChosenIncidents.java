@@ -130,7 +130,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             .filter(absence -> !BreakIncidents.isPlanned(absence) && (absence.isStated() || absence.cause().isShown())).toList();
         Stream<String> outages = own.stream().filter(incident -> event.kind().isSuccession() && !incident.offline().isEmpty())
             .map(IncidentWords::outage);
-        return Stream.concat(AbsenceWords.clauses(faults, Naming.BY_ROLE).stream(), outages).toList();
+        return Stream.concat(AbsenceWords.clauses(faults).stream(), outages).toList();
     }
 
     private static long truncatedChanges(Analysis period) {

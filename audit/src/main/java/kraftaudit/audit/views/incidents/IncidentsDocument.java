@@ -128,7 +128,7 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
             until.stream().mapToLong(Origin::offset).findFirst(), incident.status(), incident.brokers(),
             incident.offline().partitions(), incident.belowMinIsr().partitions(), incident.unclean().partitions(),
             IncidentWords.summary(incident), incident.reach(Episode.Type.LAST_LEADER_RETURNED).partitions(),
-            until.map(at -> IncidentWords.end(incident, Naming.BY_ROLE)), incident.planned() ? Optional.empty()
+            until.map(at -> IncidentWords.end(incident)), incident.planned() ? Optional.empty()
             : Optional.of(IncidentWords.trigger(incident)),
             topics(incident.offline()), topics(incident.belowMinIsr()), topics(incident.unclean()),
             incident.before().stream().map(change -> new EarlierChange(Times.iso(change.at().timestamp()), change.at().offset(),
