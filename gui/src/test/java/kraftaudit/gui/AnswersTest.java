@@ -54,7 +54,7 @@ class AnswersTest {
 
     private List<String> redBars() {
         return rowsInView().stream().flatMap(row -> row.lanes().stream().flatMap(lane -> lane.items().stream())
-            .filter(item -> item.kind() == Kind.DAMAGE).map(item -> row.title() + ": " + item.label())).toList();
+            .filter(item -> item.kind() == Kind.CHECK_FAILED).map(item -> row.title() + ": " + item.label())).toList();
     }
 
     private List<String> spans(String name) {
