@@ -89,7 +89,7 @@ class LineageBuilderTest {
         List<FailedCalls> calls = node.raftLines().stream()
             .map(line -> new FailedCalls(2, FailedCalls.Purpose.QUORUM, true, line.time(), line.time(), line.line(), 0)).toList();
         TextLogs logs = new TextLogs(List.of(new NodeLog(node.nodeId(), node.clusterId(), node.files(), node.zoneSource(),
-            node.offsets(), node.processes(), errors, calls, node.raftLines(), Optional.empty())), List.of());
+            node.offsets(), node.processes(), errors, calls, node.raftLines())), List.of());
         SortedCopies sorted = WrittenLineage.sort(
             WrittenLineage.write(folder, CopiedBreaksTest.RESTORED, CopiedBreaksTest.TWO_DAYS));
 
