@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.settings.MetadataVersions;
-import kraftaudit.reader.stored.Jackson;
+import kraftaudit.reader.text.Jackson;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
 

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import kraftaudit.reader.stored.Jackson;
+import kraftaudit.reader.text.Jackson;
 
 /**
  * The settings that the window remembers. They are not important enough for an error message, so reading and writing never fail.

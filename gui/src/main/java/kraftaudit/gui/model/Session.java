@@ -20,7 +20,7 @@ import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.gui.model.Session.Question;
-import kraftaudit.reader.stored.Jackson;
+import kraftaudit.reader.text.Jackson;
 import kraftaudit.replay.Status;
 
 /**

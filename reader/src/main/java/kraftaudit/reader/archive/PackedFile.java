@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import kraftaudit.reader.ArchiveRefused;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.capture.TransitDamage;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /** A file that may be an archive, opened past any banner and compression. */
 final class PackedFile implements AutoCloseable {

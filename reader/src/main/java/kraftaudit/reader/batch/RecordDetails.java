@@ -22,8 +22,8 @@ import kraftaudit.reader.record.JsonText;
 import kraftaudit.reader.record.Malformed;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.reader.stored.Jackson;
 import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.reader.text.Jackson;
 
 /** Reads single records again with everything that their bytes say, for a user who selects one. Secrets stay masked. */
 public final class RecordDetails {

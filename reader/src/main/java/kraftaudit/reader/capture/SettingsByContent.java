@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.reader.text.ByteOrderMarks;
 import kraftaudit.reader.text.Phrases;
 
 /** Recognises files with settings that are not named like them, such as Compose files and manifests. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /** What happens to a binary file that is copied as text. Neither kind can be undone with certainty. */
 public enum TransitDamage {

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.settings.Shape;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /** The files that a Compose project refers to. Nothing outside the PATHs is opened, and no link is followed. */
 public final class InputFiles {

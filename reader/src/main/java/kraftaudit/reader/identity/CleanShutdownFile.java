@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
-import kraftaudit.reader.stored.Jackson;
+import kraftaudit.reader.text.Jackson;
 
 /**
  * Reads .kafka_cleanshutdown: empty up to Kafka 3.6, {@code {"version":0,"brokerEpoch":N}} since 3.7. Kafka lets Jackson map

@@ -17,7 +17,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.reader.identity.FileReading.Kind;
 import kraftaudit.reader.identity.SmallFile.Refused;
-import kraftaudit.reader.stored.Jackson;
+import kraftaudit.reader.text.Jackson;
 
 /**
  * Reads quorum-state: one JSON object in one line. {@code data_version} decides about its fields (Kafka's

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.deployment.Deployments;
 import kraftaudit.reader.deployment.Described;
@@ -29,6 +28,7 @@ import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /** The settings of each node in a set of files: properties files, env files, Compose files and manifests. */
 final class SettingsReadings {

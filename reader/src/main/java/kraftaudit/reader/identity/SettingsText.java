@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.settings.HarmlessKeys;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /** Reads the text of a properties file as Kafka does. */
 final class SettingsText {

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.identity.FileReading.Kind;
 import kraftaudit.reader.identity.FileReading.Oddity;
 import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /** The bytes of a small text file, and the oddities found while decoding them. */
 final class SmallFile {

@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.folder.ListedFolder;
@@ -34,6 +33,7 @@ import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.node.PartitionFolder.Flaw;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /** Gathers what is known about one partition folder, from the disk or from the listing of {@code collect}. */
 final class FolderReading {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.reader.stored.Jackson;
+import kraftaudit.reader.text.Jackson;
 
 /**
  * A record type from Kafka's message definitions: JSON with comments, the input of Kafka's own message generator. Only what

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import kraftaudit.reader.stored.Jackson;
+import kraftaudit.reader.text.Jackson;
 
 /**
  * What a redacted copy has in place of a Compose file, a manifest or an env file: the conclusions that were drawn from it, as

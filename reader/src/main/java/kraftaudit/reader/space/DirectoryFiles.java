@@ -14,7 +14,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
@@ -25,6 +24,7 @@ import kraftaudit.reader.folder.OtherFolders;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.FolderName;
 import kraftaudit.reader.node.PartitionFolder;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /** The files of one log directory, whether they were copied or {@code collect} listed them. Thread-safe. */
 public final class DirectoryFiles {

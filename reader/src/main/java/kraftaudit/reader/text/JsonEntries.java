@@ -10,7 +10,6 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.reader.stored.Jackson;
 
 /** Entries in a {@link JsonLayout} that do not each have a line: they follow each other directly, or are elements of a list. */
 final class JsonEntries implements Line.Source {

@@ -18,7 +18,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.reader.stored.Jackson;
 
 /**
  * Reads an entry that is one JSON object. There is no common schema, so each part is looked up under its usual names, and

@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import kraftaudit.reader.stored.Jackson;
 
 /** An export in JSON, as one document or as one on each line. Kafka's text can be in any field or array, at any depth. */
 final class JsonRecords extends Records {

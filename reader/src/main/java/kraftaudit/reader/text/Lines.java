@@ -9,7 +9,6 @@ import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import kraftaudit.reader.capture.ByteOrderMarks;
 
 /** The lines of UTF-8 or UTF-16 text, in bounded memory. Bytes that are not text become replacement characters. */
 final class Lines {

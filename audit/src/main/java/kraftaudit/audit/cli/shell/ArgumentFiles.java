@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.SystemReason;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /** Replaces {@code @FILE} by the arguments in that file. Unlike picocli's own reader, it knows encodings and has limits. */
 public final class ArgumentFiles {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import kraftaudit.reader.stored.Jackson;
+import kraftaudit.reader.text.Jackson;
 
 /**
  * What verifying needs of a manifest.json. Only fields that every release has written are read.

@@ -23,7 +23,6 @@ import kraftaudit.audit.output.OutputRefused;
 import kraftaudit.audit.output.redact.Removals.Kind;
 import kraftaudit.audit.output.redact.Removals.Subject;
 import kraftaudit.audit.views.loglines.Masker;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -40,6 +39,7 @@ import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /**
  * Copies the files with settings. Harmless keys keep their values, Kafka's other keys get placeholders, and the rest is left

@@ -11,11 +11,11 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.output.OutputRefused;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.reader.text.ByteOrderMarks;
 
 /**
  * Copies the small text files of Kafka and of {@code collect}. Damage can put anything into them, so a line of another form

@@ -12,7 +12,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.audit.Documents;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.reader.stored.Jackson;
+import kraftaudit.reader.text.Jackson;
 
 /** The shapes of {@code compare} in JSON. */
 public final class CompareDocuments {

@@ -21,7 +21,7 @@ import kraftaudit.audit.views.audit.ProofText;
 import kraftaudit.audit.views.audit.VoterChangesText;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.RecordAt;
-import kraftaudit.reader.stored.Jackson;
+import kraftaudit.reader.text.Jackson;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.changes.Transition;

@@ -13,11 +13,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.CaptureInput;
-import kraftaudit.reader.capture.ByteOrderMarks;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.reader.text.ByteOrderMarks;
 import kraftaudit.reader.text.KnownWords;
 import kraftaudit.reader.text.Thrown;
 

@@ -1,4 +1,4 @@
-package kraftaudit.reader.capture;
+package kraftaudit.reader.text;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

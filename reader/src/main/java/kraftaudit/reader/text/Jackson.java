@@ -1,4 +1,4 @@
-package kraftaudit.reader.stored;
+package kraftaudit.reader.text;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 
