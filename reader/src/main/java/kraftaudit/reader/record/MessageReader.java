@@ -2,6 +2,9 @@ package kraftaudit.reader.record;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import kraftaudit.reader.record.RecordSchema.Field;
 import kraftaudit.reader.record.RecordSchema.Secret;
 import kraftaudit.reader.record.RecordSchema.Struct;
@@ -24,7 +27,11 @@ import kraftaudit.reader.settings.SettingValues;
  * with a wrong length are malformed here. Kafka does not check them, but never writes them.
  */
 final class MessageReader {
+    private static final int MOST_JUDGED = 256;
+
     private final boolean showSecrets;
+    /** The judgement of a key, or of a key with its value. Thousands of topics have the same few settings. */
+    private final Map<List<String>, Boolean> harmless = new HashMap<>();
 
     private RecordSchema layout;
     private boolean unknownTags;
@@ -363,11 +370,15 @@ final class MessageReader {
             return false;
         }
         String text = new String(in.bytes(), in.index(), length, StandardCharsets.UTF_8);
+        if (harmless.size() > MOST_JUDGED) {
+            harmless.clear();
+        }
         if (field.secret == Secret.NAME) {
             setting = text;
-            return !SettingValues.isKnownKey(text);
+            return !harmless.computeIfAbsent(List.of(text), key -> SettingValues.isKnownKey(text));
         }
-        return field.secret == Secret.ALWAYS || !SettingValues.isHarmless(setting, text);
+        return field.secret == Secret.ALWAYS
+            || !harmless.computeIfAbsent(List.of(setting, text), pair -> SettingValues.isHarmless(setting, text));
     }
 
     private void array(Field field, Cursor in, FieldVisitor out, boolean tagged) {

@@ -50,7 +50,7 @@ final class ItemWords {
         }
         return switch (item.kind()) {
             case LEVEL, LEADER, CONTROLLER_STATE, INCIDENT, BREAK, CHECK_NOT_APPLICABLE, ONLINE, FENCED, STARTING_OR_STOPPING ->
-                    capital(lane.row()) + " is " + item.label();
+                capital(lane.row()) + " is " + item.label();
             case DEAD_BRANCH -> "From here on, " + lane.copy() + " diverges from the main branch";
             case SILENCE -> capital(item.label());
             default -> capital(lane.subject().is(Subject.Type.CLUSTER) ? item.label()
