@@ -15,7 +15,6 @@ import kraftaudit.replay.nodes.Interval;
  * @param holders the nodes whose current copies still have the earlier log
  * @param sources the copies of both sides, or a line of a text log
  */
-@SuppressWarnings("exports")
 public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Optional<Fork> fork, long reached, List<Integer> nodes,
     List<Integer> holders, List<String> sources) {
     private static final long SECOND = 1000;

@@ -15,7 +15,6 @@ import kraftaudit.replay.nodes.Interval;
  *
  * @param generations the oldest first, and the present last
  */
-@SuppressWarnings("exports")
 public record Lineage(List<Generation> generations) {
     public Lineage {
         generations = List.copyOf(generations);

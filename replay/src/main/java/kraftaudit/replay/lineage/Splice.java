@@ -23,7 +23,6 @@ import kraftaudit.replay.copy.EpochSpan;
  * @param offset   of the first record that is known to be of the other log
  * @param ownUntil when the record before that was written; -1 if that is unknown
  */
-@SuppressWarnings("exports")
 public record Splice(CopyHistory copy, long offset, long ownUntil) {
 
     /** Two unrelated logs do not share all three values by chance. */

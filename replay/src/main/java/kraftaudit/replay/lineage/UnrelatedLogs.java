@@ -14,7 +14,6 @@ import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.order.CopyOrder;
 
 /** Two logs with one cluster id that began separately. The break between them and the advice about them both rest on this. */
-@SuppressWarnings("exports")
 public record UnrelatedLogs(CaptureHistory one, CaptureHistory other) {
     /** Empty if they are the same history, or have different cluster ids. */
     public static Optional<UnrelatedLogs> of(CaptureHistory one, CaptureHistory other) {
