@@ -49,8 +49,8 @@ final class ItemWords {
                 + String.join(", ", voters.ids().stream().map(String::valueOf).toList());
         }
         return switch (item.kind()) {
-            case LEVEL, LEADER, CONTROLLER_STATE, INCIDENT, BREAK, CHECK_NOT_APPLICABLE, ONLINE, FENCED, STARTING_OR_STOPPING ->
-                capital(lane.row()) + " is " + item.label();
+            case LEVEL, LEADER, CONTROLLER_STATE, INCIDENT, BREAK, CHECK_NOT_APPLICABLE, ONLINE, FENCED,
+                STARTING_OR_STOPPING -> capital(lane.row()) + " is " + item.label();
             case DEAD_BRANCH -> "From here on, " + lane.copy() + " diverges from the main branch";
             case SILENCE -> capital(item.label());
             default -> capital(lane.subject().is(Subject.Type.CLUSTER) ? item.label()
