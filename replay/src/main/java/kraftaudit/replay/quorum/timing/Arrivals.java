@@ -72,11 +72,15 @@ final class Arrivals {
         return majority().stream().flatMap(List::stream).mapToLong(arrival -> Math.max(written, arrival.latest())).max();
     }
 
-    /** The commit by the next fetches of that majority, which must exist. A fetch gets as long as the record took. */
-    Commit nextFetches() {
+    /**
+     * The commit by the next fetches of that majority, which must exist. A fetch gets as long as the record took.
+     *
+     * @param notBefore the end of the waits that the leader logged for earlier writes
+     */
+    Commit nextFetches(long notBefore) {
         long complete = majorityLoggedBy().orElseThrow();
         long report = Math.min(Bounds.SLOWEST_FETCH_MS, Math.max(Bounds.NEXT_FETCH_MS, complete - written));
-        return new Commit.ByMajority(change.offset() + 1, complete + report,
+        return new Commit.ByMajority(change.offset() + 1, Math.max(notBefore, complete + report),
             majority().orElseThrow().stream().map(Witness.Arrival::line).toList());
     }
 }

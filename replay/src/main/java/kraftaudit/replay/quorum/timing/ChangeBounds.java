@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.quorum.watermark.Term;
+import kraftaudit.replay.quorum.watermark.Waits;
 
 /**
  * Finds the bounds that belong to one voter change. For example, a leader adds voter 4 to 1, 2 and 3, so it needs two followers:
@@ -64,7 +65,8 @@ final class ChangeBounds {
     private Optional<Commit> byMajority() {
         OptionalLong logged = arrivals.majorityLoggedBy();
         boolean isAcknowledged = logged.isPresent() && (arrivals.majorityFetchedAgain() || stillLedAfter(logged.getAsLong()));
-        return isAcknowledged ? Optional.of(arrivals.nextFetches()) : Optional.empty();
+        long waited = new Waits(evidence.waits().asLogged(epoch)).endFor(written);
+        return isAcknowledged && waited <= leadersLastRecord ? Optional.of(arrivals.nextFetches(waited)) : Optional.empty();
     }
 
     /** A follower can fail between its line and its next fetch, and the leader then goes on for one more timeout. */

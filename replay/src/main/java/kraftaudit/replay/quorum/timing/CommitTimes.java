@@ -171,7 +171,8 @@ public final class CommitTimes {
     /** The range of the high watermark at a time. If the clocks disagree, it allows for each of them. */
     public Bounds.Range at(long time) {
         Skew skew = skewAt(time);
-        return bounds.at(time - skew.behind(), time + skew.ahead(), Watermarks.of(quorum, branch).logEnds()::orZero);
+        return bounds.at(clocks.earliestReading(time, skew), time + skew.ahead(), Watermarks.of(quorum, branch)
+                .logEnds()::orZero);
     }
 
     /** The range at the end of the copies. It never includes a voter change that is not committed. */
@@ -226,11 +227,12 @@ public final class CommitTimes {
     // ---- the evidence about one change ----
 
     boolean wasSeenCommitted(long offset, int epoch) {
-        return highestLoggedIn(epoch) > offset;
+        return witnesses.stream().anyMatch(witness -> witness.highestIn(epoch) > offset);
     }
 
-    long highestLoggedIn(int epoch) {
-        return witnesses.stream().mapToLong(witness -> witness.highestIn(epoch)).max().orElse(0);
+    /** How far the leader of an epoch is logged to have committed in the end. */
+    long lastLoggedIn(int epoch) {
+        return witnesses.stream().mapToLong(witness -> witness.lastIn(epoch)).max().orElse(0);
     }
 
     Optional<BlockedEnd> blockedEnd() {

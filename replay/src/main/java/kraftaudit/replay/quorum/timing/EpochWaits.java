@@ -5,11 +5,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.LeaderLists;
 import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.sightings.CheckedZones;
@@ -21,6 +26,8 @@ import kraftaudit.replay.quorum.watermark.Waits.Wait;
 final class EpochWaits {
     /** A busy controller writes a line this long after it has timed the event. */
     private static final long LATE_LINE_MS = 500;
+    /** A node that has started registers within this time. */
+    private static final long REGISTERS_WITHIN_MS = 30_000;
 
     private final QuorumEvidence quorum;
     private final CommitTimes evidence;
@@ -43,20 +50,45 @@ final class EpochWaits {
             logs.put(witness.node(), new LoggedWaits(quorum.textLogs().ofNode(witness.node()).stream()
                 .flatMap(log -> CheckedZones.ofController(log, branch, records.clock()).stream()).toList()));
         }
-        quorum.cluster().copies().stream().filter(copy -> !logs.containsKey(copy.id().nodeId().orElse(-1)))
-            .forEach(copy -> readQuorumState(copy, branch));
+        int last = branch.held().lastEpoch().orElse(-1);
+        // With the default timeout, a follower that gets no answers does not keep its leader.
+        if (pieces.containsKey(last) && timeout(last) > QuorumSetting.FETCH_TIMEOUT.byDefault()) {
+            branch.lastVoters().ifPresent(voters -> readQuorumStates(voters, last));
+        }
     }
 
-    /** With the default timeout, a follower that gets no answers does not keep its leader. */
-    private void readQuorumState(CopyHistory copy, Branch branch) {
-        int epoch = copy.held().lastEpoch().orElse(-1);
-        int node = copy.id().nodeId().orElse(-1);
-        boolean isFollower = !evidence.leaderOf(OptionalInt.of(epoch)).equals(OptionalInt.of(node))
-            && branch.lastVoters().filter(set -> set.hasId(node)).isPresent();
-        if (isFollower && pieces.containsKey(epoch) && timeout(epoch) > QuorumSetting.FETCH_TIMEOUT.byDefault()) {
-            followers.read(copy, began(epoch), timeout(epoch), Registrations.of(quorum).all().stream()
-                .filter(one -> one.node() == node).map(one -> one.at().timestamp()).toList());
-        }
+    /**
+     * Without its text log, a follower's return to its leader only shows in the time of its quorum-state. That means nothing if a
+     * majority has never left.
+     */
+    private void readQuorumStates(VoterSet voters, int epoch) {
+        OptionalInt leader = evidence.leaderOf(OptionalInt.of(epoch));
+        long elected = began(epoch) + timeout(epoch);
+        Map<CopyHistory, Long> written = new HashMap<>();
+        voters.voters().stream().filter(voter -> !leader.equals(OptionalInt.of(voter.id())))
+            .flatMap(voter -> quorum.cluster().series().copiesOf(voter).stream())
+            .filter(copy -> copy.held().lastEpoch().equals(OptionalInt.of(epoch)))
+            .forEach(copy -> LeaderLists.quorumStateWritten(copy).ifPresent(time -> written.put(copy, time)));
+        written.forEach((copy, time) -> {
+            long steady = written.keySet().stream().filter(other -> written.get(other) <= elected
+                && CopyDates.lastWritten(other).orElse(0) > time).count() + leader.stream().filter(voters::hasId).count();
+            int node = copy.id().nodeId().orElse(-1);
+            if (time > elected && steady < voters.majority() && !logs.containsKey(node) && !restartedAt(copy, time)) {
+                followers.add(epoch, new StuckFollowers.Hint(node, StuckFollowers.Sign.TIMED_OUT, began(epoch), time));
+            }
+        });
+    }
+
+    /** A start rewrites quorum-state too. The node then registers, and has a producer snapshot of where its log had ended. */
+    private boolean restartedAt(CopyHistory copy, long time) {
+        Set<Long> rolls = copy.scan().segments().stream().flatMap(scan -> scan.file().offset().stream().boxed())
+            .collect(Collectors.toSet());
+        int epoch = copy.held().lastEpoch().orElseThrow();
+        return copy.scan().directory().files().stream().filter(file -> file.kind() == FileKind.PRODUCER_SNAPSHOT)
+            .flatMapToLong(file -> file.offset().stream()).filter(end -> !rolls.contains(end))
+            .anyMatch(end -> records.at(end - 1).orElse(Long.MAX_VALUE) <= time && records.at(end).orElse(0) >= began(epoch))
+            || Registrations.of(quorum).all().stream().anyMatch(one -> copy.id().nodeId().equals(OptionalInt.of(one.node()))
+            && Math.abs(one.at().timestamp() - time) <= REGISTERS_WITHIN_MS);
     }
 
     /** The text log of an epoch's leader. */

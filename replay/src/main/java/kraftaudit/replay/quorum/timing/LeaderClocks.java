@@ -62,6 +62,19 @@ final class LeaderClocks {
         return widest;
     }
 
+    /** The earliest that the leader's clock can have shown at a time. It does not go back where a wider skew begins. */
+    long earliestReading(long time, Skew skew) {
+        long earliest = time - skew.behind();
+        for (int i = 0; i < terms.size() && skew.behind() > 0; i++) {
+            Term term = terms.get(i);
+            if (Math.abs(term.first() - time) <= Witness.NEAR_MS) {
+                long before = term.first() - byElections(i).orWider(byTextLogs(term.epoch(), time)).ahead() - 1;
+                earliest = earliest < before && before < time ? Math.max(earliest, before - at(before).behind()) : earliest;
+            }
+        }
+        return earliest;
+    }
+
     Skew widest() {
         return IntStream.range(0, terms.size())
             .mapToObj(i -> byElections(i).orWider(byTextLogs(terms.get(i).epoch(), terms.get(i).first())))

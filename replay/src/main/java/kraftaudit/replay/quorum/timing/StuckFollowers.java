@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import kraftaudit.replay.LeaderLists;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.quorum.watermark.Term;
 import kraftaudit.replay.quorum.watermark.Waits.Wait;
 import kraftaudit.replay.traces.RaftMessage;
@@ -16,9 +14,6 @@ import kraftaudit.replay.traces.RaftMessage;
  * fetch timeout says nothing about that time.
  */
 public final class StuckFollowers {
-    /** A node that has started registers within this time. */
-    private static final long REGISTERS_WITHIN_MS = 30_000;
-
     private final Map<Integer, List<Hint>> byEpoch = new HashMap<>();
 
     /** @param first when the follower was first seen to be stuck, on its own clock */
@@ -65,19 +60,7 @@ public final class StuckFollowers {
         }
     }
 
-    /**
-     * Without its text log, a follower's return only shows in the time of its quorum-state. A start rewrites that file too.
-     *
-     * @param elected when the leader of its last epoch was
-     */
-    void read(CopyHistory follower, long elected, long timeout, List<Long> registered) {
-        LeaderLists.quorumStateWritten(follower).stream().filter(written -> written > elected + timeout)
-            .filter(written -> registered.stream().noneMatch(time -> Math.abs(time - written) <= REGISTERS_WITHIN_MS))
-            .forEach(written -> add(follower.held().lastEpoch().orElse(-1),
-                new Hint(follower.id().nodeId().orElse(-1), Sign.TIMED_OUT, elected, written)));
-    }
-
-    private void add(int epoch, Hint hint) {
+    void add(int epoch, Hint hint) {
         byEpoch.computeIfAbsent(epoch, first -> new ArrayList<>()).add(hint);
     }
 

@@ -128,7 +128,7 @@ final class Terms {
         long until = Math.min(covered.until(), lastWrite);
         long end = others.at(until, until, watermarks.logEnds()::orZero).atLeast();
         if (covered.until() == Bounds.END) {
-            end = Math.max(end, Math.max(evidence.highestLoggedIn(range.epoch()), acknowledgedTo(leader, range)));
+            end = Math.max(end, Math.max(evidence.lastLoggedIn(range.epoch()), acknowledgedTo(leader, range)));
         }
         long threshold = evidence.loggedWaitOf(leader);
         return Optional.of(new Term(Term.Kind.TIMED, range.baseOffset(), Math.min(end, range.endOffset()), covered.from(),

@@ -40,6 +40,7 @@ final class Witness {
     private final Map<Long, List<Sighting>> sightings;
     private final List<HighWatermarkLine> highWatermarks = new ArrayList<>();
     private final Map<Integer, Long> highest = new HashMap<>();
+    private final Map<Integer, Long> atLeaving = new HashMap<>();
     /** The lines that follow a record of an epoch, and so show how this node's clock compares with that leader's. */
     private final Map<Integer, List<RaftLine>> echoes = new HashMap<>();
 
@@ -74,6 +75,7 @@ final class Witness {
                 addEcho(entered.epoch(), line);
             } else if (line.message() instanceof RaftMessage.Left left) {
                 highWatermarks.add(new HighWatermarkLine(left.highWatermark(), left.epoch(), line));
+                atLeaving.merge(left.epoch(), left.highWatermark(), Math::max);
             } else if (line.message() instanceof RaftMessage.Waits waits && waits.highWatermark() != waitedAt) {
                 waitedAt = waits.highWatermark();
                 // A leader's high watermark lies within its own epoch.
@@ -115,6 +117,11 @@ final class Witness {
     Stream<RaftLine> resignations() {
         return lines.stream()
             .filter(line -> !line.mayBeForged() && line.message() instanceof RaftMessage.Left left && left.led());
+    }
+
+    /** Its high watermark when it left an epoch. A checkpoint only names the epoch of its last record, whoever committed that. */
+    long lastIn(int epoch) {
+        return atLeaving.getOrDefault(epoch, 0L);
     }
 
     private Optional<Commit> commit(HighWatermarkLine logged, boolean isLeader) {
