@@ -51,7 +51,9 @@ record HealthJudge(Trial trial, Canary canary, Map<String, Long> figures) {
             told.forEach((key, how) -> assertEquals(truth.get(key), how, key + " after " + last));
             truth.keySet().stream().filter(key -> !told.containsKey(key)).forEach(key -> missed(key, batch, missedEarly));
             figures.merge("troubles equal", (long) told.size(), Long::sum);
-            assertEquals(told.size(), outages.stream().filter(one -> isOpen(one.from(), one.to(), one.cut(), last)).count(),
+            assertEquals(told.size(), outages.stream()
+                .filter(one -> one.problem() == Outage.Problem.NO_LEADER || one.problem() == Outage.Problem.BELOW_MIN_ISR)
+                .filter(one -> isOpen(one.from(), one.to(), one.cut(), last)).count(),
                 "outages after " + last);
             assertEquals(Collections.frequency(told.values(), "OFFLINE"), drawn(timeline, Kind.LEADERLESS, last),
                 "timeline after " + last);

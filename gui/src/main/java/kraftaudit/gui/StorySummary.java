@@ -171,7 +171,7 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
         Incident withoutChanges = new Incident(incident.type(), incident.episodes(), incident.until(), incident.lasts(),
             incident.status(), incident.offline(), incident.belowMinIsr(), incident.unclean(), incident.alreadyDown(), List.of(),
             List.of(), incident.absences());
-        IncidentFactSheet.of(withoutChanges, exploration.explorer().analysis().replicas(), NAMED)
+        IncidentFactSheet.of(withoutChanges, exploration.explorer().analysis(), NAMED)
             .forEach(fact -> out.fact(fact.get(0), fact.get(1)));
     }
 

@@ -86,10 +86,11 @@ class SameAsCommandsTest {
                 .anyMatch(lane -> lane.items().stream().anyMatch(mark -> Long.toString(mark.offsetFrom()).equals(row[6])
                     && ((ChangeFigure) lane.figure(mark).orElseThrow()).stall().isPresent())), String.join(",", row)));
             Map<Boolean, List<String[]>> isBreak = incidents.stream()
-                .filter(row -> row[3].equals("false") && !row[2].equals("UNRECORDED") && !row[2].equals(STALL))
-                .collect(Collectors.partitioningBy(row -> !row[row.length - 1].isEmpty()));
+                .filter(row -> row[3].equals("false") && !Set.of("UNRECORDED", "LATE_COMMITS", "DISCARDED_WRITES", STALL)
+                        .contains(row[2]))
+                .collect(Collectors.partitioningBy(row -> !row[row.length - 5].isEmpty()));
             assertEquals(isBreak.get(false).stream()
-                    .map(row -> millis(row[row.length - 2]) + " " + row[6] + " " + millis(row[5])).sorted().toList(),
+                    .map(row -> millis(row[row.length - 6]) + " " + row[6] + " " + millis(row[5])).sorted().toList(),
                 listed.apply(all.stream().flatMap(SameAsCommandsTest::bands)));
             for (String[] row : isBreak.get(true)) {
                 assertTrue(lanes(all, "breaks").flatMap(lane -> lane.items().stream())

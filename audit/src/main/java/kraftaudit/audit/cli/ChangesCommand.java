@@ -54,7 +54,8 @@ final class ChangesCommand extends CaptureCommand {
     private boolean net;
 
     @Option(names = "--outages", description =
-        "only the times when partitions had no leader, or fewer replicas in sync than min.insync.replicas, and what ended them")
+        "only the times when partitions had no working leader, "
+        + "or fewer replicas in sync than min.insync.replicas, and what ended them")
     private boolean outages;
 
     @Option(names = "--details", description = "text: one line for every change")
@@ -79,7 +80,7 @@ final class ChangesCommand extends CaptureCommand {
 
     @Override
     boolean readsTextLogs() {
-        return false;
+        return outages;
     }
 
     @Override

@@ -81,22 +81,9 @@ public final class CaptureLoader {
         List<CapturedFile> textFiles = settings.readsTextLogs() ? capture.textLogs() : List.of();
         scanned += textFiles.stream().mapToLong(CapturedFile::length).sum();
         progress.total(scanned + (hashes ? look.regularFiles().stream().mapToLong(CapturedFile::length).sum() : 0));
-        List<DirectoryScan> scans;
-        Profile reading;
-        try {
-            scans = Reader.read(capture, settings.schemas(), settings.profile(), settings.threads(), Optional.of(progress::read),
-                taking);
-            reading = Profiles.withKey(settings.profile(), FoundProfile.key(settings.profile(), scans));
-            if (reading.apiKey() != settings.profile().apiKey()) {
-                scans = Reader.read(capture, settings.schemas(), reading, settings.threads(),
-                    Optional.of(bytes -> progress.read(0)), Optional.empty());
-            }
-        } catch (IllegalStateException failed) {
-            if (failed.getCause() instanceof CancellationException cancelled) {
-                throw cancelled;
-            }
-            throw failed;
-        }
+        Scanned read = scan(capture, settings, progress, taking);
+        List<DirectoryScan> scans = read.scans();
+        Profile reading = read.profile();
         RecordedTimes records = new RecordedTimes(textFiles.isEmpty() ? List.of() : scans);
         SortedCopies sorted = new SortedCopies(scans, reading, settings.options());
         List<CaptureHistory> replayed = CapturedNodes.withWholeNodes(sorted.present(), capture.others());
@@ -116,5 +103,24 @@ public final class CaptureLoader {
         List<CaptureHistory> clusters = analyses.stream().map(Analysis::cluster).toList();
         Profile profile = analyses.size() == 1 ? analyses.get(0).profile() : reading;
         return new CaptureInput(capture, clusters, profile, settings.schemas(), files, analyses, textLogs);
+    }
+
+    /** @param profile with the key of the ClusterIdRecord that the records turned out to have */
+    private record Scanned(List<DirectoryScan> scans, Profile profile) {
+    }
+
+    private static Scanned scan(Capture capture, Settings settings, Progress progress, Optional<Hashes> taking) {
+        try {
+            List<DirectoryScan> scans = Reader.read(capture, settings.schemas(), settings.profile(), settings.threads(),
+                Optional.of(progress::read), taking);
+            Profile found = Profiles.withKey(settings.profile(), FoundProfile.key(settings.profile(), scans));
+            return new Scanned(found.apiKey() == settings.profile().apiKey() ? scans : Reader.read(capture, settings.schemas(),
+                found, settings.threads(), Optional.of(bytes -> progress.read(0)), Optional.empty()), found);
+        } catch (IllegalStateException failed) {
+            if (failed.getCause() instanceof CancellationException cancelled) {
+                throw cancelled;
+            }
+            throw failed;
+        }
     }
 }

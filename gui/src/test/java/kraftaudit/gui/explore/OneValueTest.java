@@ -92,7 +92,8 @@ class OneValueTest {
         JsonNode faults = ask("incidents", capture);
         List<JsonNode> incidents = all(faults, "clusters", "incidents");
         assertEquals(faults.path("clusters").valueStream()
-                .flatMap(cluster -> Stream.of("unrecorded", "breaks", "stalls", "lateCommits").flatMap(list -> cluster.path(list)
+                .flatMap(cluster -> Stream.of("unrecorded", "breaks", "stalls", "lateCommits", "discarded")
+                        .flatMap(list -> cluster.path(list)
                         .valueStream()))
                 .map(fault -> fault.get("summary").asText()).toList(),
             column(folder.resolve("incidents.csv"), "summary", true));

@@ -19,7 +19,7 @@ import kraftaudit.replay.traces.RaftMessage;
  * @param events    by their first time; without those whose role is {@link Role#LIFE}
  * @param failedCalls its latest calls to other nodes that failed, by their first time
  * @param raftLines what it logged about its voters and its metadata log, in order
- * @param controllerLines what it logged as the active controller about the time that its events took, in order
+ * @param controllerLines what it logged as the active controller about the time that its events took, and about its last writes
  * @param continuedIn the part with which the same log ends, if the node went on under another cluster id
  */
 public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,

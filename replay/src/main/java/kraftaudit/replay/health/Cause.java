@@ -26,6 +26,8 @@ public record Cause(Type type, int node, Origin at) {
         REGISTERED,
         UNFENCED,
         UNREGISTERED,
+        /** A broker went on before Kafka had moved its partitions. */
+        CAME_BACK,
         DIRECTORY_FAILED,
         /** The leader removed a replica from the ISR. */
         ISR_SHRANK,
@@ -40,6 +42,8 @@ public record Cause(Type type, int node, Origin at) {
         CANCELLED,
         /** The last record of a leader of the quorum, or of a copy. */
         LAST_RECORD,
+        /** The first change on a branch that the quorum discarded. */
+        DISCARDED_CHANGE,
         /** A controller leads the quorum. */
         QUORUM_LEADER
     }

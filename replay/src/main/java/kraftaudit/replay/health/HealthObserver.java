@@ -27,10 +27,16 @@ public final class HealthObserver implements Observer {
     private final MinIsr minIsr;
     private final EarlyHealth early;
     private final PartitionHealth partitions;
+    private final Departures departures;
     private boolean hasPartitions;
 
-    /** @param uncappedUntil for each broker that ran a release before 3.7, the offset up to which it did */
-    public HealthObserver(IntFunction<OptionalInt> minIsrOfFile, Map<Integer, Long> uncappedUntil) {
+    /**
+     * @param uncappedUntil for each broker that ran a release before 3.7, the offset up to which it did
+     * @param faults        those that the text logs show, and that may be over before Kafka notices them
+     */
+    public HealthObserver(IntFunction<OptionalInt> minIsrOfFile, Map<Integer, Long> uncappedUntil,
+            List<Departures.Fault> faults) {
+        departures = new Departures(faults);
         minIsr = new MinIsr(minIsrOfFile, uncappedUntil);
         early = new EarlyHealth(minIsr);
         partitions = new PartitionHealth(episodes::add, brokers, minIsr, early);
@@ -43,6 +49,7 @@ public final class HealthObserver implements Observer {
         List<PartitionChange> changes = decision.partitions();
         hasPartitions |= !changes.isEmpty();
         changed(state, changes);
+        departures.decided(decision, state, brokers);
         for (Change setting : settings) {
             Cause cause = new Cause(Cause.Type.MIN_ISR_CHANGED, -1, setting.at());
             ConfigResource resource = setting.entity().resource().orElseThrow();
@@ -137,8 +144,9 @@ public final class HealthObserver implements Observer {
     /** Call it once, with the state at the end of the walk. */
     public Health finish(ClusterState end) {
         partitions.end(end);
+        departures.reach(Long.MAX_VALUE, end);
         brokers.end(null);
         episodes.sort(Incidents.BY_START);
-        return new Health(episodes, brokers.phases(), counts, hasPartitions, minIsr.wasAssumed(), early.close());
+        return new Health(episodes, brokers.phases(), counts, hasPartitions, minIsr.wasAssumed(), early.close(), departures);
     }
 }

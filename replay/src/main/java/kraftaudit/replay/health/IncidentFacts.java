@@ -6,10 +6,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
@@ -50,11 +52,17 @@ final class IncidentFacts {
         List<Integer> alreadyDown = type.isRoutine() ? List.of() : group.replicas().stream()
             .filter(broker -> wasAlreadyDown(broker, episodes.get(0)) && !group.any(episode ->
             episode.trigger().node() == broker)).sorted().toList();
-        return new Incident(type, episodes, until, group.lasts(),
+        List<Absence> absences = notices.absences(episodes);
+        Origin ended = until;
+        Function<List<Change>, Incident> with = before -> new Incident(type, episodes, ended, group.lasts(),
             last.checkpoint() ? Status.PROVEN : history.status(last.offset(), last.epoch()),
             Reach.of(Episode.only(Episode.Type.OFFLINE, episodes), end), Reach.of(below, end),
             Reach.of(Episode.only(Episode.Type.UNCLEAN_ELECTION, episodes), end), alreadyDown,
-            type.isRoutine() ? List.of() : before(episodes), List.of(), notices.absences(episodes));
+            before, List.of(), absences);
+        Incident plain = with.apply(List.of());
+        // A node can have failed long before the first record about it.
+        return type.isRoutine() ? plain
+            : with.apply(before(episodes).stream().filter(change -> change.at().timestamp() <= plain.began()).toList());
     }
 
     /** Of brokers that start together, one is unfenced first. */

@@ -421,6 +421,10 @@ public final class Incidents {
         } else if (group.has(Episode.Type.NO_QUORUM_LEADER)) {
             return Incident.Type.NO_QUORUM_LEADER;
         }
-        return group.lasts() ? Incident.Type.VOTERS_BEHIND : Incident.Type.UNEXPLAINED_RESTART;
+        List<Absence> away = notices.absences(group.episodes());
+        boolean wasShutDown = !away.isEmpty() && away.stream().allMatch(one -> one.cause() == CauseKind.STOPPED
+                && !one.isFault());
+        return group.lasts() ? Incident.Type.VOTERS_BEHIND : wasShutDown ? Incident.Type.RESTART
+            : Incident.Type.UNEXPLAINED_RESTART;
     }
 }

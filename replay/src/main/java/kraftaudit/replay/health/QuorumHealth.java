@@ -243,7 +243,7 @@ public final class QuorumHealth {
             Cause ended = leaders.stream().filter(next -> next.at().epoch() > first.epoch()).findFirst()
                 .map(next -> new Cause(Cause.Type.QUORUM_LEADER, next.leaderId(), new Origin(end.endOffset() - 1, end.epoch(),
                     Math.max(next.at().timestamp(), first.timestamp()), false))).orElse(began);
-            add(Episode.Type.LOST_CHANGES, journal.count(), began, ended);
+            add(Episode.Type.LOST_CHANGES, journal.count(), new Cause(Cause.Type.DISCARDED_CHANGE, began.node(), first), ended);
         }
     }
 

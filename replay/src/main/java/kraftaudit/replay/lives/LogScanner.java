@@ -222,6 +222,7 @@ public final class LogScanner {
         // A forged wait only makes a range wider, but a forged report would vouch for the time around it.
         if (entry.level().isAtLeast(Level.WARN) || !finder.clientText.isInReach()) {
             run.controller.accept(text, from, stamp, entry.line());
+            run.lastWrites.accept(text, from, stamp, entry.line());
         }
         boolean isRepeatable = text.startsWith(RaftMessages.LATEST_VOTERS, from);
         Optional<RaftMessage> parsed = isRepeatable ? voterSets.get(text, same -> RaftMessages.parse(text, from))

@@ -18,7 +18,8 @@ final class Openings {
 
     static {
         Stream.of(Catalogue.builtIn().openings(), CallSpells.OPENINGS, CutTails.OPENINGS, ExpiredOnArrival.OPENINGS,
-            LoadedWatermarks.OPENINGS, LogEnds.OPENINGS, LogLoading.OPENINGS, LogScanner.OPENINGS, QuietLoggers.OPENINGS,
+            LastWrites.OPENINGS, LoadedWatermarks.OPENINGS, LogEnds.OPENINGS, LogLoading.OPENINGS, LogScanner.OPENINGS,
+                    QuietLoggers.OPENINGS,
             RaftMessages.OPENINGS, Standstills.OPENINGS, TimedLines.OPENINGS, UnknownComplaints.OPENINGS).flatMap(List::stream)
                     .forEach(Openings::add);
     }

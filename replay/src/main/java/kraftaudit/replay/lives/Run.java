@@ -33,6 +33,7 @@ final class Run {
     final LogEnds ends = new LogEnds();
     final RaftLines raft = new RaftLines();
     final TimedLines controller = new TimedLines();
+    final LastWrites lastWrites = new LastWrites();
     final LogLoading loading = new LogLoading();
     final QuietLoggers loggers = new QuietLoggers();
     /** The latest burst of each key. */

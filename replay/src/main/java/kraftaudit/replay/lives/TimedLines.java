@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
@@ -28,7 +29,7 @@ final class TimedLines {
 
     private final List<Seen> seen = new ArrayList<>(0);
 
-    private record Seen(Stamp stamp, long line, RaftMessage message) {
+    record Seen(Stamp stamp, long line, RaftMessage message) {
     }
 
     /** @param from where the text of the entry begins, after its context */
@@ -79,9 +80,10 @@ final class TimedLines {
         return seen.isEmpty() ? -1 : stamp.written() - seen.get(seen.size() - 1).stamp().written();
     }
 
-    /** The lines of one node, in the order of time. */
+    /** The lines of one node, with its {@link LastWrites}, in the order of time. */
     static List<NodeLog.RaftLine> of(List<Run> runs, NodeClock clock) {
-        return runs.stream().flatMap(run -> run.controller.seen.stream().map(one -> new NodeLog.RaftLine(
+        return runs.stream().flatMap(run -> Stream.concat(run.controller.seen.stream(), run.lastWrites.lines())
+                .map(one -> new NodeLog.RaftLine(
                 clock.time(run, one.stamp()), new LogLine(run.line.file(), one.line()), one.message(), false)))
             .sorted(Comparator.comparing(NodeLog.RaftLine::time)).toList();
     }

@@ -72,6 +72,11 @@ final class Ends {
     Absence replaced(Absence open) {
         Notice notice = open.notice();
         List<KafkaProcess> begun = begunBy(notice.time(), log);
+        OptionalLong next = nextStart(log, notice.time());
+        if (next.orElse(Long.MAX_VALUE) <= notice.time() + Absences.SLACK_MS && hadRegistered(begun, notice)) {
+            // The leader's clock is behind.
+            begun = begunBy(next.getAsLong(), log);
+        }
         if (begun.isEmpty() || notice.time() - begun.get(begun.size() - 1).first().millis() > RESTARTED_WITHIN_MS) {
             return ended(open, Optional.empty(), List.of());
         }
@@ -79,6 +84,13 @@ final class Ends {
         Optional<KafkaProcess> serving = lastServing(earlier, notice.time());
         List<KafkaProcess> between = earlier.subList(serving.map(earlier::lastIndexOf).orElse(-1) + 1, earlier.size());
         return ended(open, serving.flatMap(KafkaProcess::ending), endedIn(between, 0, notice.time()));
+    }
+
+    /** Whether the last of some processes is too old to be the one that registered. */
+    private static boolean hadRegistered(List<KafkaProcess> begun, Notice notice) {
+        long latest = begun.size() == 1 ? Math.max(notice.upSince(), notice.time() - Absences.FENCED_WITHIN_MS)
+                : notice.upSince();
+        return !begun.isEmpty() && begun.get(begun.size() - 1).first().millis() <= latest;
     }
 
     /** One for each process that had served and was followed by another start. No record shows those without a quorum. */

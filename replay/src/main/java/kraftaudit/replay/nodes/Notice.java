@@ -50,7 +50,7 @@ public record Notice(int node, Type type, Origin at, OptionalLong back, boolean 
     }
 
     /** Whether the controller took the node's broker out of service. */
-    boolean isOfFencing() {
+    public boolean isOfFencing() {
         return type == Type.CONTROLLED_SHUTDOWN || type == Type.STALL || type == Type.FAILURE || type == Type.DOWN;
     }
 

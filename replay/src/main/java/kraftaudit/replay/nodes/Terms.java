@@ -44,11 +44,16 @@ record Terms(List<Term> all) {
 
     /** When a broker that was fenced at a time went away, at the earliest. Each new leader gives it a new session. */
     long earliestLeave(long fenced) {
+        return earliestLeave(fenced, Absences.FENCED_WITHIN_MS);
+    }
+
+    /** @param session the time within which a silent broker is fenced */
+    long earliestLeave(long fenced, long session) {
         long watchedUntil = fenced;
-        for (int i = begunBy(fenced) - 1; i > 0 && watchedUntil - all.get(i).elected() <= Absences.FENCED_WITHIN_MS; i--) {
+        for (int i = begunBy(fenced) - 1; i > 0 && watchedUntil - all.get(i).elected() <= session; i--) {
             watchedUntil = all.get(i - 1).last();
         }
-        return watchedUntil - Absences.FENCED_WITHIN_MS;
+        return watchedUntil - session;
     }
 
     /** The end of a time without a leader, if a moment is in that time or just before it. */

@@ -146,7 +146,7 @@ public final class PartitionState {
         return ids(get(ISR));
     }
 
-    boolean isInSync(int broker) {
+    public boolean isInSync(int broker) {
         return Packed.isList(isr) ? Packed.has(isr, broker) : ids(rare.get(ISR)).has(broker);
     }
 

@@ -77,6 +77,11 @@ public final class RoutineChange {
         return Packed.count(givenIsr == Packed.NONE ? isr : givenIsr);
     }
 
+    /** Whether a replica leaves the ISR. */
+    public boolean shrinksIsr() {
+        return isrCount() < Packed.count(isr);
+    }
+
     /** How many replicas are assigned. */
     public int replicaCount() {
         return Packed.count(replicas);

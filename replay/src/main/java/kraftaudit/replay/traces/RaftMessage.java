@@ -74,6 +74,20 @@ public sealed interface RaftMessage {
         public static final long SLACK_MS = 5000;
     }
 
+    /** It has stopped leading an epoch, and its own log had this end. */
+    record Wrote(int epoch, long logEnd) implements RaftMessage {
+    }
+
+    /**
+     * As a controller, it has applied a record. The active one does that when it writes the record, before any commit.
+     *
+     * @param topic   empty for a setting of brokers
+     * @param setting empty if the topic was created or deleted, or if the key could be a secret
+     */
+    record Applied(What what, String topic, String setting) implements RaftMessage {
+        public enum What { CREATED, DELETED, SETTING }
+    }
+
     /** It reports that no event was completed in this many milliseconds. */
     record Idle(long millis) implements RaftMessage {
     }

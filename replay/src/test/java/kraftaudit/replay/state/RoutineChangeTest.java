@@ -66,7 +66,8 @@ class RoutineChangeTest {
 
     private List<String> told(CaptureHistory history, Map<Integer, Long> uncapped, Consumer<StateFold> way) throws IOException {
         List<String> told = new ArrayList<>();
-        HealthObserver observer = new HealthObserver(broker -> broker == 2 ? OptionalInt.of(2) : OptionalInt.empty(), uncapped);
+        HealthObserver observer = new HealthObserver(broker -> broker == 2 ? OptionalInt.of(2) : OptionalInt.empty(), uncapped,
+            List.of());
         // It comes last, because a change that was asked for is no longer at hand as a routine one.
         Observer teller = (decision, state) -> {
             PartitionChanges changes = (PartitionChanges) decision.partitions();

@@ -39,6 +39,7 @@ public final class CauseWords {
             case RESTARTED -> brokers + " restarted without a controlled shutdown";
             case REGISTERED -> brokers + " registered";
             case UNFENCED -> were + " unfenced";
+            case CAME_BACK -> were + " back";
             case UNREGISTERED -> were + " unregistered";
             case DIRECTORY_FAILED -> brokers + " lost a log directory";
             case ISR_SHRANK -> brokers + " fell out of sync";
@@ -51,7 +52,9 @@ public final class CauseWords {
             case DELETED -> "the topic was deleted";
             case REASSIGNED -> "replicas were reassigned";
             case CANCELLED -> "the reassignment was cancelled";
-            case LAST_RECORD -> (ids.isEmpty() ? "the leader of the quorum" : controllers) + " stopped writing";
+            case LAST_RECORD -> (ids.isEmpty() ? "the leader of the quorum" : controllers)
+                    + " wrote its last record that was kept";
+            case DISCARDED_CHANGE -> controllers + " wrote a change that was later discarded";
             case QUORUM_LEADER -> controllers + " took over";
         };
     }

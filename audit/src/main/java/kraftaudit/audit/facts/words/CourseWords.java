@@ -42,7 +42,10 @@ public final class CourseWords {
             List<String> parts = new ArrayList<>();
             effects.forEach((effect, count) -> parts.add((parts.isEmpty() ? Names.count(count, "partition") : Names.number(count))
                 + " " + effect));
-            return new Step(cause.at(), CauseWords.of(cause) + (until - cause.time() > 1000 ? " until " + Times.second(until,
+            // The heartbeats stopped a session earlier.
+            String what = cause.type() == Cause.Type.FENCED ? "broker " + cause.node() + " was fenced for missing heartbeats"
+                : CauseWords.of(cause);
+            return new Step(cause.at(), what + (until - cause.time() > 1000 ? " until " + Times.second(until,
                 cause.time()) : "")
                 + (parts.isEmpty() ? "" : ": " + String.join(", ", parts)));
         }

@@ -2,7 +2,9 @@ package kraftaudit.audit.facts.words;
 
 import java.util.ArrayList;
 import java.util.List;
-import kraftaudit.audit.facts.replicas.Replicas;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Episode;
@@ -16,15 +18,16 @@ public final class IncidentFactSheet {
     }
 
     /** @param most how many topics and earlier changes are named */
-    public static List<List<String>> of(Incident incident, Replicas replicas, int most) {
+    public static List<List<String>> of(Incident incident, Analysis analysis, int most) {
         List<List<String>> facts = new ArrayList<>();
         Origin from = incident.from();
         facts.add(List.of("Began", began(incident)));
+        facts.addAll(ClientWords.facts(ClientOutages.of(analysis).during(incident.absences()), analysis.last(), most));
         outage(facts, "Offline", incident, incident.offline(), Episode.Type.OFFLINE, most);
         outage(facts, "Below min ISR", incident, incident.belowMinIsr(), Episode.Type.BELOW_MIN_ISR, most);
         reach(facts, "Unclean leader", incident.unclean(), most);
         if (!incident.unclean().isEmpty()) {
-            facts.add(List.of("Messages", LossWords.of(incident, replicas)));
+            facts.add(List.of("Messages", LossWords.of(incident, analysis.replicas())));
         }
         reach(facts, "Out of sync", incident.reach(Episode.Type.OUT_OF_SYNC), most);
         reach(facts, "Moving", incident.reach(Episode.Type.REASSIGNMENT), most);
@@ -41,9 +44,12 @@ public final class IncidentFactSheet {
         facts.add(incident.lasts() ? List.of("Ongoing", "it had lasted " + lasted + " by the end of the log")
             : List.of("Ended", Times.second(incident.until().timestamp(), from.timestamp()) + after + ": "
             + IncidentWords.end(incident)));
-        List<String> before = new ArrayList<>(IncidentWords.before(incident, most));
-        if (incident.before().size() > most) {
-            before.add("and " + Names.count(incident.before().size() - most, "more change"));
+        DiscardedWrites.of(analysis).in(incident).forEach(lost -> facts.add(List.of("Discarded", DiscardWords.clause(lost))));
+        ClockWords.at(analysis, incident.began()).ifPresent(sentence -> facts.add(List.of("Clocks", sentence)));
+        List<String> all = IncidentWords.before(incident, Integer.MAX_VALUE);
+        List<String> before = new ArrayList<>(all.subList(0, Math.min(most, all.size())));
+        if (all.size() > most) {
+            before.add("and " + Names.count(all.size() - most, "more change"));
         }
         for (int i = 0; i < before.size(); i++) {
             facts.add(List.of(i == 0 ? "Changed before" : "", before.get(i)));

@@ -1,7 +1,9 @@
 package kraftaudit.audit.facts.words;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -15,6 +17,9 @@ import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Difference;
+import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 
 /** An incident in words. Clauses have no full stop. */
@@ -233,11 +238,21 @@ public final class IncidentWords {
         return isCut(incident) || incident.from().checkpoint() || incident.beganEarlier();
     }
 
-    /** Such as {@code 4 min before: topic orders: retention.ms 1 → 2}, the most closely related first. */
+    /**
+     * Such as {@code 4 min before: topic orders: retention.ms 1 → 2}, the most closely related first. A setting that is written
+     * again and again gets one line, with its last change.
+     */
     public static List<String> before(Incident incident, int most) {
-        return incident.before().stream().limit(most).map(change ->
-            Times.lasted(Math.max(0, incident.began() - change.at().timestamp()))
-            + " before: " + ChangeSentences.of(change)).toList();
+        Map<Object, List<Change>> alike = new LinkedHashMap<>();
+        for (Change change : incident.before()) {
+            Object key = change.entity().kind() != Kind.CONFIG ? change
+                : List.of(change.entity().name(), change.differences().stream().map(Difference::attribute).toList());
+            alike.computeIfAbsent(key, first -> new ArrayList<>()).add(change);
+        }
+        return alike.values().stream().limit(most).map(same ->
+            Times.lasted(Math.max(0, incident.began() - same.get(0).at().timestamp())) + " before: "
+                + ChangeSentences.of(same.get(0))
+                + (same.size() == 1 ? "" : ", after " + Names.count(same.size() - 1, "earlier change") + " of it")).toList();
     }
 
     /** With a capital letter and a full stop. */

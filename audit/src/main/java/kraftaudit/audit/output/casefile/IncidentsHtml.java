@@ -45,7 +45,7 @@ final class IncidentsHtml {
             if (Times.isTime(incident.from().timestamp()) && Times.isTime(incident.until().timestamp())) {
                 page.open("figure").raw(new IncidentChart(incident, analysis.last()).svg()).close("figure");
             }
-            page.facts(Stream.concat(IncidentFactSheet.of(incident, analysis.replicas(), NAMED).stream(),
+            page.facts(Stream.concat(IncidentFactSheet.of(incident, analysis, NAMED).stream(),
                 StatedCause.facts(incident, NAMED).stream()).toList());
             page.close("article");
         }

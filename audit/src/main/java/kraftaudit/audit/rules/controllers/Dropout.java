@@ -12,6 +12,7 @@ import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.traces.RaftMessage;
 
 /** Why a voter missed the last records of a leader, by its own text log. */
 public enum Dropout {
@@ -46,7 +47,8 @@ public enum Dropout {
         if (faults.stream().anyMatch(fault -> fault.cause() == CauseKind.FROZEN && fault.covers(written))) {
             return FROZEN;
         }
-        if (logs.stream().flatMap(log -> log.failedCalls().stream()).anyMatch(calls -> keptCalling(calls, missed))) {
+        if (logs.stream().flatMap(log -> log.failedCalls().stream()).anyMatch(calls -> keptCalling(calls, missed))
+            || logs.stream().anyMatch(log -> keptTimingOut(log, missed))) {
             return NO_CONTACT;
         }
         return process.get().last().millis() >= missed.elected() ? SILENT : NOT_SHOWN;
@@ -66,5 +68,12 @@ public enum Dropout {
             && missed.leader().equals(OptionalInt.of(calls.peer()))
             && calls.first().millis() <= missed.lastHeard() + Histories.OUTLIVED_MS
             && calls.last().millis() - Math.max(calls.first().millis(), missed.lastHeard()) >= REPEATED_MS;
+    }
+
+    /** A process that was frozen only logs that its fetch has timed out when it wakes. */
+    private static boolean keptTimingOut(NodeLog log, MissedFetches missed) {
+        return log.raftLines().stream().filter(line -> line.message() instanceof RaftMessage.Left left
+            && left.epoch() == missed.epoch() && !line.mayBeForged()).mapToLong(line -> line.time().millis())
+            .filter(time -> missed.lastHeard() < time && time < missed.elected()).distinct().count() > 2;
     }
 }

@@ -3,8 +3,12 @@ package kraftaudit.audit.verdict.answers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.ClientOutage;
+import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.words.ClientWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.cluster.Coverage;
@@ -24,7 +28,7 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
         ALWAYS("always"),
         /** The same for a log that begins late. */
         NO_GAP_HERE("no gap here"),
-        /** Some partition had no leader for a while, or has none at the end. */
+        /** Some partition had no leader, or one that was down, for a while or at the end. */
         MISSING("MISSING"),
         /** No partition was ever created. */
         NO_PARTITIONS("no partitions"),
@@ -66,9 +70,18 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
         if (!routine.isEmpty()) {
             clauses.add("during routine operations, " + IncidentWords.ended(routine, analysis.last(), " offline"));
         }
+        List<ClientOutage> felt = ClientOutages.of(analysis).within(analysis.times());
+        List<Episode> down = leadersDown(felt.stream().filter(ClientOutage::isCertain));
+        ClientWords.clause(down, analysis.last()).filter(any -> clauses.isEmpty()).ifPresent(clauses::add);
+        Optional<String> perhaps = ClientWords.clause(leadersDown(felt.stream()), analysis.last());
         Coverage coverage = analysis.coverage();
         if (!clauses.isEmpty()) {
-            return new PartitionLeaders(State.MISSING, String.join("; ", clauses), lasting.isEmpty());
+            return new PartitionLeaders(State.MISSING, String.join("; ", clauses),
+                lasting.isEmpty() && down.stream().noneMatch(Episode::lasts));
+        } else if (perhaps.isPresent()) {
+            return new PartitionLeaders(State.UNKNOWN, ClientWords.condition(felt.stream().filter(one -> !one.isCertain())
+                    .toList())
+                + perhaps.get(), false);
         } else if (!coverage.isComplete()) {
             return new PartitionLeaders(State.UNKNOWN, coverage.from().isEmpty() ? "no log could be examined"
                 : "no partition lost its leader in the records that could be examined" + shutdown, false);
@@ -92,5 +105,9 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
     @Override
     public String answer() {
         return over ? "outage over" : state.word;
+    }
+
+    private static List<Episode> leadersDown(Stream<ClientOutage> outages) {
+        return Episode.only(Episode.Type.LEADER_DOWN, outages.flatMap(one -> one.episodes().stream()).toList());
     }
 }

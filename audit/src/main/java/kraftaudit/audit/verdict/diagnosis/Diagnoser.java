@@ -113,12 +113,17 @@ public final class Diagnoser {
     private static List<Action> actions(ClusterReport cluster, List<Group> own, List<Group> all) {
         boolean emergency = all.stream().anyMatch(group -> group.lead().urgency() == Urgency.ACT_NOW);
         List<Action> actions = new ArrayList<>();
+        List<Action> later = new ArrayList<>();
         List<Group> followedUp = new ArrayList<>();
         for (Group group : own) {
             Urgency urgency = group.lead().urgency();
             boolean isOver = urgency == Urgency.OVER && group.incident().isPresent();
             boolean canWait = emergency && (isOver || urgency == Urgency.DOWN && group.isOneIncident());
             Group headline = headline(all);
+            if (group.isWeakness() && own.stream().anyMatch(Group::isOutage)) {
+                group.actions().forEach(action -> later.add(afterOutage(action)));
+                continue;
+            }
             group.actions().stream().filter(action -> !canWait || action.type() != Action.Type.FOLLOW_UP)
                 .forEach(action -> actions.add(labelled(action, group, headline)));
             if (mayLeaveTransactionOpen(group)) {
@@ -130,8 +135,16 @@ public final class Diagnoser {
         }
         OpenCauses.step(followedUp, Nodes.of(cluster.analysis()))
             .map(step -> OpenCauses.isUnexplained(headline(all)) ? step : step.separately()).ifPresent(actions::add);
+        actions.addAll(later);
         return actions.stream().flatMap(action -> withoutRetired(action, cluster.analysis()).stream())
             .map(action -> MemberAdvice.askingOnlyForMissing(action, cluster.analysis())).toList();
+    }
+
+    /** A restart for a setting could stop the only broker that still serves. */
+    private static Action afterOutage(Action edit) {
+        return Action.of(Action.Type.FOLLOW_UP, edit.nodes(), edit.text()
+                + " Do that only when all nodes are up and in sync, and "
+            + "then restart one node at a time.").about(edit.purpose()).separately();
     }
 
     /** Nobody has to look for a cause on a controller that is gone. */

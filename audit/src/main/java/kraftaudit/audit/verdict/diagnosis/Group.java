@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.Urgency;
@@ -20,6 +21,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
+import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.RootCause.Shared;
 import kraftaudit.audit.rules.AwayAtEnd;
@@ -214,9 +216,12 @@ final class Group {
             .orElseGet(() -> Reasons.inShort(ranked));
         List<String> related = Reasons.related(ranked).stream().filter(other -> !suspect.equals(Optional.of(other))).toList();
         StallCauses stalls = StallCauses.of(this, groups);
-        String summary = insteadOfAllClear(groups) + lead.summary() + more(ranked, names);
-        return new Diagnosis(lead.urgency(), clusterId(), summary, stalls.after(Reasons.of(ranked)), time(), nodes(), partitions,
-            evidence(blame), findings, incident(), blame.kind().name(), blame.nodes(), stalls.after(shortWhy), related,
+        Optional<Aftermath> aftermath = cluster.map(report -> Aftermath.of(report.analysis(), all));
+        UnaryOperator<List<String>> whole = why -> stalls.after(aftermath.map(one -> one.after(why, time())).orElse(why));
+        String summary = insteadOfAllClear(groups) + lead.summary() + more(ranked, names) + aftermath.map(Aftermath::felt)
+                .orElse("");
+        return new Diagnosis(lead.urgency(), clusterId(), summary, whole.apply(Reasons.of(ranked)), time(), nodes(), partitions,
+            evidence(blame), findings, incident(), blame.kind().name(), blame.nodes(), whole.apply(shortWhy), related,
             lead.isLook());
     }
 
@@ -341,5 +346,17 @@ final class Group {
             case DOWN, AT_RISK -> nodes + Names.verb(count, "has", "have") + " the same problem";
             case LOST, OVER, UNCERTAIN -> nodes + " had a similar problem";
         };
+    }
+
+    /** Whether it is only about settings that let some clients fail, and that are not new. */
+    boolean isWeakness() {
+        return lead().urgency() == Urgency.AT_RISK && !actions().isEmpty()
+            && actions().stream().allMatch(action -> action.purpose() instanceof Purpose.ForClients);
+    }
+
+    /** Whether something is down, or an incident stopped clients or the quorum. */
+    boolean isOutage() {
+        return lead().urgency().compareTo(Urgency.DOWN) <= 0 || cluster.filter(report -> Aftermath.of(report.analysis(),
+            ranked().stream().map(Member::assessment).toList()).stoppedWork()).isPresent();
     }
 }

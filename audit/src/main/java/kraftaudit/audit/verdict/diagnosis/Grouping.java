@@ -273,6 +273,16 @@ final class Grouping {
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && group.isOnlyLoggedByNodesThatAreUp())
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && group.isBehindFailedStart())
             .thenComparing(order::get).thenComparing(group -> !lostChanges.contains(group)));
+        return outagesFirst(ranked);
+    }
+
+    /** An old weakness of the settings stands behind the last outage. */
+    private static List<Group> outagesFirst(List<Group> ranked) {
+        if (ranked.stream().noneMatch(Group::isWeakness)) {
+            return ranked;
+        }
+        int end = 1 + IntStream.range(0, ranked.size()).filter(i -> ranked.get(i).isOutage()).max().orElse(-1);
+        ranked.subList(0, end).sort(Comparator.comparing(Group::isWeakness));
         return ranked;
     }
 

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -77,8 +78,9 @@ public final class ClusterChanges {
      * @param unclean    partitions that got a leader that was not in sync: messages may be lost
      * @param partitions whether there was any partition to look at
      * @param gap        whether a part of the log is missing, so that there can have been more
+     * @param felt       a sentence on what clients felt before Kafka noticed that a broker was down
      */
-    public record Outages(List<Spell> spells, List<String> unclean, boolean partitions, boolean gap) {
+    public record Outages(List<Spell> spells, List<String> unclean, boolean partitions, boolean gap, Optional<String> felt) {
         public Outages {
             spells = List.copyOf(spells);
             unclean = List.copyOf(unclean);

@@ -19,7 +19,11 @@ public record Outage(String partition, Problem problem, Origin from, Optional<Or
     public enum Problem {
         NO_LEADER("no leader"),
         /** Producers that wait for all replicas got errors. */
-        BELOW_MIN_ISR("fewer replicas in sync than min.insync.replicas");
+        BELOW_MIN_ISR("fewer replicas in sync than min.insync.replicas"),
+        /** Kafka had not noticed yet. */
+        LEADER_DOWN("a leader that was down"),
+        /** The replica still counted as in sync. */
+        REPLICA_DOWN("writes with acks=all waiting for a replica that was down");
 
         private final String words;
 

@@ -11,7 +11,7 @@ import kraftaudit.replay.state.Origin;
 /**
  * One outage of one partition: a row of {@code changes --outages} in CSV, a line in JSON.
  *
- * @param problem      {@code NO_LEADER} or {@code BELOW_MIN_ISR}
+ * @param problem      {@code NO_LEADER}, {@code BELOW_MIN_ISR}, {@code LEADER_DOWN} or {@code REPLICA_DOWN}
  * @param until        null if it lasted to the end of the period
  * @param milliseconds null if it did not end
  * @param began        what began it; empty if that was before the period

@@ -59,9 +59,12 @@ public final class OutageText implements Consumer<Outage> {
                 + names(found.unclean().stream().sorted(BY_NUMBER).toList()) + ".");
         }
         boolean none = found.spells().stream().noneMatch(spell -> spell.problem() == Problem.NO_LEADER);
-        page.line(0, 2, English.sentences(none && found.gap()
-            ? List.of("no partition was without a leader in the records that are here") : clauses(found.spells(), "at the end"))
-            + ".");
+        found.felt().ifPresent(sentence -> page.line(0, 2, sentence));
+        if (!none || found.felt().isEmpty()) {
+            page.line(0, 2, English.sentences(none && found.gap()
+                ? List.of("no partition was without a leader in the records that are here")
+                : clauses(found.spells(), "at the end")) + ".");
+        }
         partitions.entrySet().stream().sorted(ORDER).forEach(fate -> {
             Fate what = fate.getKey();
             List<String> names = fate.getValue().stream().sorted(BY_NUMBER).toList();

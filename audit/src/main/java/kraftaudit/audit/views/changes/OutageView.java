@@ -7,14 +7,21 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.ClientOutage;
+import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.words.CauseWords;
+import kraftaudit.audit.facts.words.ClientWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
 
 /**
  * The outages of the analysis as {@code changes --outages} shows them: those of some partitions, cut off at the end of a period.
@@ -31,10 +38,15 @@ final class OutageView {
     /** @param listener gets the outages in the order in which they end */
     static ClusterChanges.Outages of(Analysis analysis, Wanted wanted, long from, long to, Consumer<Outage> listener) {
         OutageView view = new OutageView(analysis, to);
-        List<Episode> chosen = analysis.health().episodes().stream().filter(episode -> episode.from().offset() < to
-            && view.endOffset(episode) >= from && episode.partition().filter(wanted::wants).isPresent()).toList();
-        chosen.stream().filter(Episode::isOutage).sorted(Comparator.comparingLong(view::endOffset)).map(view::outage)
-            .forEach(listener);
+        Predicate<Episode> isChosen = episode -> episode.from().offset() < to && view.endOffset(episode) >= from
+            && episode.partition().filter(wanted::wants).isPresent();
+        List<ClientOutage> felt = ClientOutages.of(analysis).all().stream().map(one -> new ClientOutage(one.absence(),
+            one.isCertain(), one.episodes().stream().filter(isChosen).toList())).filter(one -> !one.episodes().isEmpty())
+                    .toList();
+        List<Episode> chosen = analysis.health().episodes().stream().filter(isChosen).toList();
+        Stream.concat(felt.stream().flatMap(one -> one.episodes().stream().map(episode -> view.felt(episode, one))),
+            chosen.stream().filter(Episode::isOutage).map(view::outage))
+            .sorted(Comparator.comparingLong(outage -> outage.to().map(Origin::offset).orElse(Long.MAX_VALUE))).forEach(listener);
         List<Spell> spells = new ArrayList<>();
         view.spells(Episode.only(Episode.Type.OFFLINE, chosen), spells);
         view.spells(Episode.only(Episode.Type.BELOW_MIN_ISR, chosen), spells);
@@ -45,7 +57,8 @@ final class OutageView {
             && wanted.wants(change));
         return new ClusterChanges.Outages(spells, Episode.only(Episode.Type.UNCLEAN_ELECTION, chosen).stream()
             .map(election -> election.partition().orElseThrow().name()).distinct().sorted().toList(),
-            partitions, !analysis.coverage().within(from, to).isComplete());
+            partitions || !felt.isEmpty(), !analysis.coverage().within(from, to).isComplete(),
+            ClientWords.sentence(felt, analysis.last()));
     }
 
     private Optional<Cause> end(Episode episode) {
@@ -57,7 +70,19 @@ final class OutageView {
     }
 
     private static Outage.Problem problem(Episode episode) {
-        return episode.type() == Episode.Type.OFFLINE ? Outage.Problem.NO_LEADER : Outage.Problem.BELOW_MIN_ISR;
+        return switch (episode.type()) {
+            case OFFLINE -> Outage.Problem.NO_LEADER;
+            case LEADER_DOWN -> Outage.Problem.LEADER_DOWN;
+            case REPLICA_DOWN -> Outage.Problem.REPLICA_DOWN;
+            default -> Outage.Problem.BELOW_MIN_ISR;
+        };
+    }
+
+    private Outage felt(Episode episode, ClientOutage outage) {
+        String earlier = episode.amount() < 1000 ? "" : ", then or up to " + Times.lasted(episode.amount()) + " earlier";
+        String began = "broker " + episode.node() + (outage.isCertain() ? " went down" : " stopped sending heartbeats") + earlier;
+        return new Outage(episode.partition().orElseThrow().name(), problem(episode), episode.from(), end(episode).map(Cause::at),
+            false, began, end(episode).map(OutageView::words).orElse(""));
     }
 
     private Outage outage(Episode episode) {

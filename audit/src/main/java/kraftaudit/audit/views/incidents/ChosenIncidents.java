@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.history.Discard;
+import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.history.StallOutages;
 import kraftaudit.audit.facts.lineage.BreakIncidents;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.nodes.Nodes;
-import kraftaudit.audit.facts.replicas.Replicas;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -31,6 +33,7 @@ import kraftaudit.audit.rules.controllers.MissedFetches;
 import kraftaudit.audit.rules.controllers.Replacements;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Absence;
@@ -52,12 +55,13 @@ import kraftaudit.replay.state.Change;
  * @param stalls     the stalled voter changes that stopped the quorum
  * @param late       the times in which it committed late or not at all
  * @param endedBy    the restore or wipe that replaced this log
+ * @param discards   the writes that were discarded, beyond the usual end of a term
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
-    List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas, List<Integer> brokers,
+    List<Unrecorded> unrecorded, List<Change> changes, List<Integer> brokers,
                               Map<Incident, List<String>> lostMajorities, long truncatedChanges,
                               Map<Break, List<String>> breaks, List<Stall> stalls, List<LateSpell> late,
-                                      Optional<Break> endedBy) {
+                                      Optional<Break> endedBy, List<Discard> discards, Analysis analysis) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -65,7 +69,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
     }
 
     public static ChosenIncidents of(Analysis period, FaultFilter filter) {
-        List<Incident> incidents = period.incidents().stream().filter(filter::wants)
+        List<Incident> incidents = period.incidents().stream().filter(incident -> filter.wants(incident, period))
             .map(Histories.of(period)::completed)
             .toList();
         Map<Incident, List<String>> lostMajorities = new IdentityHashMap<>();
@@ -91,11 +95,14 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         }
         return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents,
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
-            period.journal().changes().stream().filter(filter::wants).toList(), period.replicas(),
+            period.journal().changes().stream().filter(filter::wants).toList(),
             Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities), truncatedChanges(period),
             breaks(period, incidents, filter), stalls, filter.wants(FaultFilter.Own.LATE_COMMITS) ? StallOutages.late(period)
                     : List.of(),
-            Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()));
+            Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()),
+            DiscardedWrites.of(period).all().stream().filter(lost -> lost.isNotable()
+                    && filter.wants(FaultFilter.Own.DISCARDED_WRITES)
+                && Interval.at(lost.from()).overlaps(period.times())).toList(), period);
     }
 
     private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents, FaultFilter filter) {
@@ -167,5 +174,16 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     String clusterId() {
         return String.join(";", cluster.clusterIds());
+    }
+
+    /** What clients felt of an incident. */
+    List<Episode> felt(Incident incident) {
+        return ClientOutages.of(analysis).during(incident.absences()).stream().flatMap(one -> one.episodes().stream()).toList();
+    }
+
+    /** The discarded writes that no chosen incident tells of. */
+    List<Discard> discardsByThemselves() {
+        return discards.stream().filter(lost -> incidents.stream().filter(one -> !one.planned() && !isToldAsBreak(one))
+            .noneMatch(one -> DiscardedWrites.of(analysis).in(one).contains(lost))).toList();
     }
 }

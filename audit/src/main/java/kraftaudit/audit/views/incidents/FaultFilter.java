@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.replay.health.Episode;
@@ -20,7 +21,7 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
     public static final FaultFilter ALL = new FaultFilter(Wanted.ALL, Set.of(), Set.of(), Set.of());
 
     /** The kinds of incident that the released {@link Incident.Type} lacks. */
-    public enum Own { STALLED_VOTER_CHANGE, LATE_COMMITS }
+    public enum Own { STALLED_VOTER_CHANGE, LATE_COMMITS, DISCARDED_WRITES }
 
     public FaultFilter {
         things = new Wanted(things.kinds(), things.name().filter(name -> !name.equals("*")), things.broker(), things.principal());
@@ -45,9 +46,12 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
         return (types.isEmpty() && own.isEmpty() ? things : named(things.broker())).wants(change);
     }
 
-    boolean wants(Incident incident) {
+    boolean wants(Incident incident, Analysis analysis) {
         Wanted named = named(OptionalInt.empty());
-        return things.broker().stream().allMatch(node -> concerns(incident, node)) && incident.episodes().stream()
+        Stream<Episode> felt = ClientOutages.of(analysis).during(incident.absences()).stream()
+            .flatMap(outage -> outage.episodes().stream());
+        return things.broker().stream().allMatch(node -> concerns(incident, node)) && Stream.concat(incident.episodes().stream(),
+                felt)
             .filter(episode -> named.isAll() || episode.partition().filter(named::wants).isPresent())
             .anyMatch(episode -> wantsKind(incident.type(), kinds(episode)));
     }

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.lineage.BreakWords;
+import kraftaudit.audit.facts.words.DiscardWords;
 import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.CsvForm;
@@ -36,7 +38,8 @@ public final class IncidentsCsv {
         @Means("The type of incident, such as BELOW_MIN_ISR. An UNRECORDED fault is not in the metadata log, so its partitions "
             + "are not counted, its offsets are those that the log had reached, and its status is UNPROVEN. RESTORE, WIPE, "
             + "RESTORE_OR_WIPE, CLONE and LEFTOVER are breaks in the history. During a STALLED_VOTER_CHANGE, the quorum "
-            + "committed nothing, and during LATE_COMMITS, its leader waited for the followers.") String kind,
+            + "committed nothing, and during LATE_COMMITS, its leader waited for the followers. DISCARDED_WRITES are "
+            + "records that a leader wrote and the next one did not have.") String kind,
         @Means("true for a routine event, such as a rolling restart.") boolean planned,
         Optional<String> from,
         @Means("When it ended; empty if it is ongoing when the log ends.") Optional<String> until,
@@ -55,7 +58,13 @@ public final class IncidentsCsv {
             + "record.") Optional<String> began,
         @Means("The ids of the brokers and controllers that an UNRECORDED fault or a break affected, or that a leader "
                           + "waited for.")
-        List<Integer> unrecordedNodes) {
+        List<Integer> unrecordedNodes,
+        @Means("How many partitions had a leader that was down, before Kafka moved the lead.") long partitionsLeaderDown,
+        @Means("How many other partitions had writes with acks=all wait for a replica that was down.") long partitionsWaiting,
+        @Means("The longest of those times, in milliseconds. Without a text log, it is a lower bound.")
+        OptionalLong longestClientOutageMs,
+        @Means("The milliseconds from its beginning to its end, as the text says; empty if it is ongoing.")
+        OptionalLong lastedMs) {
     }
 
     /**
@@ -69,7 +78,8 @@ public final class IncidentsCsv {
         Row row(int rank) {
             return new Row(rank, kind, false, Times.iso(from), Times.iso(until), fromOffset, untilOffset,
                 isProven ? Status.PROVEN : Status.UNPROVEN, brokers, 0, 0, 0, summary, 0, Optional.empty(), List.of(),
-                Times.iso(from), nodes);
+                Times.iso(from), nodes, 0, 0, OptionalLong.empty(),
+                from < 0 || until < from ? OptionalLong.empty() : OptionalLong.of(until - from));
         }
     }
 
@@ -91,7 +101,11 @@ public final class IncidentsCsv {
         return new Row(entry.rank(), entry.kind().name(), entry.planned(), entry.from(), entry.until(), entry.fromOffset(),
             entry.untilOffset(), entry.status(), entry.brokers(), entry.partitionsOffline(), entry.partitionsBelowMinIsr(),
             entry.uncleanLeaders(), entry.summary(), entry.lastLeadersReturned(), entry.endedBy(), causes, entry.began(),
-                    List.of());
+            List.of(), count(entry.leaderDown()), count(entry.waiting()), entry.longestClientOutageMs(), entry.lastedMs());
+    }
+
+    private static long count(List<IncidentsDocument.TopicReach> topics) {
+        return topics.stream().mapToLong(IncidentsDocument.TopicReach::partitions).sum();
     }
 
     private static List<Other> others(ChosenIncidents cluster) throws IOException {
@@ -124,6 +138,12 @@ public final class IncidentsCsv {
             others.add(new Other(FaultFilter.Own.LATE_COMMITS.name(), spell.time().from(), until, spell.offset(),
                 until < 0 ? OptionalLong.empty() : OptionalLong.of(new LogEnds(cluster.cluster(), main).at(until)),
                 main.isProven(spell.offset()), List.of(), LateWords.outage(spell), spell.followers()));
+        }
+        for (Discard lost : cluster.discards()) {
+            others.add(new Other(FaultFilter.Own.DISCARDED_WRITES.name(), lost.from(), lost.until().orElse(lost.from()),
+                    lost.offset(),
+                OptionalLong.of(lost.offset() + lost.count()), true, List.of(), DiscardWords.clause(lost),
+                lost.leader().stream().boxed().toList()));
         }
         return others;
     }

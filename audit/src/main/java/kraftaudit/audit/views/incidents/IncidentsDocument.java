@@ -2,10 +2,14 @@ package kraftaudit.audit.views.incidents;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.trouble.StatedCause;
 import kraftaudit.audit.facts.words.ChangeSentences;
+import kraftaudit.audit.facts.words.ClientWords;
+import kraftaudit.audit.facts.words.DiscardWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.LossWords;
@@ -31,14 +35,15 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
      */
     public record ClusterIncidents(String clusterId, AnswersDocument.CoverageAnswer coverage, boolean assumedMinIsr,
         List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded, Optional<List<BreakEntry>> breaks,
-        Optional<List<StallEntry>> stalls, Optional<List<LateEntry>> lateCommits) {
+        Optional<List<StallEntry>> stalls, Optional<List<LateEntry>> lateCommits, Optional<List<DiscardEntry>> discarded) {
         public static ClusterIncidents of(ChosenIncidents cluster) {
             return new ClusterIncidents(cluster.clusterId(), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
                 cluster.assumedMinIsr(), entries(cluster),
                 Optional.of(cluster.unrecorded().stream().map(UnrecordedFault::of).toList()),
                 Optional.of(cluster.breaks().keySet().stream().map(one -> BreakEntry.of(cluster.clusterId(), one)).toList()),
                 Optional.of(cluster.stalls().stream().map(StallEntry::of).toList()),
-                Optional.of(cluster.late().stream().map(LateEntry::of).toList()));
+                Optional.of(cluster.late().stream().map(LateEntry::of).toList()),
+                Optional.of(cluster.discards().stream().map(DiscardEntry::of).toList()));
         }
     }
 
@@ -72,6 +77,20 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
         }
     }
 
+    /**
+     * Records that a leader wrote, and that the next one did not have.
+     *
+     * @param records how many there were at least
+     * @param until   null if the leader was killed at an unknown time
+     */
+    public record DiscardEntry(long offset, int epoch, OptionalInt leader, long records, Optional<String> from,
+        Optional<String> until, String summary, String evidence) {
+        static DiscardEntry of(Discard lost) {
+            return new DiscardEntry(lost.offset(), lost.epoch(), lost.leader(), lost.count(), Times.iso(lost.from()),
+                Times.iso(lost.until().orElse(-1)), DiscardWords.clause(lost), lost.place());
+        }
+    }
+
     /** A fault that is in no incident, because the metadata log has no record of it. */
     public record UnrecordedFault(String causeKind, List<Integer> causeNodes, Optional<String> began, boolean lasts,
         String summary) {
@@ -89,6 +108,10 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
      * @param before         what changed shortly before
      * @param causes         what the text logs of its nodes state
      * @param began          when its node went away, if the files show that; otherwise the same as {@code from}
+     * @param leaderDown     partitions whose leader was down before Kafka moved the lead
+     * @param waiting        other partitions, whose writes with acks=all waited for a replica that was down
+     * @param longestClientOutageMs the longest of those times, at least; null if there is none
+     * @param lastedMs       from {@code began} to {@code until}; null if it is ongoing
      */
     public record IncidentEntry(int rank, Incident.Type kind, boolean planned, Optional<String> from, Optional<String> until,
         long fromOffset,
@@ -97,7 +120,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
         String summary, int lastLeadersReturned, Optional<String> endedBy, Optional<String> trigger, List<TopicReach> offline,
         List<TopicReach> belowMinIsr,
         List<TopicReach> unclean, List<EarlierChange> before, Optional<String> messages, List<LoggedCause> causes,
-        Optional<String> began) {
+        Optional<String> began, List<TopicReach> leaderDown, List<TopicReach> waiting, OptionalLong longestClientOutageMs,
+        OptionalLong lastedMs) {
     }
 
     /** @param topic null if no copy has the name */
@@ -123,6 +147,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
 
     private static IncidentEntry entry(int rank, Incident incident, ChosenIncidents cluster) {
         Optional<Origin> until = incident.lasts() ? Optional.empty() : Optional.of(incident.until());
+        List<Episode> felt = cluster.felt(incident);
+        Origin end = cluster.analysis().last();
         return new IncidentEntry(rank, incident.type(), incident.planned(), Times.iso(incident.from().timestamp()),
             until.flatMap(at -> Times.iso(at.timestamp())), incident.from().offset(),
             until.stream().mapToLong(Origin::offset).findFirst(), incident.status(), incident.brokers(),
@@ -133,10 +159,12 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
             topics(incident.offline()), topics(incident.belowMinIsr()), topics(incident.unclean()),
             incident.before().stream().map(change -> new EarlierChange(Times.iso(change.at().timestamp()), change.at().offset(),
             ChangeSentences.of(change))).toList(),
-            incident.unclean().isEmpty() ? Optional.empty() : Optional.of(LossWords.of(incident, cluster.replicas())),
+            incident.unclean().isEmpty() ? Optional.empty() : Optional.of(LossWords.of(incident, cluster.analysis().replicas())),
             StatedCause.of(incident).stream().map(cause -> new LoggedCause(cause.node(),
                 Times.iso(cause.time().millis()), cause.summary(), cause.line().file(), cause.line().number())).toList(),
-            Times.iso(incident.began()));
+            Times.iso(incident.began()), topics(Reach.of(Episode.only(Episode.Type.LEADER_DOWN, felt), end)),
+            topics(Reach.of(ClientWords.waitingOnly(felt), end)), felt.stream().mapToLong(one -> one.milliseconds(end)).max(),
+            incident.lasts() ? OptionalLong.empty() : OptionalLong.of(incident.lasted()));
     }
 
     private static List<TopicReach> topics(Reach reach) {

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.trouble.StatedCause;
-import kraftaudit.audit.facts.words.CourseWords;
+import kraftaudit.audit.facts.words.Chronology;
 import kraftaudit.audit.facts.words.CoverageWords;
+import kraftaudit.audit.facts.words.DiscardWords;
 import kraftaudit.audit.facts.words.IncidentFactSheet;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.LateWords;
@@ -87,6 +88,10 @@ public final class IncidentsText {
             page.heading("Not recorded in the metadata log");
             unrecorded.forEach(line -> page.line(2, 4, line));
         }
+        if (!chosen.discardsByThemselves().isEmpty()) {
+            page.heading("Discarded writes");
+            chosen.discardsByThemselves().forEach(lost -> page.line(2, 4, IncidentWords.sentence(DiscardWords.clause(lost))));
+        }
         if (chosen.truncatedChanges() > 0) {
             page.blank().line(0, 2, "The text logs also show " + English.count(chosen.truncatedChanges(), "lost voter change")
                 + ". See `kraft-audit voters --changes`.");
@@ -113,14 +118,14 @@ public final class IncidentsText {
     private static void incident(Page page, int rank, Incident incident, ChosenIncidents chosen, boolean details) {
         page.blank().line(0, 3, rank + "  " + IncidentWords.sentence(IncidentWords.summary(incident)));
         int named = details ? NAMED_IN_DETAIL : NAMED;
-        IncidentFactSheet.of(incident, chosen.replicas(), named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
+        IncidentFactSheet.of(incident, chosen.analysis(), named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
         StatedCause.facts(incident, named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
         if (chosen.lostMajorities().containsKey(incident)) {
             fact(page, "Why", String.join(" ", chosen.lostMajorities().get(incident)));
         }
-        List<CourseWords.Step> steps = details ? CourseWords.of(incident) : List.of();
+        List<Chronology.Entry> steps = details ? Chronology.of(incident, chosen.analysis()) : List.of();
         for (int i = 0; i < steps.size(); i++) {
-            fact(page, i == 0 ? "Timeline" : "", Times.second(steps.get(i).at().timestamp(), incident.from().timestamp())
+            fact(page, i == 0 ? "Timeline" : "", Times.second(steps.get(i).time(), incident.from().timestamp())
                 + "  " + steps.get(i).words());
         }
     }

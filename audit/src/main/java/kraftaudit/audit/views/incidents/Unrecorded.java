@@ -7,6 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.ClientOutage;
+import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
@@ -17,6 +19,7 @@ import kraftaudit.audit.facts.trouble.StatedCause;
 import kraftaudit.audit.facts.trouble.Stories;
 import kraftaudit.audit.facts.trouble.Troubles;
 import kraftaudit.audit.facts.words.AbsenceWords;
+import kraftaudit.audit.facts.words.ClientWords;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.AwayAtEnd;
@@ -48,7 +51,8 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
             .map(fault -> new Unrecorded(fault.blame(), List.of(fault.node()), Histories.of(analysis).interval(fault),
                 fault.lasts(),
                 StatedCause.error(fault).map(StatedCause::words).orElseGet(() -> AbsenceWords.dated(fault, nodes::name))
-                    + (analysis.absences().endedWithRemoval(fault) ? ", and was later removed from the voters" : "")));
+                    + (analysis.absences().endedWithRemoval(fault) ? ", and was later removed from the voters" : "")
+                    + felt(fault, analysis)));
         Stream<Unrecorded> logged = Troubles.of(analysis).stream().filter(trouble -> standsAlone(trouble, chronicle))
             .filter(trouble -> !LogTrouble.isOutdated(analysis.cluster(), trouble.node()))
             .map(trouble -> new Unrecorded(trouble.blame(), List.of(trouble.node().nodeId().getAsInt()),
@@ -111,5 +115,11 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
     boolean isAssessedBy(Assessment assessment) {
         boolean isOpen = assessment.urgency() == Urgency.DOWN || assessment.urgency() == Urgency.AT_RISK;
         return lasts && isOpen && (nodes.isEmpty() || !Collections.disjoint(nodes, assessment.nodes()));
+    }
+
+    private static String felt(Absence fault, Analysis analysis) {
+        List<ClientOutage> outages = ClientOutages.of(analysis).during(List.of(fault));
+        return ClientWords.clause(outages.stream().flatMap(one -> one.episodes().stream()).toList(), analysis.last())
+            .map(clause -> "; " + ClientWords.condition(outages) + clause).orElse("");
     }
 }

@@ -123,11 +123,14 @@ public final class CaptureNames {
             process.settings().ifPresent(this::add);
         }
         log.events().forEach(event -> FIELDS.forEach(field -> event.field(field).ifPresent(logged::add)));
-        log.raftLines().stream().map(NodeLog.RaftLine::message).distinct().forEach(this::add);
+        Stream.concat(log.raftLines().stream(), log.controllerLines().stream()).map(NodeLog.RaftLine::message).distinct()
+                .forEach(this::add);
     }
 
     private void add(RaftMessage message) {
-        if (message instanceof RaftMessage.Voters read) {
+        if (message instanceof RaftMessage.Applied applied) {
+            logged.add(applied.topic());
+        } else if (message instanceof RaftMessage.Voters read) {
             read.voters().voters().forEach(voter ->
                 logged.addAll(List.of(voter.directoryId().toString(), voter.endpoints().toString())));
         } else if (message instanceof RaftMessage.Aborted aborted) {

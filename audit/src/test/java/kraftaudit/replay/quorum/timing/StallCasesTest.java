@@ -86,7 +86,7 @@ class StallCasesTest {
         String plan = run("removed-leader-leads-on/" + copies, "plan").flat();
         String steps = plan.substring(plan.indexOf("What to do"));
         int restart = steps.indexOf("Restart controller 1.");
-        int broker = steps.indexOf(copies.equals("stalled") ? "On broker 11: Restart Kafka" : "Start broker 11");
+        int broker = steps.indexOf(copies.equals("stalled") ? "On broker 11: Separately, set" : "Start broker 11");
 
         assertTrue(0 < restart && restart < broker && restart < steps.indexOf("describe --replication"), steps);
     }

@@ -1,0 +1,140 @@
+package kraftaudit.audit.facts.history;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.health.Cause;
+import kraftaudit.replay.health.Departures;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.nodes.Notice;
+import kraftaudit.replay.quorum.watermark.Watermarks;
+import kraftaudit.replay.state.Origin;
+
+/** The {@link ClientOutage}s of a cluster. A controlled shutdown has none, because it moves the partitions first. */
+public final class ClientOutages {
+    private static final String SESSION = "broker.session.timeout.ms";
+    private static final String HEARTBEAT = "broker.heartbeat.interval.ms";
+    private static final long DEFAULT_SESSION_MS = 9000;
+    private static final long DEFAULT_HEARTBEAT_MS = 2000;
+    /** The controller looks for expired sessions eight times in each. */
+    private static final int CHECKS_PER_SESSION = 8;
+
+    private final Analysis analysis;
+    private final Map<Notice, ClientOutage> byNotice = new LinkedHashMap<>();
+
+    private ClientOutages(Analysis analysis) {
+        this.analysis = analysis;
+        Stream<Absence> recorded = analysis.unplanned().stream().flatMap(incident -> incident.absences().stream());
+        Stream.concat(recorded, Histories.of(analysis).chronicle().unrecorded().stream()).filter(this::mayStopClients)
+            .sorted(Comparator.comparingLong(Absence::from)).map(this::outage).filter(outage -> !outage.episodes().isEmpty())
+            .forEach(outage -> byNotice.putIfAbsent(outage.absence().notice(), outage));
+    }
+
+    /** Worked out once, for the whole history. */
+    public static ClientOutages of(Analysis analysis) {
+        return analysis.derived(ClientOutages.class, ClientOutages::new);
+    }
+
+    /** In the order of time. */
+    public List<ClientOutage> all() {
+        return List.copyOf(byNotice.values());
+    }
+
+    /** Those of some absences, such as the ones of an incident. */
+    public List<ClientOutage> during(List<Absence> absences) {
+        return absences.stream().map(absence -> byNotice.get(absence.notice())).filter(Objects::nonNull).distinct().toList();
+    }
+
+    /** A broker that only lost the controller goes on serving, and so does one whose controller stood still. */
+    private boolean mayStopClients(Absence absence) {
+        boolean isNetwork = absence.cause() == CauseKind.CUT_OFF || absence.cause() == CauseKind.SLOW_NETWORK;
+        return absence.cause() != CauseKind.STOPPED && !absence.isCausedByLeader() && (!isNetwork || stoppedReplication(absence))
+            && absence.notice().type() != Notice.Type.DIRECTORY_FAILED
+                    && absence.notice().type() != Notice.Type.CONTROLLED_SHUTDOWN;
+    }
+
+    private boolean stoppedReplication(Absence absence) {
+        return analysis.textLogs().nodes().stream().anyMatch(log -> log.failedCalls().stream()
+            .filter(calls -> calls.peer() == absence.node() || log.nodeId().equals(OptionalInt.of(absence.node())))
+            .anyMatch(calls -> calls.purpose() == FailedCalls.Purpose.REPLICATION && calls.last().millis() >= absence.from()
+                && calls.first().millis() <= absence.notice().back().orElse(Long.MAX_VALUE)));
+    }
+
+    private ClientOutage outage(Absence absence) {
+        Interval began = began(absence);
+        long offset = analysis.cluster().main().map(main -> Watermarks.of(analysis.quorum(), main).logEnds().orZero(began.last()))
+            .orElse(0L);
+        Cause left = new Cause(Cause.Type.FENCED, absence.node(),
+            new Origin(Math.max(0, offset - 1), absence.notice().at().epoch(), began.last(), false));
+        List<Episode> episodes = new ArrayList<>();
+        for (Departures.Share share : sharesOf(absence)) {
+            Optional<Cause> ended = end(absence, share, left);
+            if (ended.map(Cause::time).orElse(Long.MAX_VALUE) > began.last()) {
+                episodes.add(new Episode(share.led() ? Episode.Type.LEADER_DOWN : Episode.Type.REPLICA_DOWN, absence.node(),
+                    Optional.of(share.partition()), began.last() - began.first(), left, left, ended));
+            }
+        }
+        boolean wasReplaced = absence.notice().type() == Notice.Type.FAILURE && !absence.lasts();
+        return new ClientOutage(absence, absence.isFault() || wasReplaced, episodes);
+    }
+
+    private List<Departures.Share> sharesOf(Absence absence) {
+        List<Departures.Share> shares = analysis.health().departures().of(new Departures.Fault(absence.node(), absence.from()),
+                absence.notice().at().offset());
+        return shares.isEmpty() && absence.lasts() && absence.isFault()
+            ? analysis.end().map(end -> Departures.in(end, absence.node())).orElse(List.of()) : shares;
+    }
+
+    /** When the broker went away. Where no text log dates that, it was one session before the controller fenced it. */
+    private Interval began(Absence absence) {
+        long latest = absence.from();
+        long earliest = Math.min(absence.workedUntil(), latest);
+        Notice notice = absence.notice();
+        if (absence.isMissedLate() && notice.at().offset() >= 0 && notice.isOfFencing()) {
+            long fenced = notice.at().timestamp();
+            LongSummaryStatistics session = setting(SESSION, DEFAULT_SESSION_MS, ServerSettings::isController);
+            long heartbeat = setting(HEARTBEAT, DEFAULT_HEARTBEAT_MS, any -> true).getMax();
+            long bySession = analysis.absences().silentSince(fenced, session.getMax() + session.getMax() / CHECKS_PER_SESSION);
+            latest = Math.max(absence.onset().alive(), Math.min(latest, fenced - Math.max(0, session.getMin() - heartbeat)));
+            earliest = Math.min(latest, Math.max(absence.onset().alive(), bySession));
+        }
+        return new Interval(earliest, latest);
+    }
+
+    private LongSummaryStatistics setting(String key, long byDefault, Predicate<ServerSettings> ofNode) {
+        List<Long> values = analysis.settings().values().stream().filter(ofNode).map(settings -> settings.compared(key).shown()
+            .filter(text -> text.matches("[0-9]{1,10}")).map(Long::valueOf).orElse(byDefault)).toList();
+        return (values.isEmpty() ? List.of(byDefault) : values).stream().mapToLong(Long::longValue).summaryStatistics();
+    }
+
+    /** The record that relieved a partition, unless the broker was back before. */
+    private Optional<Cause> end(Absence absence, Departures.Share share, Cause left) {
+        OptionalLong back = absence.frozenFor().isPresent() ? OptionalLong.of(absence.from() + absence.frozenFor().getAsLong())
+            : absence.notice().back();
+        Optional<Origin> relieved = share.relieved().filter(at -> at.timestamp() <= back.orElse(Long.MAX_VALUE));
+        return relieved.map(at -> new Cause(share.led() ? Cause.Type.STOPPED : Cause.Type.ISR_SHRANK, absence.node(), at))
+            .or(() -> back.stream().mapToObj(time -> new Cause(Cause.Type.CAME_BACK, absence.node(),
+                new Origin(left.at().offset(), left.at().epoch(), time, false))).findFirst());
+    }
+
+    /** Those that overlap a period. */
+    public List<ClientOutage> within(Interval period) {
+        return byNotice.values().stream().filter(outage -> outage.episodes().stream().anyMatch(one -> period.overlaps(
+            new Interval(one.began().time() - one.amount(), one.ended().map(Cause::time).orElse(Long.MAX_VALUE))))).toList();
+    }
+}

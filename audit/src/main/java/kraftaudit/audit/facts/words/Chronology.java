@@ -1,0 +1,96 @@
+package kraftaudit.audit.facts.words;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.ClientOutage;
+import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.history.Discard;
+import kraftaudit.audit.facts.history.DiscardedWrites;
+import kraftaudit.audit.facts.nodes.Nodes;
+import kraftaudit.audit.print.Names;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.quorum.timing.Skew;
+
+/** What happened during an incident, in the order of time: its records, and what its nodes logged. */
+public final class Chronology {
+    /** A start or an end this close to an incident belongs to it. */
+    private static final long NEAR_MS = 2000;
+
+    private final Incident incident;
+    private final Analysis analysis;
+    private final List<Entry> entries = new ArrayList<>();
+
+    /** @param time in milliseconds since 1970 */
+    public record Entry(long time, String words) {
+    }
+
+    private Chronology(Incident incident, Analysis analysis) {
+        this.incident = incident;
+        this.analysis = analysis;
+    }
+
+    public static List<Entry> of(Incident incident, Analysis analysis) {
+        Chronology all = new Chronology(incident, analysis);
+        incident.absences().stream().filter(absence -> absence.isFault() && AbsenceWords.isExplained(absence))
+            .forEach(absence -> all.add(absence.from(), AbsenceWords.clauses(List.of(absence)).get(0)
+                + (absence.isMissedLate() ? ", then or earlier" : "")));
+        CourseWords.of(incident).forEach(step -> all.add(step.at().timestamp(), step.words()));
+        ClientOutages.of(analysis).during(incident.absences()).forEach(all::addReliefs);
+        for (Discard lost : DiscardedWrites.of(analysis).in(incident)) {
+            lost.until().ifPresent(time -> all.add(time, "the old leader's term ended, with " + Names.count(lost.count(),
+                    "record")
+                + " that the next leader did not have"));
+        }
+        Stream.concat(incident.absences().stream().map(Absence::node), incident.episodes().stream()
+            .filter(episode -> episode.partition().isEmpty()).map(Episode::node)).distinct().forEach(all::addProcesses);
+        return all.entries.stream().distinct().sorted(Comparator.comparingLong(Entry::time)).toList();
+    }
+
+    private void add(long time, String words) {
+        entries.add(new Entry(time, words));
+    }
+
+    private void addReliefs(ClientOutage outage) {
+        for (Episode.Type type : List.of(Episode.Type.REPLICA_DOWN, Episode.Type.LEADER_DOWN)) {
+            Reach ended = Reach.of(Episode.only(type, outage.episodes()).stream().filter(one -> !one.lasts()).toList(),
+                analysis.last());
+            ended.until().ifPresent(at -> add(at.timestamp(), Names.count(ended.partitions(), "partition")
+                + " no longer depended on broker " + outage.absence().node()
+                + (type == Episode.Type.LEADER_DOWN ? " as the leader" : " as a replica")));
+        }
+    }
+
+    /** The lines of a node are on its own clock, which can differ from that of the records. */
+    private void addProcesses(int node) {
+        Skew skew = ClockWords.skewAt(analysis, incident.began());
+        Interval during = new Interval(incident.began() - NEAR_MS - skew.ahead(),
+            incident.lasts() ? Long.MAX_VALUE : incident.until().timestamp() + NEAR_MS + skew.behind());
+        String name = Nodes.of(analysis).name(List.of(node));
+        BiConsumer<LogTime, String> logged = (time, words) -> time.utc().stream().filter(at -> during.overlaps(Interval.at(at)))
+            .forEach(at -> add(at, name + words + (skew.widest() > 0 ? ", by its own clock" : "")));
+        for (KafkaProcess process : analysis.textLogs().ofNode(node).stream().flatMap(log -> log.processes().stream()).toList()) {
+            if (process.startSeen()) {
+                logged.accept(process.first(), " began to start");
+            }
+            process.ending().filter(ending -> ending.kind() != Ending.Kind.VANISHED)
+                    .ifPresent(ending -> logged.accept(ending.at(),
+                switch (ending.kind()) {
+                    case FAILED_START -> " failed to start";
+                    case HALTED -> " halted";
+                    case STOPPED -> " had shut down";
+                    default -> " logged its last line during a shutdown";
+                }));
+        }
+    }
+}

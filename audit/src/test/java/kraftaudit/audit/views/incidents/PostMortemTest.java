@@ -1,0 +1,82 @@
+package kraftaudit.audit.views.incidents;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.written.Captures;
+import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Incidents on real Kafka. The expected values are what a client saw, what Kafka logged, and when the signals were sent. */
+class PostMortemTest {
+    private static final Path FIREWALL = Captures.unpacked(Path.of("src/test/watermarks/firewall.tar.xz"))
+        .resolveSibling("firewall");
+    private static final long TOLERANCE_MS = 3000;
+
+    private static Ran run(String command, String name, String... options) {
+        Path folder = name.equals("firewall") ? FIREWALL.resolve("input")
+            : Captures.unpacked(Path.of("src/test/incidents", name + ".tar.xz"));
+        return Ran.run(Stream.concat(Stream.of(command, folder.toString()), Stream.of(options)).toArray(String[]::new));
+    }
+
+    private static long millis(String time) {
+        return Instant.parse(time).toEpochMilli();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders-1, LEADER_DOWN", "orders-0, REPLICA_DOWN"})
+    void anOutageLastsAsLongAsWritesFailed(String partition, String problem) throws Exception {
+        List<String[]> failed = Files.readAllLines(FIREWALL.resolve("failed-writes.csv")).stream().map(line -> line.split(","))
+            .filter(cells -> cells[2].equals(partition)).toList();
+        CSVRecord outage = run("changes", "firewall", "--outages", "--format", "csv").csv().stream()
+            .filter(row -> row.get("partition").equals(partition)).findFirst().orElseThrow();
+        assertEquals(problem, outage.get("problem"));
+        assertEquals(millis(failed.get(0)[0]), millis(outage.get("from")), TOLERANCE_MS);
+        assertEquals(millis(failed.get(failed.size() - 1)[1]), millis(outage.get("until")), TOLERANCE_MS);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        audit     | firewall          | The leader of partition orders-1 was down for 54 s | always had a leader
+        audit     | firewall          | Do that only when all nodes are up and in sync     | Restart Kafka, so that
+        incidents | firewall          | controller 1 wrote 41 more records                 | stopped writing
+        incidents | firewall          | topic invoices created                             | frozen or cut off
+        incidents | frozen-followers  | controller 1 wrote 96 more records                 | stopped writing
+        audit     | slow-clock        | clocks differed by about                           | whether that was planned
+        incidents | timed-lost        | Routine: 1 restart                                 | whether that was planned
+        audit     | timed-second-dies | it waited for controller 2                         | may have been down
+        """)
+    void theAccountIsWhatHappened(String command, String name, String said, String notSaid) {
+        String text = run(command, name).flat();
+        assertTrue(text.contains(said) && !text.contains(notSaid), text);
+    }
+
+    @Test
+    void theOutageTakesTheHeadlineFromAnOldWeakness() {
+        Ran ran = run("audit", "frozen-followers");
+        assertTrue(ran.out().startsWith("OVER") && ran.flat().contains("AT RISK No consumer group can work"), ran.out());
+        assertEquals(1, ran.code());
+    }
+
+    @Test
+    void theTopicFindsItsIncidentAndTheTableAgreesWithTheText() throws Exception {
+        CSVRecord row = run("incidents", "firewall", "--name", "orders", "--format", "csv").csv().get(0);
+        assertEquals(List.of("1", "1"), List.of(row.get("partitions_leader_down"), row.get("partitions_waiting")));
+        assertEquals(78_000, Long.parseLong(row.get("lasted_ms")), 500);
+        assertTrue(run("incidents", "firewall", "--name", "orders").flat().contains("after 1 min 18 s"));
+    }
+
+    @Test
+    void theChronologyIsInTheOrderOfTime() {
+        String text = run("incidents", "firewall", "--details").flat();
+        assertTrue(text.matches(".*node 12 was killed.*as a replica.*was fenced.*began to start.*was unfenced.*"), text);
+    }
+}
