@@ -25,6 +25,7 @@ import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.TimelineText;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -103,8 +104,8 @@ class KraftAuditTest {
             assertEquals(List.of("Last leader", "Size", "History"),
                 Inside.answers(audit).clusters().get(0).overview().facts().stream().map(Answer::question).limit(3).toList());
             Item own = new Item(VIOLATION, 5, 6, -1, -1, Optional.empty(), "X01 Mine", Locator.offset("node1", 5));
-            String text = TimelineText.render(List.of(Timeline.of(audit.clusters().get(0), List.of(own))), List.of(), Axis.OFFSET,
-                Style.PLAIN);
+            QuorumEvidence quorum = Inside.report(audit).clusters().get(0).analysis().quorum();
+            String text = TimelineText.render(List.of(Timeline.of(quorum, List.of(own))), List.of(), Axis.OFFSET, Style.PLAIN);
             assertTrue(text.contains("Violation: X01 Mine. [at node1:offset=5]"), text);
         }
     }

@@ -68,11 +68,11 @@ class ApartCopiesCompareTest {
         String text = text(comparison);
         assertFalse(text.contains("Recovering from it discards") || text.contains("branches"), text);
         assertTrue(text.contains("only the cluster id ties node1, node3 to each other"), text);
-        assertTrue(Timeline.of(history, List.of()).lanes().stream()
+        assertTrue(Timeline.of(Analyses.of(history).quorum(), List.of()).lanes().stream()
             .filter(lane -> lane.name().equals("log") && lane.copy().equals("node3"))
             .flatMap(lane -> lane.items().stream()).filter(item -> item.status().equals(Optional.of(Status.PROVEN)))
             .allMatch(item -> item.offsetTo() <= 3));
-        assertTrue(Timeline.of(history, List.of()).lanes().stream().flatMap(lane -> lane.items().stream())
+        assertTrue(Timeline.of(Analyses.of(history).quorum(), List.of()).lanes().stream().flatMap(lane -> lane.items().stream())
             .filter(item -> item.kind() == Kind.EPOCH && item.offsetFrom() == 0)
             .allMatch(item -> item.status().equals(Optional.of(Status.UNPROVEN))));
     }

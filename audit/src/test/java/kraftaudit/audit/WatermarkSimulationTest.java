@@ -25,10 +25,12 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.quorum.Committed;
 import kraftaudit.replay.quorum.Proviso;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Certainty;
 import kraftaudit.replay.quorum.watermark.LogEnds;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
@@ -107,8 +109,12 @@ class WatermarkSimulationTest {
             then.highWatermark(), then.clusterIdCheck());
     }
 
+    private static Watermarks watermarks(CaptureHistory cluster, Branch branch) {
+        return Watermarks.of(QuorumEvidence.of(cluster, TextLogs.NONE, Profiles.builtIn().get(0)), branch);
+    }
+
     private static VoterAnswer onMain(CaptureHistory cluster, long highWatermark) {
-        return Watermarks.withoutLineage(cluster, cluster.main().orElseThrow()).at(highWatermark).orElseThrow();
+        return watermarks(cluster, cluster.main().orElseThrow()).at(highWatermark).orElseThrow();
     }
 
     /** The change at 27 followed before the one at 26 was committed. Two of four voters were stopped without either. */
@@ -136,7 +142,7 @@ class WatermarkSimulationTest {
     void aCheckpointDoesNotContinueALostBranch() {
         Map.of(173146, 4L, 210940, 14L).forEach((seed, end) ->
             assertIsTrue(seed,
-                cluster -> assertEquals(end, Watermarks.withoutLineage(cluster, cluster.branches().get(1)).end())));
+                cluster -> assertEquals(end, watermarks(cluster, cluster.branches().get(1)).end())));
     }
 
     /** Node 5 had got a list with only itself. After the capture it committed the record that voters 1, 2 and 3 had replaced. */
@@ -151,7 +157,7 @@ class WatermarkSimulationTest {
     /** The only proof is the name of a checkpoint that ends at 2 in epoch 4. The only log is of epoch 1. */
     @Test
     void aRowEndsWhereACheckpointWithoutALogExcludesItsRecords() {
-        assertIsTrue(273017, cluster -> assertEquals(List.of(1L), Watermarks.withoutLineage(cluster, cluster.branches().get(1))
+        assertIsTrue(273017, cluster -> assertEquals(List.of(1L), watermarks(cluster, cluster.branches().get(1))
             .table().rows(OptionalLong.empty()).stream().map(VoterSpan::to).toList()));
     }
 
@@ -187,7 +193,7 @@ class WatermarkSimulationTest {
         Set<String> excuses = new TreeSet<>();
         List<String> wrong = new ArrayList<>();
         for (Branch branch : cluster.branches()) {
-            Watermarks watermarks = Watermarks.withoutLineage(cluster, branch);
+            Watermarks watermarks = watermarks(cluster, branch);
             NavigableSet<Long> borders = watermarks.table().borders();
             for (long h = branch.forkOffset().orElse(0) + 1; h <= watermarks.end(); h++) {
                 if (!watermarks.at(h).equals(watermarks.at(borders.floor(h)))) {

@@ -38,7 +38,7 @@ record HealthJudge(Trial trial, Canary canary, Map<String, Long> figures) {
         List<Episode> episodes = analysis.incidents().stream().flatMap(incident -> incident.episodes().stream()).toList();
         List<Outage> outages = new ArrayList<>();
         new ClusterChanges(trial.capture(), analysis.cluster(), 0, Long.MAX_VALUE).outages(outages::add);
-        Timeline timeline = ClusterLanes.with(Timeline.of(analysis.cluster(), List.of()), trial.capture(), analysis.cluster());
+        Timeline timeline = ClusterLanes.with(Timeline.of(analysis.quorum(), List.of()), trial.capture(), analysis.cluster());
         Set<String> missedEarly = new TreeSet<>();
         for (int batch : trial.held()) {
             long last = trial.endOffset(batch) - 1;

@@ -6,12 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.control.TextField;
-import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.print.Names;
 import kraftaudit.audit.views.access.AccessRow;
 import kraftaudit.audit.views.access.ClusterAccess;
-import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.gui.explore.MomentAnswer;
 import kraftaudit.replay.access.AccessQuery;
 import kraftaudit.replay.access.Authorizer;
 import kraftaudit.replay.access.Resource;
@@ -40,28 +37,27 @@ final class AccessTable {
         Runnable ask = () -> {
             String name = topic.getText().strip();
             Optional<String> principal = exploration.scope().get().principal();
-            long cursor = exploration.model().cursor().get();
-            table.show(() -> rows(exploration.explorer().analysis(), name, principal, cursor));
+            MomentAnswer answer = exploration.answer().get();
+            String when = Digits.moment(answer.moment(), exploration.model().whole());
+            table.show(() -> rows(answer, when, name, principal));
         };
         exploration.scope().addListener((of, old, now) -> {
             topic.setText(now.topic().orElse(""));
             ask.run();
         });
         topic.textProperty().addListener((of, old, now) -> ask.run());
-        exploration.model().cursor().addListener((of, old, now) -> ask.run());
+        exploration.answer().addListener((of, old, now) -> ask.run());
         ask.run();
         return table;
     }
 
-    private static RowTable.Rows<AccessRow> rows(Analysis analysis, String topic, Optional<String> principal, long cursor)
+    private static RowTable.Rows<AccessRow> rows(MomentAnswer answer, String when, String topic, Optional<String> principal)
         throws IOException {
         List<Resource> resources = topic.isEmpty() ? List.of() : List.of(Resource.named(ResourceType.TOPIC, topic));
-        boolean atEnd = cursor == ClusterViewModel.NONE || cursor > analysis.last().offset();
-        ClusterAccess access = ClusterAccess.at(analysis, new AccessQuery(resources, principal, Optional.empty(), Set.of()),
-            Authorizer.UNKNOWN, atEnd ? Moment.END : new Moment.Offset(cursor));
+        ClusterAccess access = ClusterAccess.at(answer.generation(),
+            new AccessQuery(resources, principal, Optional.empty(), Set.of()), Authorizer.UNKNOWN, answer.moment().asOption());
         String note = (topic.isEmpty() ? "" : "for topic " + topic + " ") + principal.map(name -> "for " + name + " ").orElse("")
-            + (atEnd ? "at the end of the log. " : "at high watermark " + Names.number(cursor) + ". ")
-            + String.join(" ", access.unknownNames());
+            + "at " + when + ". " + String.join(" ", access.unknownNames());
         return new RowTable.Rows<>(access.spans().stream().map(span -> AccessRow.of("", span, access.isCommitted().test(span)))
                 .toList(), note.strip());
     }

@@ -23,6 +23,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.lineage.BreakWords;
@@ -34,7 +35,6 @@ import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.model.Session;
-import kraftaudit.replay.Status;
 
 /** The tab of one capture. It shows the progress of loading, then one of the clusters or why loading failed. */
 final class CaptureTab extends Tab {
@@ -206,7 +206,8 @@ final class CaptureTab extends Tab {
         }
         String copies = cluster.cluster().copies().stream().map(copy -> copy.id().name()).collect(Collectors.joining(", "));
         List<String> found = new ArrayList<>();
-        if (Reconfigurations.of(cluster.analysis()).lastRecord().filter(change -> change.status() == Status.LOST).isPresent()) {
+        if (Reconfigurations.of(cluster.analysis()).all().stream()
+            .anyMatch(change -> change.outcome() == Reconfiguration.Outcome.LOST)) {
             found.add("lost voter change");
         }
         if (PartitionLeaders.of(cluster.analysis()).isMissing()) {

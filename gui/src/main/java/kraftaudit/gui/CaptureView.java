@@ -23,7 +23,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.Lookup;
 import kraftaudit.audit.facts.Severity;
@@ -47,13 +47,13 @@ import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.explore.Scope;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Search;
 import kraftaudit.gui.model.Session;
 import kraftaudit.reader.batch.RecordDetail;
 import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import org.kordamp.ikonli.feather.Feather;
 
 /** The view of one cluster: the diagnoses and the details on the left, the timeline and the tables on the right. */
@@ -79,13 +79,11 @@ final class CaptureView extends BorderPane implements Links {
     private final SummaryPane summary;
     private final Tables tables;
     private final LinesAtCursor lines;
-    private final MomentPane moment;
     private final DetailPane details;
     private final Drawer drawer;
     private final SplitPane right;
     private final DetailPane.Records records;
     private final WindowServices services;
-    private final CaptureInput capture;
     private final MomentActions actions;
 
     /**
@@ -94,7 +92,6 @@ final class CaptureView extends BorderPane implements Links {
      */
     CaptureView(Loading.Loaded loaded, int index, List<Path> paths, WindowServices services, Consumer<Action> run) {
         this.services = services;
-        capture = loaded.capture();
         AuditReport whole = loaded.report();
         Answers answers = loaded.answers();
         triage = answers.triage();
@@ -103,12 +100,14 @@ final class CaptureView extends BorderPane implements Links {
         Explorer explorer = loaded.clusters().get(index);
         ClusterReport cluster = explorer.report();
         model = new ClusterViewModel(cluster, explorer.timeline());
-        actions = new MomentActions(capture, model, services);
+        actions = new MomentActions(explorer, model, services);
         exploration = new Exploration(explorer, model, services.queries(), new Verdicts(explorer, services.background()));
         report = new AuditReport(whole.capture(), whole.profile(), List.of(cluster), whole.shared(), whole.files());
         Lookup lookup = new Lookup(services.settings());
-        records = locator -> lookup.find(cluster.cluster(), locator);
-        timeline = new TimelinePane(model, exploration.voterChanges());
+        records = locator -> lookup.find(explorer.analysis().generations().stream().map(Analysis::cluster)
+            .filter(log -> cluster.cluster().copy(locator.copy()).isEmpty() && log.copy(locator.copy()).isPresent()).findFirst()
+            .orElse(cluster.cluster()), locator);
+        timeline = new TimelinePane(model, new HoverCard(exploration));
         timeline.setId("timeline");
         gestures = new Gestures(timeline, run);
         overview = new OverviewStrip(model, timeline);
@@ -123,7 +122,6 @@ final class CaptureView extends BorderPane implements Links {
         tables = new Tables(exploration, services, this);
         summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, stories, this), exploration);
         lines = new LinesAtCursor(exploration, () -> drawer().open(Drawer.Section.LINES));
-        moment = new MomentPane(model, exploration.answers(), this::showRecord);
         Button describe = button(Feather.TERMINAL, Action.DESCRIBE, run);
         describe.setText("Describe quorum");
         describe.setMinWidth(USE_PREF_SIZE);
@@ -166,6 +164,7 @@ final class CaptureView extends BorderPane implements Links {
             || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0),
             new VerdictButtons(exploration.verdicts(), run), model.whole(), explorer.analysis()));
         setCenter(new ProportionalSplit(Orientation.HORIZONTAL, DIAGNOSES, left, right));
+        showAtCursor();
         exploration.readChanges();
     }
 
@@ -178,13 +177,13 @@ final class CaptureView extends BorderPane implements Links {
         pages.put(Drawer.Section.LOGS, tables.logs());
         pages.put(Drawer.Section.COPIES, CopiesTable.of(exploration, answers.recoverFrom(), services));
         pages.put(Drawer.Section.ACCESS, AccessTable.of(exploration, services));
-        pages.put(Drawer.Section.STATE, new StatePane(model, exploration.answers(), offset -> {
+        pages.put(Drawer.Section.STATE, new StatePane(exploration, offset -> {
             exploration.tell(Story.after(offset));
             drawer.open(Drawer.Section.PARTITIONS);
         }));
-        pages.put(Drawer.Section.METADATA, new MetadataPane(capture, model, services.background()));
+        pages.put(Drawer.Section.METADATA, new MetadataPane(exploration, services.background()));
         pages.put(Drawer.Section.RECORD, details);
-        pages.put(Drawer.Section.WHY, moment);
+        pages.put(Drawer.Section.WHY, new ProofsPane(model, this::showRecord));
         return pages;
     }
 
@@ -304,11 +303,12 @@ final class CaptureView extends BorderPane implements Links {
         return drawer;
     }
 
-    /** Shows a place if one was asked for, otherwise what matters most or the end of what is proven. */
+    /** Shows a place if one was asked for, otherwise what matters most, or the end. */
     void begin(Optional<Locator> at) {
         if (at.isPresent()) {
             drawer.open(Drawer.Section.RECORD);
             show(at.get());
+            model.beginHere();
             return;
         }
         triage.diagnoses().stream().filter(exploration.explorer().diagnoses()::contains).findFirst()
@@ -318,11 +318,7 @@ final class CaptureView extends BorderPane implements Links {
         if (!exploration.verdicts().shown().get().isOfEverything()) {
             exploration.showPeriod();
         }
-        if (model.cursor().get() == ClusterViewModel.NONE) {
-            ChangeVerdicts.ofMain(model.report().analysis().quorum()).map(ChangeVerdicts::endOfPresentVoters)
-                .filter(end -> end > 0)
-                .ifPresent(end -> model.cursor().set(model.clamped(end)));
-        }
+        model.beginHere();
     }
 
     /**
@@ -392,20 +388,20 @@ final class CaptureView extends BorderPane implements Links {
         Optional<Item> known = locator.offset() >= 0 || locator.isEmpty() ? Optional.empty()
             : Search.of(model.whole(), locator.text()).stream().flatMap(r -> r.item().stream()).findFirst();
         if (locator.offset() >= 0) {
-            model.go(locator.offset() + 1);
+            model.goToRecord(locator.offset());
         } else if (known.isPresent()) {
             model.show(known.get());
         } else {
             services.background().execute(() -> lookUp(locator));
         }
-        details.show(locator);
+        details.show(onMain(locator));
     }
 
     private void lookUp(Locator locator) {
         try {
             records.find(locator).map(RecordDetail::offset).filter(OptionalLong::isPresent)
                 .ifPresent(offset -> Platform.runLater(() -> {
-                model.go(offset.getAsLong() + 1);
+                model.goToRecord(offset.getAsLong());
                 details.show(locator);
             }));
         } catch (IOException unreadable) {
@@ -416,9 +412,13 @@ final class CaptureView extends BorderPane implements Links {
     /** Shows the record that a proof rests on. */
     private void showRecord(Locator locator) {
         drawer.open(Drawer.Section.RECORD);
-        // The copies of another branch have other records at the same offset.
+        details.show(onMain(locator));
+    }
+
+    /** Names a copy for a bare offset, because those of another branch have other records there. */
+    private Locator onMain(Locator locator) {
         String copy = model.report().cluster().main().flatMap(main -> main.copies().stream().findFirst()).orElse("");
-        details.show(locator.copy().isEmpty() && locator.offset() >= 0 ? Locator.offset(copy, locator.offset()) : locator);
+        return locator.copy().isEmpty() && locator.offset() >= 0 ? Locator.offset(copy, locator.offset()) : locator;
     }
 
     /** Shows the last record before the cursor, unless it is the first one of the selected item. */
@@ -452,7 +452,6 @@ final class CaptureView extends BorderPane implements Links {
         timeline.theme(palette);
         overview.theme(palette);
         legend.theme(palette);
-        moment.theme(palette);
     }
 
     Session session(List<Path> paths, int cluster) {
@@ -461,7 +460,9 @@ final class CaptureView extends BorderPane implements Links {
         PeriodVerdict verdict = exploration.verdicts().shown().get();
         ChosenPeriod period = ChosenPeriod.of(verdict.period(), ZoneOffset.UTC);
         Session.Question question = new Session.Question(period.since(), period.until(), verdict.request().expectedVoters());
-        return model.session(paths, cluster).with(question).with(new Session.Reading(model.askedTime().get(), tab,
+        OptionalLong time = model.moment().get() instanceof SelectedMoment.Time selected ? OptionalLong.of(selected.millis())
+            : OptionalLong.empty();
+        return model.session(paths, cluster).with(question).with(new Session.Reading(time, tab,
             line.map(LogLine::file).orElse(""), line.map(LogLine::number).orElse(0L)));
     }
 

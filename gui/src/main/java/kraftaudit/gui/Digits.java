@@ -2,22 +2,27 @@ package kraftaudit.gui;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.print.Zone;
-import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.explore.SelectedMoment;
 
-/** Formats times. */
+/** Formats moments and times. */
 final class Digits {
     private Digits() {
     }
 
-    /** The time at the cursor, such as {@code 20:06:59Z}, or {@code about 20:06:59Z} if it is estimated. */
-    static String clock(ClusterViewModel model) {
-        // With the date if the timeline spans several days.
-        long time = model.cursorTime();
-        boolean oneDay = date(model.whole().timeFrom()).equals(date(model.whole().timeTo()));
-        String clock = oneDay || !Times.isTime(time) ? clock(time) : Times.second(time);
-        return clock.isEmpty() || model.isCursorTimeKnown() ? clock : "about " + clock;
+    /**
+     * A moment as {@code --at} reads it, such as {@code high watermark 46} or {@code 20:06:59.250Z}. There, a whole second
+     * means its last millisecond. A time has its date if the timeline spans several days.
+     */
+    static String moment(SelectedMoment moment, Timeline timeline) {
+        if (moment instanceof SelectedMoment.Time time) {
+            String exact = Times.shown(time.millis()).replace('T', ' ').replace(".999", "");
+            return date(timeline.timeFrom()).equals(date(timeline.timeTo())) ? exact.substring(exact.indexOf(' ') + 1) : exact;
+        }
+        return moment instanceof SelectedMoment.HighWatermark asked ? "high watermark " + Names.number(asked.value()) : "the end";
     }
 
     private static LocalDate date(long timestamp) {

@@ -6,26 +6,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.words.RoutineWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Takeover;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.explore.QuorumMarks;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
-import kraftaudit.reader.event.Voter;
-import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.quorum.changes.Transition;
-import kraftaudit.replay.quorum.changes.VoterDifference;
 
 /** Fills the list on the left. The diagnoses come as the audit ranks them, and what one of them tells is not listed again. */
 record Entries(AuditReport report, Answers answers, Exploration exploration) {
@@ -91,14 +85,13 @@ record Entries(AuditReport report, Answers answers, Exploration exploration) {
 
     /** Changes of voters and leaders, in the order of time. */
     private List<Entry> quorum() {
-        List<Diagnosis> diagnoses = exploration.explorer().diagnoses();
-        List<Transition> told = diagnoses.stream().flatMap(one -> exploration.landmarks().changeOf(one).stream()).toList();
+        QuorumMarks marks = exploration.explorer().quorumMarks();
+        List<Item> told = exploration.explorer().diagnoses().stream().flatMap(one -> marks.changeOf(one).stream()).toList();
         Map<Entry, Double> times = new LinkedHashMap<>();
-        Reconfigurations changes = Reconfigurations.of(exploration.explorer().analysis());
-        changes.records().stream()
-            .filter(change -> isChange(change, changes) && !told.contains(change) && filter().statuses().contains(change.status())
-                && !isAbout(change, filter().without()))
-            .forEach(change -> times.put(new Entry.Changed(change), time(change.appended().timestamp(), change.offset())));
+        marks.changes().stream().filter(mark -> !told.contains(mark) && filter().test(mark))
+            .filter(mark -> marks.change(mark).orElseThrow().voterId().stream().noneMatch(filter().without()::contains))
+            .forEach(mark -> times.put(new Entry.Changed(mark, marks.figure(mark).orElseThrow()),
+                time(mark.timestampFrom(), mark.offsetFrom())));
         for (Takeover leader : Takeover.of(exploration.model().whole(), exploration.explorer().analysis())) {
             times.put(new Entry.Led(leader), time(leader.item().timestampFrom(), leader.item().offsetFrom()));
         }
@@ -112,31 +105,5 @@ record Entries(AuditReport report, Answers answers, Exploration exploration) {
             return offset;
         }
         return timestamp >= 0 ? timestamp : timeline.clock().timeAt(offset);
-    }
-
-    /** How the cluster was formatted is no change, and neither is what the oldest checkpoint shows. */
-    private static boolean isChange(Transition change, Reconfigurations changes) {
-        boolean proven = change.status() == Status.PROVEN;
-        boolean fromCheckpoint = change.appended().kind() == Cause.Kind.CHECKPOINT;
-        if (change.change() instanceof Transition.Voters) {
-            return changes.changeOf(change).isPresent() || !proven && !fromCheckpoint;
-        }
-        return !fromCheckpoint && !(proven && change.change() instanceof Transition.KRaftVersion level && level.formatted());
-    }
-
-    /** Whether a change concerns only these voters. */
-    private static boolean isAbout(Transition change, Set<Integer> voters) {
-        if (voters.isEmpty() || !(change.change() instanceof Transition.Voters set)) {
-            return false;
-        }
-        Set<Integer> touched = set.difference().map(Entries::touched).orElse(Set.of());
-        return !touched.isEmpty() && voters.containsAll(touched);
-    }
-
-    private static Set<Integer> touched(VoterDifference difference) {
-        return Stream.concat(Stream.of(difference.added(), difference.removed()).flatMap(List::stream),
-                Stream.of(difference.replaced(), difference.endpoints(), difference.ranges()).flatMap(List::stream)
-                .map(VoterDifference.Change::after))
-            .map(Voter::id).collect(Collectors.toSet());
     }
 }

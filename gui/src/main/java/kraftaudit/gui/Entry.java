@@ -3,10 +3,11 @@ package kraftaudit.gui;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleOutcome;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Takeover;
 import kraftaudit.gui.model.Session;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.quorum.changes.Transition;
 
 /** An entry of the list on the left. */
 sealed interface Entry {
@@ -37,8 +38,8 @@ sealed interface Entry {
     record Found(Finding finding) implements Entry {
     }
 
-    /** A change of the voters or of kraft.version. */
-    record Changed(Transition change) implements Entry {
+    /** A voter change, with its mark on the timeline. */
+    record Changed(Item mark, Figure figure) implements Entry {
     }
 
     /** A leader took over. */

@@ -2,7 +2,6 @@ package kraftaudit.gui;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
@@ -10,15 +9,11 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
-import kraftaudit.audit.views.audit.VoterChangesText;
 import kraftaudit.audit.views.timeline.ClusterLanes;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Takeover;
-import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.quorum.changes.Transition;
-import kraftaudit.replay.quorum.changes.VoterDifference;
 
 /**
  * The two lines of an entry in the list.
@@ -39,9 +34,9 @@ record EntryWords(String what, String when) {
                 finding.ruleId() + "  " + (at.isEmpty() ? finding.where().copy() : at.text())));
         }
         if (entry instanceof Entry.Changed changed) {
-            Transition change = changed.change();
-            return new EntryWords(what(change), line(change.appended().timestamp(), "offset " + Names.number(change.offset())
-                + (change.leader().isPresent() ? "  leader " + change.leader().getAsInt() : "")));
+            Item mark = changed.mark();
+            return new EntryWords(changed.figure().title(), line(mark.timestampFrom(),
+                mark.locator().isEmpty() ? "" : "offset " + Names.number(mark.offsetFrom())));
         }
         if (entry instanceof Entry.Happened happened) {
             Incident incident = happened.incident();
@@ -63,7 +58,7 @@ record EntryWords(String what, String when) {
                 doubt.outcome().rule().id());
         }
         if (entry instanceof Entry.Noted noted) {
-            return new EntryWords(noted.note().text(), "at high watermark " + Names.number(noted.note().offset()));
+            return new EntryWords(noted.note().text(), "after offset " + Names.number(noted.note().offset() - 1));
         }
         if (entry instanceof Entry.Folder folder) {
             return new EntryWords((folder.open() ? "▾ " : "▸ ") + folder.text(), "");
@@ -81,40 +76,8 @@ record EntryWords(String what, String when) {
             : words;
     }
 
-    /** Such as {@code Controller 3 became a voter} and {@code Adding controller 4 was lost}. */
-    private static String what(Transition change) {
-        if (!(change.change() instanceof Transition.Voters voters) || voters.difference().isEmpty()) {
-            return capital(VoterChangesText.what(change.change())) + ending(change.status());
-        }
-        VoterDifference difference = voters.difference().get();
-        boolean only = difference.replaced().isEmpty() && difference.endpoints().isEmpty() && difference.ranges().isEmpty();
-        if (only && difference.removed().isEmpty() && !difference.added().isEmpty()) {
-            return change.status() == Status.PROVEN ? controllers("Controller", difference.added())
-                + (difference.added().size() == 1 ? " became a voter" : " became voters")
-                : "Adding " + controllers("controller", difference.added()) + ending(change.status());
-        }
-        if (only && difference.added().isEmpty() && !difference.removed().isEmpty()) {
-            return change.status() == Status.PROVEN ? controllers("Controller", difference.removed()) + " left the voters"
-                : "Removing " + controllers("controller", difference.removed()) + ending(change.status());
-        }
-        return capital(VoterChangesText.what(change.change())) + ending(change.status());
-    }
-
-    private static String ending(Status status) {
-        return switch (status) {
-            case PROVEN -> "";
-            case UNPROVEN -> ": " + word(status);
-            case LOST -> " was lost";
-        };
-    }
-
     /** The word for a commit status everywhere in the window. */
     static String word(Status status) {
         return status == Status.UNPROVEN ? "not proven" : status.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static String controllers(String one, List<Voter> voters) {
-        return one + (voters.size() == 1 ? " " : "s ")
-            + voters.stream().map(voter -> Integer.toString(voter.id())).collect(Collectors.joining(", "));
     }
 }

@@ -2,7 +2,6 @@ package kraftaudit.gui;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import javafx.application.Platform;
@@ -12,11 +11,12 @@ import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Viewport;
-import kraftaudit.gui.CursorAnswers.Then;
 import kraftaudit.gui.explore.ChangeIndex;
 import kraftaudit.gui.explore.Excerpt;
 import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.MomentAnswer;
 import kraftaudit.gui.explore.Scope;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.explore.Span;
 import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.model.ClusterViewModel;
@@ -32,19 +32,15 @@ final class Exploration {
     private final Executor queries;
     private final Verdicts verdicts;
     private final Landmarks landmarks;
-    private final CursorAnswers answers;
-    private final VoterChanges voterChanges;
     private final ReadOnlyObjectWrapper<Scope> scope = new ReadOnlyObjectWrapper<>(Scope.ALL);
     private final ReadOnlyObjectWrapper<Excerpt> excerpt = new ReadOnlyObjectWrapper<>();
     private final ReadOnlyObjectWrapper<Story> story = new ReadOnlyObjectWrapper<>(Story.NONE);
     private final ReadOnlyObjectWrapper<Focus> focus = new ReadOnlyObjectWrapper<>(new Focus.Selection());
-    private final ReadOnlyObjectWrapper<Optional<Then>> then = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<MomentAnswer> answer = new ReadOnlyObjectWrapper<>();
     private Optional<ChangeIndex> index = Optional.empty();
     private Optional<String> unreadable = Optional.empty();
     /** Set while this class selects a mark itself, which must not count as a choice of the user. */
     private boolean leading;
-    /** Set while it corrects the estimated cursor for a time, which must not ask for that time again. */
-    private boolean leadingCursor;
     private volatile boolean closed;
 
     /** @param queries runs quick work outside the window's thread, in order */
@@ -54,46 +50,30 @@ final class Exploration {
         this.queries = queries;
         this.verdicts = verdicts;
         landmarks = new Landmarks(explorer, model);
-        answers = new CursorAnswers(model);
-        voterChanges = new VoterChanges(model.whole());
         excerpt.set(explorer.excerpt(Scope.ALL, index));
         model.selected().addListener((of, old, now) -> marked(now));
-        model.askedTime().addListener((of, old, now) -> now.ifPresent(this::readAt));
+        MomentReader reader = reader();
+        model.moment().addListener((of, old, now) -> reader.ask(now, this::answered));
+        reader.ask(model.moment().get(), this::answered);
     }
 
-    /** The answer for the last time that the cursor was put at. It follows the cursor a moment later. */
-    ReadOnlyObjectProperty<Optional<Then>> then() {
-        return then.getReadOnlyProperty();
+    /** The answer for the selected moment. */
+    ReadOnlyObjectProperty<MomentAnswer> answer() {
+        return answer.getReadOnlyProperty();
     }
 
-    CursorAnswers answers() {
-        return answers;
+    /** Answers for other moments, such as the one under the pointer. */
+    MomentReader reader() {
+        return new MomentReader(explorer.analysis(), queries);
     }
 
-    VoterChanges voterChanges() {
-        return voterChanges;
-    }
-
-    private void readAt(long time) {
-        if (leadingCursor) {
-            return;
+    private void answered(MomentAnswer found) {
+        boolean isAtRecord = model.whole().clock().isKnown(model.cursor().get() - 1)
+            && model.whole().clock().timeAt(model.cursor().get() - 1) == model.cursorTime();
+        if (found.moment() instanceof SelectedMoment.Time && found.generation() == explorer.analysis() && !isAtRecord) {
+            found.on(model.branchAtCursor()).ifPresent(then -> model.logEndedAt(then.highWatermark().logEnd()));
         }
-        queries.execute(() -> {
-            Then found = answers.atTime(time);
-            Platform.runLater(() -> answered(found));
-        });
-    }
-
-    private void answered(Then answer) {
-        OptionalLong asked = OptionalLong.of(answer.time());
-        if (model.askedTime().get().equals(asked)) {
-            leadingCursor = true;
-            answer.answers().stream().filter(one -> one.isOn(model.branchAtCursor().orElse(null))).findFirst()
-                .ifPresent(one -> model.cursor().set(one.highWatermark().atMost()));
-            model.askedTime().set(asked);
-            leadingCursor = false;
-            then.set(Optional.of(answer));
-        }
+        answer.set(found);
     }
 
     Explorer explorer() {
@@ -250,7 +230,12 @@ final class Exploration {
 
     /** Moves the cursor behind a record of the main branch, and leaves the details as they are. */
     void goTo(long offset) {
-        lead(() -> model.go(offset + 1));
+        lead(() -> model.goToRecord(offset));
+    }
+
+    /** Selects a moment, and leaves the details as they are. */
+    void goTo(SelectedMoment moment) {
+        lead(() -> model.select(moment, Optional.empty()));
     }
 
     /** Moves the cursor behind a record of any branch, and leaves the details as they are. */

@@ -112,7 +112,7 @@ final class FindingsPane extends VBox {
         } else if (entry instanceof Entry.Found found) {
             inspect(new Focus.OfFinding(found.finding()));
         } else if (entry instanceof Entry.Changed changed) {
-            inspect(new Focus.OfTransition(changed.change()));
+            inspect(new Focus.OfMark(changed.mark()));
         } else if (entry instanceof Entry.Led led) {
             inspect(new Focus.OfMark(led.takeover().item()));
         } else if (entry instanceof Entry.Doubt doubt) {

@@ -7,7 +7,6 @@ import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.gui.explore.ChangeEntry;
 import kraftaudit.gui.explore.LogEntry;
 import kraftaudit.gui.explore.PartitionEntry;
-import kraftaudit.replay.quorum.changes.Transition;
 
 /** What the details pane describes. */
 sealed interface Focus {
@@ -20,9 +19,6 @@ sealed interface Focus {
     }
 
     record OfFinding(Finding finding) implements Focus {
-    }
-
-    record OfTransition(Transition change) implements Focus {
     }
 
     record OfPartition(PartitionEntry partition) implements Focus {

@@ -17,6 +17,7 @@ import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.audit.views.timeline.Picture;
 import kraftaudit.audit.views.timeline.Row;
 import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.LaneOrder;
 
@@ -138,18 +139,13 @@ final class Gestures {
             });
             return;
         }
-        Optional<Picture.Hit> hit = pane.hit(x, y);
-        Optional<Item> item = hit.map(Picture.Hit::item);
-        double in = x - TimelinePane.GUTTER;
-        long h = hit.map(on -> model.highWatermarkAt(in, on.lane(), on.item())).orElseGet(() -> model.highWatermarkAt(in));
-        if (item.isPresent() && item.get().kind().isMark()) {
+        Optional<Item> item = pane.hit(x, y).map(Picture.Hit::item);
+        SelectedMoment moment = model.momentAt(x - TimelinePane.GUTTER);
+        if (item.isPresent() && item.get().kind().isMark() && !moment.equals(SelectedMoment.END)) {
             model.show(item.get());
-        } else if (model.viewport().get().axis() == Axis.TIME && in <= pane.plotWidth()) {
-            model.goToTime((long) model.viewport().get().place(in), item);
         } else {
             // On a bar the cursor goes to the clicked place, not to the start of the bar.
-            model.cursor().set(h);
-            model.selected().set(item);
+            model.select(moment, item);
         }
         if (item.isPresent() && count == 2) {
             fillWithSelection();
@@ -211,7 +207,7 @@ final class Gestures {
         if (!Double.isNaN(pointerX) && pointerX >= TimelinePane.GUTTER) {
             return pointerX - TimelinePane.GUTTER;
         }
-        double cursor = model.cursor().get() == ClusterViewModel.NONE ? -1 : model.x(model.cursor().get());
+        double cursor = model.viewport().get().x(model.cursorPlace());
         return cursor >= 0 && cursor <= pane.plotWidth() ? cursor : pane.plotWidth() / 2;
     }
 
@@ -237,7 +233,7 @@ final class Gestures {
     /** Selects the item at the cursor in the current row. */
     void selectInCurrentRow() {
         long h = model.cursor().get();
-        pane.currentLine().flatMap(Layout.Line::row).filter(row -> h != ClusterViewModel.NONE)
+        pane.currentLine().flatMap(Layout.Line::row)
             .ifPresent(row -> row.lanes().stream()
             .flatMap(lane -> lane.between(Axis.OFFSET, Math.max(0, h - 1), Math.max(0, h - 1)).stream())
             .filter(item -> item.offsetFrom() <= h - 1 && h - 1 < Math.max(item.offsetTo(), item.offsetFrom() + 1))

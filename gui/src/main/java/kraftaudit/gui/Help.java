@@ -100,6 +100,7 @@ final class Help {
 
     private static String meaning(Symbol symbol) {
         return switch (symbol) {
+            case CHANGING -> "the change took effect in this period";
             case LEADER -> "of the quorum";
             case VOTER -> "a controller's role, or a broker in service";
             case OBSERVER -> "a controller that does not vote";
@@ -110,15 +111,15 @@ final class Help {
             case ROUTINE -> "an orderly stop or start";
             case UNKNOWN -> "the files do not show it";
             case FAILED -> "a failed check, a restore, a wipe or a split";
-            case ADDED, REMOVED -> "a committed voter change";
-            case COMMITTED -> "a voter's disk, address or versions";
+            case ADDED -> "a committed voter change; a minus is a removal";
             case LOST -> "a change that the next leader did not have";
             case ABORTED -> "a voter change that wrote no record";
-            case UNDECIDED -> "a voter change with an open outcome";
             case PROBLEM -> "a finding, a logged error or an unclean leader";
             case EVENT -> "a note, a metadata change, a start or a stop";
             case INCIDENT -> "shaded behind all lanes";
-            case STALLED, STALL, PASSED, SPLIT, PLAIN, CROWDED -> "";
+            case STALL -> "records waited for a majority";
+            case UNDECIDED -> "a voter change with an open outcome";
+            case REMOVED, COMMITTED, STALLED, PASSED, SPLIT, PLAIN, CROWDED -> "";
         };
     }
 }

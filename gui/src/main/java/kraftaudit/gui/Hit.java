@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -45,7 +46,8 @@ record Hit(String text, Consumer<CaptureView> show) {
         OptionalLong time = time(explorer.timeline(), onScreen, text);
         results.stream().filter(result -> result.item().isEmpty()).map(result -> time.isEmpty() ? of(result)
             : new Hit("go to " + Times.shown(time.getAsLong()).replace(".000", ""),
-                view -> view.model().goToTime(time.getAsLong(), Optional.empty()))).forEach(hits::add);
+                view -> view.model().goToTime(lastMillisecond(explorer.timeline(), time.getAsLong(), text), Optional.empty())))
+                        .forEach(hits::add);
         hits.addAll(names.subList(0, first));
         results.stream().filter(result -> result.item().isPresent()).map(Hit::of).forEach(hits::add);
         hits.addAll(names.subList(first, names.size()));
@@ -56,6 +58,15 @@ record Hit(String text, Consumer<CaptureView> show) {
             }));
         }
         return hits;
+    }
+
+    /** As for {@code --at}, a time that is given to the second includes that whole second, as far as the log has it. */
+    private static long lastMillisecond(Timeline timeline, long time, String text) {
+        Moment moment = Moment.parse(text.strip(), Zone.current(), Explorer.latestDate(timeline));
+        if (moment instanceof Moment.Before || !moment.unit().equals(Duration.ofSeconds(1))) {
+            return time;
+        }
+        return time <= timeline.clock().last() ? Math.min(time + 999, timeline.clock().last()) : time + 999;
     }
 
     /** A time of day is on the day that is on screen, if only one is. Otherwise it means the same as for {@code --at}. */

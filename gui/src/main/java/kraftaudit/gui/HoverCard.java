@@ -7,24 +7,30 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.views.timeline.Figure;
-import kraftaudit.audit.views.timeline.Item;
-import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Picture;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.explore.AnswerFields;
+import kraftaudit.gui.explore.ItemFacts;
+import kraftaudit.gui.explore.SelectedMoment;
 
-/** The card at the pointer that describes the item under it. */
+/** The card at the pointer. It describes the item there, or gives the answer for that moment. */
 final class HoverCard extends VBox {
     private static final double AWAY = 16;
-    private static final int LONGEST = 70;
+    private static final double WIDEST = 380;
+    /** The details pane has the whole text. */
+    private static final int LONGEST = 280;
 
     private final Label title = FactGrid.text("", "strong");
     private final GridPane fields = new GridPane();
-    private final VoterChanges changes;
+    private final Exploration exploration;
+    private final MomentReader reader;
 
-    HoverCard(VoterChanges changes) {
-        this.changes = changes;
+    HoverCard(Exploration exploration) {
+        this.exploration = exploration;
+        reader = exploration.reader();
         getStyleClass().add("card");
         setId("card");
-        title.setMaxWidth(340);
+        title.setMaxWidth(WIDEST);
         fields.setHgap(10);
         fields.setVgap(2);
         getChildren().addAll(title, fields);
@@ -33,47 +39,51 @@ final class HoverCard extends VBox {
         setVisible(false);
     }
 
-    /**
-     * Shows an item beside a point.
-     *
-     * @param time  empty if the log has no times
-     * @param atEnd whether it reaches the end of the log, so that its own end is not known
-     */
-    void show(Picture.Hit hit, Optional<Measure> time, boolean atEnd, double x, double y) {
-        Item item = hit.item();
-        Optional<Figure> figure = hit.lane().figure(item);
-        title.setText(shortened(figure.map(Figure::title).orElseGet(() -> title(item))));
+    void hide() {
+        reader.cancel();
+        setVisible(false);
+    }
+
+    /** Shows an item beside a point. */
+    void show(Picture.Hit hit, double x, double y) {
+        reader.cancel();
+        ItemFacts facts = new ItemFacts(exploration.model().whole(), hit.lane(), hit.item());
+        show(facts.title(), facts.fields(), x, y);
+    }
+
+    /** Shows the answer for a moment. The previous one stays until it has been read. */
+    void show(SelectedMoment moment, Optional<Picture.Hit> bar, double x, double y) {
+        Timeline timeline = exploration.model().whole();
+        reader.ask(moment, found -> {
+            List<Figure.Field> all = new ArrayList<>(AnswerFields.of(found));
+            if (!all.isEmpty()) {
+                bar.flatMap(hit -> exploration.explorer().quorumMarks().effectOf(hit.item())).ifPresent(all::add);
+                show("At " + Digits.moment(moment, timeline), all, x, y);
+            }
+        });
+    }
+
+    private void show(String heading, List<Figure.Field> all, double x, double y) {
+        title.setText(shortened(heading));
         fields.getChildren().clear();
-        for (Figure.Field field : figure.map(Figure::fields).orElseGet(() -> fields(hit, time, atEnd))) {
-            fields.addRow(fields.getRowCount(), Controls.label(field.name(), "small"), new Label(shortened(field.value())));
+        for (Figure.Field field : all) {
+            Label name = Controls.label(field.name(), "small");
+            name.setMinWidth(USE_PREF_SIZE);
+            Label value = FactGrid.text(shortened(field.value()), "plain");
+            value.setMaxWidth(WIDEST);
+            fields.addRow(fields.getRowCount(), name, value);
         }
         setVisible(true);
         applyCss();
-        autosize();
+        resize(prefWidth(-1), prefHeight(prefWidth(-1)));
         double right = x + AWAY + getWidth();
         double below = y + AWAY + getHeight();
         relocate(right > getParent().getLayoutBounds().getWidth() ? Math.max(0, x - AWAY - getWidth()) : x + AWAY,
             below > getParent().getLayoutBounds().getHeight() ? Math.max(0, y - AWAY - getHeight()) : y + AWAY);
     }
 
-    private static String title(Item item) {
-        String label = item.label().isEmpty() ? item.kind().words() : item.label();
-        return item.kind() == Kind.VOTERS ? "Voters " + label : label;
-    }
-
-    /** The details pane has the whole text. */
     private static String shortened(String text) {
-        String clause = text.split("; ", 2)[0];
-        int space = clause.lastIndexOf(' ', LONGEST);
-        return CanvasPen.printable(clause.length() > LONGEST ? clause.substring(0, space > 0 ? space : LONGEST) + " …" : clause);
-    }
-
-    private List<Figure.Field> fields(Picture.Hit hit, Optional<Measure> time, boolean atEnd) {
-        Item item = hit.item();
-        List<Figure.Field> fields = new ArrayList<>();
-        time.ifPresent(its -> fields.addAll(Figure.Field.period((long) its.from(),
-            (long) (item.kind().isMark() ? its.from() : its.to()), atEnd)));
-        fields.addAll(changes.fieldsOf(hit.lane(), item));
-        return fields;
+        int space = text.lastIndexOf(' ', LONGEST);
+        return CanvasPen.printable(text.length() > LONGEST ? text.substring(0, space > 0 ? space : LONGEST) + " …" : text);
     }
 }

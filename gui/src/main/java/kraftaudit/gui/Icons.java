@@ -9,7 +9,6 @@ import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.audit.views.timeline.Symbol;
-import kraftaudit.replay.Status;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -28,15 +27,6 @@ final class Icons {
         button.setTooltip(new Tooltip(name));
         button.setAccessibleText(name);
         return button;
-    }
-
-    /** The pattern of a commit status. */
-    static Node status(Status status, Palette palette) {
-        return sign(switch (status) {
-            case PROVEN -> Look.COMMITTED;
-            case UNPROVEN -> Look.PENDING;
-            case LOST -> Look.LOST;
-        }, palette);
     }
 
     static Node sign(Symbol symbol, Palette palette) {

@@ -14,8 +14,6 @@ import kraftaudit.audit.Urgency;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.facts.voters.Reconfigurations;
-import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.RuleId;
@@ -33,13 +31,13 @@ import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.LogEntry;
 import kraftaudit.gui.explore.LogReferences;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.quorum.changes.Transition;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 
@@ -53,14 +51,12 @@ final class Landmarks {
 
     private final Explorer explorer;
     private final ClusterViewModel model;
-    private final List<Transition> transitions;
     /** One for each finding of the cluster. */
     private final List<Item> findingMarks;
 
     Landmarks(Explorer explorer, ClusterViewModel model) {
         this.explorer = explorer;
         this.model = model;
-        transitions = Reconfigurations.of(model.report().analysis()).records();
         // The timeline gives a place to the findings that have only a time.
         Map<List<Object>, Item> drawn = new HashMap<>();
         model.whole().lanes().stream().filter(lane -> lane.subject().is(Subject.Type.FINDINGS))
@@ -74,8 +70,8 @@ final class Landmarks {
     }
 
     /**
-     * The high watermark at which a mark holds. A finding about the cluster id holds where the check fails, which can be later
-     * than its record, and one about files at the end of the log.
+     * A finding about the cluster id holds at the high watermark at which the check fails, which can be later than its record.
+     * Empty for any other mark.
      */
     private OptionalLong holdsAt(Item mark) {
         Optional<Finding> finding = mark.kind().isFinding() ? findingOf(mark) : Optional.empty();
@@ -87,10 +83,7 @@ final class Landmarks {
                 return OptionalLong.of(Math.max(failing.get().first(), Math.min(next, failing.get().last())));
             }
         }
-        if (mark.isPlaced()) {
-            return OptionalLong.of(next);
-        }
-        return model.report().cluster().main().stream().mapToLong(main -> main.held().endOffset()).findFirst();
+        return OptionalLong.empty();
     }
 
     private static boolean isAboutClusterId(Finding finding) {
@@ -98,16 +91,6 @@ final class Landmarks {
     }
 
     // ---- what belongs together ----
-
-    /** The change of the voters that a diagnosis says is lost or not proven. */
-    Optional<Transition> changeOf(Diagnosis diagnosis) {
-        return transitions.stream().filter(change -> change.status() != Status.PROVEN)
-            .filter(change -> diagnosis.incident().isEmpty()
-                && diagnosis.time().equals(OptionalLong.of(change.appended().timestamp()))
-                || diagnosis.findings().stream().anyMatch(finding -> finding.rule().family() == Family.V
-                    && finding.where().offset().equals(OptionalLong.of(change.offset()))))
-            .findFirst();
-    }
 
     /** The lines of text logs among its evidence. */
     List<LogEntry> linesOf(Diagnosis diagnosis) {
@@ -211,7 +194,8 @@ final class Landmarks {
     }
 
     private Optional<Story> lost(Item mark) {
-        return told(diagnosis -> changeOf(diagnosis).filter(change -> change.offset() == mark.offsetFrom()).isPresent())
+        return told(diagnosis -> explorer.quorumMarks().changeOf(diagnosis)
+            .filter(change -> change.offsetFrom() == mark.offsetFrom()).isPresent())
             .or(() -> explorer.analysis().unplanned().stream().filter(incident -> incident.lost().stream()
                 .anyMatch(change -> change.at().offset() == mark.offsetFrom())).findFirst().map(this::storyOf));
     }
@@ -220,7 +204,6 @@ final class Landmarks {
 
     void show(Story story) {
         Optional<Diagnosis> diagnosis = story.diagnosis().filter(explorer.diagnoses()::contains);
-        Optional<Transition> change = diagnosis.flatMap(this::changeOf);
         Optional<Item> bar = diagnosis.filter(its -> linesOf(its).isEmpty() || its.urgency() == Urgency.ACT_NOW)
             .flatMap(this::barOf);
         Optional<Item> attempt = diagnosis.flatMap(explorer.quorumMarks()::changeOf);
@@ -231,9 +214,6 @@ final class Landmarks {
             showWholeAxis();
         } else if (attempt.isPresent()) {
             model.show(attempt.get());
-            showWholeAxis();
-        } else if (change.isPresent()) {
-            show(change.get());
             showWholeAxis();
         } else if (bar.isPresent()) {
             model.show(bar.get());
@@ -267,13 +247,11 @@ final class Landmarks {
             model.show(mark.item());
         } else if (focus instanceof Focus.OfFinding found) {
             markOf(found.finding()).ifPresent(model::show);
-        } else if (focus instanceof Focus.OfTransition changed) {
-            show(changed.change());
         } else if (focus instanceof Focus.OfChange changed) {
             showRecord(changed.change().locator());
         } else if (focus instanceof Focus.OfPartition row) {
-            row.partition().since().ifPresentOrElse(since -> model.go(since.offset() + 1),
-                () -> model.go(explorer.analysis().last().offset() + 1));
+            row.partition().since().ifPresentOrElse(since -> model.goToRecord(since.offset()),
+                () -> model.select(SelectedMoment.END, Optional.empty()));
         } else if (focus instanceof Focus.OfLog logged) {
             show(logged.entry());
         } else if (focus instanceof Focus.OfLine logged && model.whole().hasTimes()) {
@@ -290,22 +268,6 @@ final class Landmarks {
         }
     }
 
-    /** Selects its mark, or else its item in the lane of voter sets or levels of its branch. */
-    private void show(Transition change) {
-        Optional<Item> mark = explorer.quorumMarks().markAt(change.offset(), change.appended().epoch());
-        if (mark.isPresent()) {
-            model.show(mark.get());
-            return;
-        }
-        boolean voters = change.change() instanceof Transition.Voters;
-        model.whole().lanes().stream()
-            .filter(lane -> lane.subject().is(voters ? Subject.Type.VOTER_SETS : Subject.Type.KRAFT_VERSION))
-            .flatMap(lane -> lane.items().stream())
-            .filter(item -> item.kind() == (voters ? Kind.VOTERS : Kind.LEVEL) && item.offsetFrom() == change.offset()
-                && item.status().equals(Optional.of(change.status())))
-            .findFirst().ifPresentOrElse(model::show, () -> model.go(change.offset() + 1));
-    }
-
     /** Another branch has other records at the same offsets. Only its mark leads to the right one. */
     void showRecord(Locator place) {
         long offset = place.offset();
@@ -315,7 +277,7 @@ final class Landmarks {
         marks(lane -> aside ? lane.subject().onlyOn().filter(copies -> copies.contains(copy)).isPresent()
             : lane.subject().onlyOn().isEmpty(), offset, offset)
             .filter(item -> item.kind().isMark() && item.offsetFrom() == offset)
-            .findFirst().ifPresentOrElse(model::show, () -> model.go(offset + 1));
+            .findFirst().ifPresentOrElse(model::show, () -> model.goToRecord(offset));
     }
 
     private Stream<Item> marks(Predicate<Lane> lanes, long from, long to) {
@@ -328,8 +290,8 @@ final class Landmarks {
     private void show(Incident incident) {
         Optional<Item> worst = worst(incident);
         worst.or(() -> explorer.quorumMarks().outageOf(Story.of(incident)))
-            .ifPresentOrElse(model::show, () -> model.go(incident.from().offset() + 1));
-        worst.filter(item -> !item.kind().isMark()).ifPresent(item -> model.cursor().set(middle(incident, item)));
+            .ifPresentOrElse(model::show, () -> model.goToRecord(incident.from().offset()));
+        worst.filter(item -> !item.kind().isMark()).ifPresent(item -> model.select(middle(incident, item), worst));
         model.showWithSelection(marks(lane -> lane.subject().is(Subject.Type.BROKER), incident.from().offset(),
             incident.until().offset() + 1).filter(bar -> bar.kind() == Kind.FENCED && bar.planned() == incident.planned())
             .toList());
@@ -342,12 +304,12 @@ final class Landmarks {
         model.viewport().set(now.between(now.x(from - margin), now.x(to + margin), model.limits()));
     }
 
-    private long middle(Incident incident, Item bar) {
-        if (incident.lasts() || !model.whole().hasTimes()) {
-            return bar.offsetTo();
+    private SelectedMoment middle(Incident incident, Item bar) {
+        if (incident.lasts()) {
+            return SelectedMoment.END;
         }
-        long middle = (long) model.whole().clock().offsetAt((bar.timestampFrom() + bar.timestampTo()) / 2.0);
-        return Math.max(bar.offsetFrom() + 1, middle);
+        return model.whole().hasTimes() ? new SelectedMoment.Time((bar.timestampFrom() + bar.timestampTo()) / 2)
+            : new SelectedMoment.HighWatermark(bar.offsetTo());
     }
 
     private Optional<Item> worst(Incident incident) {

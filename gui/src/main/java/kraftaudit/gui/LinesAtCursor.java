@@ -19,9 +19,8 @@ final class LinesAtCursor {
                 followed = model.cursorTime();
             });
         Soon follow = new Soon(this::follow);
-        model.cursor().addListener((of, old, now) -> follow.ask());
-        model.askedTime().addListener((of, old, now) -> follow.ask());
-        model.selected().addListener((of, old, now) -> follow.ask());
+        model.moment().addListener((of, old, now) -> follow.ask());
+        follow.ask();
         // The same event can be opened twice in a row, which is no change.
         exploration.focus().addListener(any -> {
             if (exploration.focus().get() instanceof Focus.OfLog logged && logged.opensLine()) {

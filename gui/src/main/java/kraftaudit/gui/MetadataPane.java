@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import javafx.application.Platform;
@@ -12,15 +13,18 @@ import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.print.Style;
 import kraftaudit.audit.views.changes.ChangeWords;
+import kraftaudit.audit.views.changes.KnownMoment;
 import kraftaudit.audit.views.changes.MissingLog;
 import kraftaudit.audit.views.changes.StateText;
 import kraftaudit.audit.views.changes.Wanted;
+import kraftaudit.gui.explore.MomentAnswer;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
@@ -32,17 +36,17 @@ final class MetadataPane extends VBox {
     /** Longer texts, in characters, are cut off. */
     private static final int LONGEST = 200_000;
 
-    private final CaptureInput capture;
+    private final Exploration exploration;
     private final ClusterViewModel model;
     private final Executor background;
     private final TextField search = new TextField();
     private final TextArea text = Sheets.text("metadata-text", "");
     private long asked;
 
-    MetadataPane(CaptureInput capture, ClusterViewModel model, Executor background) {
+    MetadataPane(Exploration exploration, Executor background) {
         super(6);
-        this.capture = capture;
-        this.model = model;
+        this.exploration = exploration;
+        model = exploration.model();
         this.background = background;
         setId("metadata");
         getStyleClass().add("metadata-pane");
@@ -53,15 +57,15 @@ final class MetadataPane extends VBox {
         text.setPrefSize(USE_COMPUTED_SIZE, USE_COMPUTED_SIZE);
         setVgrow(text, Priority.ALWAYS);
         getChildren().addAll(search, text);
-        for (Observable of : new Observable[] {model.cursor(), model.selected(), model.pin(), search.textProperty(),
-            visibleProperty()}) {
+        for (Observable of : new Observable[] {exploration.answer(), model.pin(), search.textProperty(), visibleProperty()}) {
             of.addListener(any -> fill());
         }
     }
 
     /** Reads the log up to the cursor in the background. The result is dropped if the cursor has moved in the meantime. */
     private void fill() {
-        if (!isVisible() || model.cursor().get() == ClusterViewModel.NONE) {
+        MomentAnswer answer = exploration.answer().get();
+        if (!isVisible()) {
             return;
         }
         long question = ++asked;
@@ -72,8 +76,9 @@ final class MetadataPane extends VBox {
         background.execute(() -> {
             String found;
             try {
-                found = pin == ClusterViewModel.NONE || pin == h ? state(branch, h, words)
-                    : difference(branch, Math.min(h, pin), Math.max(h, pin), words);
+                boolean isPinned = pin != ClusterViewModel.NONE && pin != h && answer.generation() == model.report().analysis();
+                found = isPinned ? difference(branch, Math.min(h, pin), Math.max(h, pin), words)
+                    : state(answer, branch.filter(its -> !its.isMain()), h, words);
             } catch (IOException unreadable) {
                 found = "The log cannot be read any more: " + SystemReason.of(unreadable);
             }
@@ -86,41 +91,43 @@ final class MetadataPane extends VBox {
         });
     }
 
-    private StateFold at(Optional<Branch> branch, long highWatermark) throws IOException {
-        StateFold fold = capture.analysis(model.report().cluster())
-            .replay(branch.orElseThrow(() -> new IOException("no copy has a log")), true);
-        fold.advance(highWatermark, Change.Listener.NONE);
+    private static StateFold at(Analysis generation, Optional<Branch> branch, long end) throws IOException {
+        StateFold fold = generation.replay(branch.orElseThrow(() -> new IOException("no copy has a log")), true);
+        fold.advance(end, Change.Listener.NONE);
         return fold;
     }
 
-    private String state(Optional<Branch> branch, long highWatermark, String words) throws IOException {
+    /** @param aside the branch of the selection, if it is not the main one. Its state is that of the records up to the cursor */
+    private static String state(MomentAnswer answer, Optional<Branch> aside, long cursor, String words) throws IOException {
+        CaptureHistory cluster = answer.generation().cluster();
+        Optional<Branch> branch = aside.filter(cluster.branches()::contains);
+        KnownMoment known = branch.isEmpty() ? KnownMoment.committed(answer.generation(), answer.moment().asOption())
+            : new KnownMoment(cursor, OptionalLong.empty(), Optional.empty(),
+                answer.on(branch).filter(own -> own.branch().equals(branch)).map(own -> own.highWatermark().atLeast())
+                    .orElse(branch.get().forkOffset().orElse(0)));
         StringBuilder out = new StringBuilder();
-        String doubts;
+        StateText text = new StateText(cluster, part -> out.append(out.length() < LONGEST ? part : ""), Style.PLAIN, false,
+            known.committedEnd());
+        String doubts = known.instead().map(sentences -> sentences + "\n\n").orElse("");
         Optional<String> wanted = Optional.of(words).filter(some -> !some.isEmpty());
-        try (StateFold fold = at(branch, highWatermark)) {
-            doubts = MissingLog.doubted(fold.state()).map(doubted -> String.join(" ",
-                MissingLog.sentences(model.report().cluster(), 0, highWatermark)) + " " + doubted + "\n\n").orElse("");
-            write(out, fold, new Wanted(Set.of(), wanted.map(some -> "*" + some + "*"), OptionalInt.empty(), Optional.empty()));
+        try (StateFold fold = at(answer.generation(), branch.or(cluster::main), known.highWatermark())) {
+            doubts += MissingLog.doubted(fold.state()).map(doubted -> String.join(" ",
+                MissingLog.sentences(cluster, 0, known.highWatermark())) + " " + doubted + "\n\n").orElse("");
+            text.write(fold.state(),
+                new Wanted(Set.of(), wanted.map(some -> "*" + some + "*"), OptionalInt.empty(), Optional.empty()));
             if (wanted.isPresent()) {
-                write(out, fold, new Wanted(Set.of(), Optional.empty(), OptionalInt.empty(), wanted));
+                text.write(fold.state(), new Wanted(Set.of(), Optional.empty(), OptionalInt.empty(), wanted));
             }
         }
         return doubts + (out.length() == 0 ? "nothing" : out.length() < LONGEST ? out.toString().strip()
             : out + "\n\n… and more. Search to see the rest.");
     }
 
-    private void write(StringBuilder out, StateFold fold, Wanted wanted) {
-        new StateText(model.report().cluster(), part -> {
-            if (out.length() < LONGEST) {
-                out.append(part);
-            }
-        }, Style.PLAIN, false, Long.MAX_VALUE).write(fold.state(), wanted);
-    }
-
     private String difference(Optional<Branch> branch, long from, long to, String words) throws IOException {
         StringBuilder out = new StringBuilder("Changes from offset " + (from - 1) + " to offset " + (to - 1) + ":\n\n");
         int[] count = {0};
-        try (StateFold before = at(branch, from); StateFold after = at(branch, to)) {
+        Analysis shown = model.report().analysis();
+        try (StateFold before = at(shown, branch, from); StateFold after = at(shown, branch, to)) {
             before.state().differences(after.state(), new Origin(to - 1, -1, -1, false), change -> {
                 if (has(change.entity(), words) && count[0]++ < MOST) {
                     out.append("  ").append(ChangeWords.of(change)).append('\n');

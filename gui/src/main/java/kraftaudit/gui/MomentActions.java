@@ -3,47 +3,44 @@ package kraftaudit.gui;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.OptionalLong;
 import javafx.application.Platform;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
-import kraftaudit.audit.facts.CaptureInput;
-import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
+import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.views.describe.DescribeText;
 import kraftaudit.audit.views.timeline.Group;
+import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.MomentAnswer;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.reader.capture.SystemReason;
 
 /** The sheets that open for the cursor or the selection: the description of the quorum, a recovery, and a note. */
-record MomentActions(CaptureInput capture, ClusterViewModel model, WindowServices services) {
-    /** Shows what the command {@code describe} prints for the moment under the cursor. */
+record MomentActions(Explorer explorer, ClusterViewModel model, WindowServices services) {
+    /** Shows what the command {@code describe} prints for the selected moment. */
     void describe() {
-        long h = model.cursor().get();
-        OptionalLong time = model.askedTime().get();
-        if (time.isPresent()) {
-            services.queries().execute(() -> {
-                String text = descriptionAt(time.getAsLong());
-                Platform.runLater(() -> showDescription(Times.local(time).orElse(""), text));
-            });
-        } else if (h != ClusterViewModel.NONE) {
-            showDescription(Long.toString(h), DescribeText.at(model.report(), h));
-        }
-    }
-
-    private void showDescription(String moment, String text) {
-        services.sheets().show("describe", "describe --at " + moment, Sheets.text("description", text), null);
+        SelectedMoment moment = model.moment().get();
+        String option = moment instanceof SelectedMoment.HighWatermark asked ? " --at " + asked.value()
+            : moment instanceof SelectedMoment.Time time ? " --at " + Times.shown(time.millis()) : "";
+        services.queries().execute(() -> {
+            String text = description(moment);
+            Platform.runLater(() -> services.sheets().show("describe", "describe" + option, Sheets.text("description", text),
+                null));
+        });
     }
 
     /** Reads the log, so it is not for the window's thread. */
-    private String descriptionAt(long time) {
-        if (Generations.isOfEarlierLog(model.report().analysis(), time)) {
-            return "That time is not in this log. Choose the earlier one.";
+    private String description(SelectedMoment moment) {
+        ClusterReport report = explorer.reportOn(MomentAnswer.of(moment, explorer.analysis()).generation());
+        if (moment instanceof SelectedMoment.HighWatermark asked) {
+            return DescribeText.at(report, asked.value());
         }
         try {
-            return DescribeText.atTime(model.report(), time);
+            return moment instanceof SelectedMoment.Time time ? DescribeText.atTime(report, time.millis())
+                : DescribeText.present(report);
         } catch (IOException gone) {
             return "The log cannot be read any more: " + SystemReason.of(gone);
         }
@@ -54,15 +51,12 @@ record MomentActions(CaptureInput capture, ClusterViewModel model, WindowService
         Optional<String> copy = model.selected().get()
             .filter(item -> model.lane(item).filter(lane -> lane.group() == Group.COPIES).isPresent())
             .map(item -> item.locator().copy()).filter(name -> model.report().cluster().copy(name).isPresent());
-        new RecoverSheet(services, capture, model.report().cluster(), copy).show();
+        new RecoverSheet(services, explorer.capture(), model.report().cluster(), copy).show();
     }
 
     /** Asks for a note at the cursor; an empty text deletes the note. */
     void note() {
         long h = model.cursor().get();
-        if (h == ClusterViewModel.NONE) {
-            return;
-        }
         TextField text = new TextField(model.notes().stream().filter(n -> n.offset() == h).findFirst().map(Session.Note::text)
             .orElse(""));
         text.setId("note");
@@ -74,7 +68,7 @@ record MomentActions(CaptureInput capture, ClusterViewModel model, WindowService
             services.sheets().close();
             note(h, text.getText());
         });
-        services.sheets().show("write-note", "Note at high watermark " + Names.number(h), text, text, keep);
+        services.sheets().show("write-note", "Note after offset " + Names.number(h - 1), text, text, keep);
     }
 
     void note(long h, String text) {

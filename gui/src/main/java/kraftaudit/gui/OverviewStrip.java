@@ -54,7 +54,7 @@ final class OverviewStrip extends Region {
         setAccessibleText("Overview of the whole timeline");
         model.viewport().addListener(any -> redraw.ask());
         model.timeline().addListener(any -> redraw.ask());
-        model.cursor().addListener(any -> redraw.ask());
+        model.moment().addListener(any -> redraw.ask());
         model.selected().addListener(any -> redraw.ask());
         canvas.addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
         canvas.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::dragged);
@@ -165,12 +165,10 @@ final class OverviewStrip extends Region {
             gc.setLineWidth(2);
             gc.strokeRoundRect(from, 3, Math.max(3, to - from), 20, 5, 5);
         }
-        if (model.cursor().get() != ClusterViewModel.NONE) {
-            double at = x(model.cursorPlace());
-            gc.setStroke(Color.web(palette.text()));
-            gc.setLineWidth(1);
-            gc.strokeLine(at, 3, at, 23);
-        }
+        double at = x(model.cursorPlace());
+        gc.setStroke(Color.web(palette.text()));
+        gc.setLineWidth(1);
+        gc.strokeLine(at, 3, at, 23);
     }
 
     private Color colour(Look look) {

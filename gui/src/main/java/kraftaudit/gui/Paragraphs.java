@@ -24,7 +24,7 @@ import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
-import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
+import kraftaudit.replay.quorum.QuorumHistory;
 import org.kordamp.ikonli.feather.Feather;
 
 /** A column of wrapping text, links and commands, written from top to bottom. All text is shown as text. */
@@ -44,7 +44,7 @@ final class Paragraphs extends VBox {
     /** The name of an urgency, in its colour. */
     static Label badge(Diagnosis diagnosis, Analysis analysis) {
         Urgency urgency = diagnosis.urgency();
-        if (urgency == Urgency.UNCERTAIN && ChangeVerdicts.ongoingStall(analysis.quorum())
+        if (urgency == Urgency.UNCERTAIN && QuorumHistory.of(analysis.quorum()).present().stall()
             .filter(stall -> diagnosis.time().equals(OptionalLong.of(stall.record().timestamp()))).isPresent()) {
             return badge("STALLED", "stalled");
         }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.words.CauseWords;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -17,19 +18,19 @@ import kraftaudit.audit.verdict.answers.ClusterAnswers;
 import kraftaudit.audit.verdict.answers.Overview;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Sources;
-import kraftaudit.audit.views.audit.VoterChangesText;
 import kraftaudit.audit.views.loglines.MaskedLine;
 import kraftaudit.audit.views.logs.LogRow;
-import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.ChangeFigure;
 import kraftaudit.audit.views.timeline.Figure;
 import kraftaudit.audit.views.timeline.Item;
-import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.StateFigure;
 import kraftaudit.audit.views.timeline.Symbol;
+import kraftaudit.gui.explore.AnswerFields;
 import kraftaudit.gui.explore.ChangeEntry;
 import kraftaudit.gui.explore.Excerpt;
+import kraftaudit.gui.explore.ItemFacts;
 import kraftaudit.gui.explore.LogEntry;
+import kraftaudit.gui.explore.MomentAnswer;
 import kraftaudit.gui.explore.PartitionEntry;
 import kraftaudit.gui.explore.Scope;
 import kraftaudit.gui.explore.Story;
@@ -37,7 +38,6 @@ import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Meaning;
-import kraftaudit.replay.quorum.changes.Transition;
 
 /** Writes the content of the details pane for whatever has the focus. */
 record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluster, StorySummary stories, Links links) {
@@ -79,8 +79,6 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
             out.text("Note", "title");
             stories.finding(out, found.finding());
             recordLink(out, Locator.of(found.finding().where()));
-        } else if (focus instanceof Focus.OfTransition changed) {
-            transition(out, changed.change());
         } else if (focus instanceof Focus.OfPartition row) {
             partition(out, row.partition());
         } else if (focus instanceof Focus.OfChange changed) {
@@ -189,6 +187,14 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         }
     }
 
+    private void answer(Paragraphs out) {
+        MomentAnswer found = exploration.answer().get();
+        out.text("At " + Digits.moment(found.moment(), exploration.model().whole()), "title");
+        AnswerFields.of(found).forEach(field -> out.fact(field.name(), field.value()));
+        found.answers().stream().limit(1).flatMap(first -> AnswerWords.assumptions(first).stream())
+            .forEach(sentence -> out.text(sentence, "small"));
+    }
+
     private void mark(Paragraphs out, Item item) {
         Optional<Figure> figure = exploration.explorer().quorumMarks().figure(item);
         if (figure.isPresent()) {
@@ -202,31 +208,19 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
             logged(out, line.get());
             return;
         }
-        Optional<Lane> lane = exploration.model().lane(item);
+        Optional<ItemFacts> facts = exploration.model().lane(item)
+            .map(lane -> new ItemFacts(exploration.model().whole(), lane, item));
         if (finding.isPresent()) {
             stories.finding(out, finding.get());
+        } else if (facts.filter(ItemFacts::isOfAnswer).isPresent()) {
+            answer(out);
+            exploration.explorer().quorumMarks().effectOf(item).ifPresent(field -> out.fact(field.name(), field.value()));
+            out.heading("The selected bar");
         } else {
-            out.text(lane.map(its -> its.row() + ": ").orElse("") + (item.label().isEmpty() ? item.kind().words() : item.label()),
-                "strong");
+            out.text(facts.map(its -> its.lane().row() + ": " + its.title()).orElse(item.text()), "strong");
         }
-        if (item.isPlaced() && lane.isPresent() && exploration.model().whole().hasTimes()) {
-            long from = (long) lane.get().from(item, Axis.TIME);
-            long until = (long) lane.get().to(item, Axis.TIME);
-            out.fact("Time", item.kind().isMark() ? Times.second(from)
-                : Times.period(from, until) + " (" + Times.lasted(until - from) + ")");
-        }
-        exploration.voterChanges().effectOf(item).ifPresent(field -> out.fact(field.name(), field.value()));
-        lane.filter(any -> item.isPlaced()).ifPresent(its -> out.fact("In the log", its.where(item)));
-        item.status().ifPresent(status -> out.fact("Commit status", EntryWords.word(status)));
+        facts.ifPresent(its -> its.fields().forEach(field -> out.fact(field.name(), field.value())));
         recordLink(out, item.locator());
-    }
-
-    private void transition(Paragraphs out, Transition change) {
-        out.text(EntryWords.of(new Entry.Changed(change)).what(), "title");
-        out.fact("Change", VoterChangesText.what(change.change()));
-        out.fact("Appended", VoterChangesText.appended(change));
-        out.fact(EntryWords.capital(EntryWords.word(change.status()) + " ").strip(), VoterChangesText.proven(change));
-        change.holders().stream().findFirst().ifPresent(copy -> recordLink(out, Locator.offset(copy, change.offset())));
     }
 
     private void partition(Paragraphs out, PartitionEntry partition) {

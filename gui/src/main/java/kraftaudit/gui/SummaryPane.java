@@ -38,6 +38,11 @@ final class SummaryPane extends VBox {
                 refill.ask();
             }
         });
+        exploration.answer().addListener((of, old, now) -> {
+            if (exploration.focus().get() instanceof Focus.OfMark) {
+                refill.ask();
+            }
+        });
         exploration.scope().addListener((of, old, now) -> refill.ask());
         refill.ask();
     }

@@ -24,7 +24,7 @@ import kraftaudit.gui.explore.Story;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
+import kraftaudit.replay.quorum.QuorumHistory;
 import kraftaudit.replay.state.Origin;
 
 /** The tables of partitions, changes and log events. They follow the scope, the selection and the range in view. */
@@ -162,9 +162,8 @@ final class Tables {
     }
 
     private static List<Column<ChangeEntry>> changeColumns(Exploration exploration) {
-        long stalledAt = ChangeVerdicts.ongoingStall(exploration.explorer().analysis().quorum())
-                .map(stall -> stall.record().offset())
-            .orElse(Long.MAX_VALUE);
+        long stalledAt = QuorumHistory.of(exploration.explorer().analysis().quorum()).present().stall()
+            .map(stall -> stall.record().offset()).orElse(Long.MAX_VALUE);
         return List.of(
             Column.time("Time", row -> row.at().timestamp()),
             Column.number("Offset", row -> row.at().offset()),

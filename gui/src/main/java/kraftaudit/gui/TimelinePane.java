@@ -11,17 +11,16 @@ import javafx.scene.control.ScrollBar;
 import javafx.scene.image.Image;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
-import kraftaudit.audit.print.Names;
-import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Ending;
 import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
-import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.audit.views.timeline.Picture;
+import kraftaudit.audit.views.timeline.Row;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.explore.ItemFacts;
 import kraftaudit.gui.model.ClusterViewModel;
 
 /** Draws lanes, ruler, cursor and selection on one canvas. {@link Gestures} handles the mouse and the keys. */
@@ -48,9 +47,9 @@ final class TimelinePane extends Region {
     /** Whether the selection still has to be scrolled into view, because the pane had no size or other lanes. */
     private boolean revealing;
 
-    TimelinePane(ClusterViewModel model, VoterChanges changes) {
+    TimelinePane(ClusterViewModel model, HoverCard card) {
         this.model = model;
-        card = new HoverCard(changes);
+        this.card = card;
         findEnding(model.whole());
         fit();
         model.timeline().addListener((of, old, now) -> findEnding(now));
@@ -64,7 +63,7 @@ final class TimelinePane extends Region {
             + "shows all keys.");
         pen = new CanvasPen(canvas.getGraphicsContext2D(), palette);
         for (Observable of : new Observable[] {model.viewport(), model.layout(), model.timeline(), model.cursor(), model.pin(),
-            model.selected(), model.askedTime(), model.notes(), scroll.valueProperty(), focusedProperty()}) {
+            model.selected(), model.moment(), model.notes(), scroll.valueProperty(), focusedProperty()}) {
             of.addListener(any -> redraw.ask());
         }
         model.layout().addListener((of, old, now) -> {
@@ -77,7 +76,7 @@ final class TimelinePane extends Region {
         });
         Runnable tell = () -> setAccessibleText(spoken());
         model.selected().addListener(any -> tell.run());
-        model.cursor().addListener(any -> tell.run());
+        model.moment().addListener(any -> tell.run());
         tell.run();
     }
 
@@ -87,9 +86,8 @@ final class TimelinePane extends Region {
     }
 
     private String spoken() {
-        String at = model.cursor().get() == ClusterViewModel.NONE ? "no cursor"
-            : "cursor at high watermark " + model.cursor().get();
-        return "Timeline, " + at + model.selected().get().map(item -> ", selected: " + item.text()).orElse("");
+        return "Timeline, cursor at " + Digits.moment(model.moment().get(), model.whole())
+            + model.selected().get().map(item -> ", selected: " + item.text()).orElse("");
     }
 
     ClusterViewModel model() {
@@ -271,10 +269,8 @@ final class TimelinePane extends Region {
         picture.ruler(pen, RULER);
         overlay.notes();
         overlay.cursor(model.pin().get(), model.x(model.pin().get()), "pin", palette.stroke(Look.PENDING), true, lanesEnd);
-        String clock = model.viewport().get().axis() == Axis.TIME ? Digits.clock(model) : "";
-        overlay.cursor(model.cursor().get(), model.viewport().get().x(model.cursorPlace()), clock.isEmpty()
-            ? Names.number(model.cursor().get()) : clock,
-            palette.text(), false, lanesEnd);
+        overlay.cursor(model.cursor().get(), model.viewport().get().x(model.cursorPlace()),
+            Digits.moment(model.moment().get(), model.whole()), palette.text(), false, lanesEnd);
         measure().ifPresent(marked -> overlay.measure(marked, lanesEnd));
         gc.restore();
     }
@@ -283,21 +279,17 @@ final class TimelinePane extends Region {
 
     void showCard(double x, double y) {
         Optional<Picture.Hit> hit = hit(x, y);
-        if (hit.isEmpty()) {
-            hideCard();
-            return;
+        boolean isOnChart = x >= GUTTER && x <= GUTTER + plotWidth()
+            && lineAt(x, y).flatMap(Layout.Line::row).filter(Row::hasCurve).isPresent();
+        if (isOnChart || hit.filter(on -> new ItemFacts(model.whole(), on.lane(), on.item()).isOfAnswer()).isPresent()) {
+            card.show(model.momentAt(x - GUTTER), hit, x * textScale, y * textScale);
+        } else {
+            hit.ifPresentOrElse(item -> card.show(item, x * textScale, y * textScale), card::hide);
         }
-        Item item = hit.get().item();
-        Lane lane = hit.get().lane();
-        Optional<Measure> time = Optional.empty();
-        if (model.whole().hasTimes() && item.isPlaced()) {
-            time = Optional.of(new Measure(Axis.TIME, lane.from(item, Axis.TIME), lane.to(item, Axis.TIME)));
-        }
-        card.show(hit.get(), time, item.offsetTo() >= model.whole().offsetTo(), x * textScale, y * textScale);
     }
 
     void hideCard() {
-        card.setVisible(false);
+        card.hide();
     }
 
     /** The canvas, which receives the mouse events. */

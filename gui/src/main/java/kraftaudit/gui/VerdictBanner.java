@@ -17,6 +17,7 @@ import javafx.scene.layout.VBox;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.WithNotice;
@@ -35,6 +36,8 @@ import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.QuorumHistory;
 
 /**
  * The first diagnosis, in a colour that says how bad it is, and the answers that matter in this case. What was
@@ -60,6 +63,11 @@ final class VerdictBanner extends HBox {
             facts.getChildren().add(fact("Files", "a redacted copy", WithNotice.NOTICE));
         }
         facts.getChildren().addAll(facts(cluster.committedVoters()));
+        QuorumAnswer present = QuorumHistory.of(analysis.quorum()).present();
+        if (present.branch().isPresent()) {
+            facts.getChildren().add(fact("High watermark", AnswerWords.range(present.highWatermark()),
+                AnswerWords.lowerBound(present.highWatermark()).orElse("This is its range at the end of the files.")));
+        }
         // The timeline marks these in red, which an all-clear has to explain.
         long errors = !answers.isAllClear() ? 0 : timeline.lanes().stream().flatMap(lane -> lane.items().stream())
             .filter(item -> item.kind() == Kind.LOGGED_ERROR).count();
@@ -114,11 +122,7 @@ final class VerdictBanner extends HBox {
 
     private static List<HBox> facts(Answer answer) {
         if (answer instanceof Undecided undecided) {
-            // The timeline calls such records not proven.
             List<HBox> facts = new ArrayList<>();
-            if (!undecided.unproven().isEmpty()) {
-                facts.add(fact("Not proven", String.join(", ", undecided.unproven()), answer.reason()));
-            }
             if (!undecided.rules().isEmpty()) {
                 String titles = undecided.rules().stream().flatMap(id -> Rules.find(id).stream())
                     .map(rule -> rule.id() + ": " + rule.title() + ".").collect(Collectors.joining(" "));

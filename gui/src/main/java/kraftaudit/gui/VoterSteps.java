@@ -46,8 +46,7 @@ final class VoterSteps extends HBox {
         getChildren().addAll(changes.isEmpty() ? List.of() : List.of(previous, next, count));
         Soon update = new Soon(this::update);
         model.selected().addListener((of, old, now) -> update.ask());
-        model.cursor().addListener((of, old, now) -> update.ask());
-        model.askedTime().addListener((of, old, now) -> update.ask());
+        model.moment().addListener((of, old, now) -> update.ask());
         update();
     }
 

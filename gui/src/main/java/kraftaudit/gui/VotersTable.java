@@ -1,16 +1,15 @@
 package kraftaudit.gui;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.table.QuorumLine;
 import kraftaudit.audit.verdict.table.QuorumLines;
@@ -18,9 +17,9 @@ import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.explore.QuorumMarks;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
-import kraftaudit.replay.Branch;
-import kraftaudit.replay.quorum.changes.Transition;
+import kraftaudit.replay.quorum.QuorumAnswer;
 
 /** The central table as a page of the drawer. The row at the cursor is selected, and choosing a row moves the cursor there. */
 final class VotersTable {
@@ -44,10 +43,9 @@ final class VotersTable {
                 line -> line.cause().flatMap(Reconfiguration::line).map(Object::toString).orElse("")));
         }
         RowTable<QuorumLine> table = new RowTable<>("voters", "row", columns, services.queries(), services);
-        List<Transition> lost = quorum.map(QuorumTable::lost).orElse(List.of());
         QuorumMarks marks = exploration.explorer().quorumMarks();
         Consumer<QuorumLine> go = line -> line.cause().flatMap(marks::markOf).ifPresentOrElse(exploration.model()::show,
-            () -> first(line).stream().filter(any -> isShown(line, exploration)).forEach(first -> exploration.goTo(first - 1)));
+            () -> momentOf(line, exploration).ifPresent(exploration::goTo));
         Consumer<QuorumLine> open = line -> line.cause().flatMap(Reconfiguration::line).stream()
             .flatMap(cited -> exploration.explorer().references().citedIn(cited.toString()).stream()).findFirst()
             .ifPresentOrElse(entry -> exploration.inspect(new Focus.OfLog(entry)), () -> go.accept(line));
@@ -65,16 +63,19 @@ final class VotersTable {
         quorum.flatMap(QuorumTable::blindSpot).ifPresent(table::footnote);
         Runnable follow = () -> table.follow(model.selected().get().flatMap(marks::change)
             .flatMap(change -> shown.get().stream().filter(line -> line.cause().equals(Optional.of(change))).findFirst())
-            .or(() -> atCursor(shown.get().stream().filter(line -> isShown(line, exploration)).toList(), lost, model)));
-        model.cursor().addListener((of, old, now) -> follow.run());
+            .or(() -> exploration.answer().get().on(model.branchAtCursor()).flatMap(answer -> lineOf(answer, shown.get()))));
+        exploration.answer().addListener((of, old, now) -> follow.run());
         model.selected().addListener((of, old, now) -> follow.run());
         return table;
     }
 
-    /** The high watermarks of another generation mean nothing on this timeline. */
-    private static boolean isShown(QuorumLine line, Exploration exploration) {
+    /** The high watermarks of another generation mean nothing on this timeline, so its lines select their time. */
+    private static Optional<SelectedMoment> momentOf(QuorumLine line, Exploration exploration) {
         ClusterReport shown = exploration.explorer().report();
-        return shown.analysis().lineage().at(line.from()).history() == shown.cluster();
+        if (first(line).isPresent() && shown.analysis().lineage().at(line.from()).history() == shown.cluster()) {
+            return Optional.of(new SelectedMoment.HighWatermark(first(line).getAsLong()));
+        }
+        return Optional.<SelectedMoment>of(new SelectedMoment.Time(line.from())).filter(any -> Times.isTime(line.from()));
     }
 
     /** Empty for a break or an aborted change, which has no place in the log. */
@@ -84,21 +85,7 @@ final class VotersTable {
                 .findFirst());
     }
 
-    /** The record of a lost change, if a copy still holds it. */
-    private static Optional<Transition> record(QuorumLine line, List<Transition> lost) {
-        return line.cause().flatMap(cause -> lost.stream().filter(one -> cause.offset().equals(OptionalLong.of(one.offset()))
-            && cause.epoch().equals(OptionalInt.of(one.appended().epoch()))).findFirst());
-    }
-
-    /** On a lost branch that is its latest change before the cursor, if it has one. */
-    private static Optional<QuorumLine> atCursor(List<QuorumLine> lines, List<Transition> lost, ClusterViewModel model) {
-        long h = model.cursor().get();
-        List<String> aside = model.branchAtCursor().filter(branch -> !branch.isMain()).map(Branch::holders).orElse(List.of());
-        return lines.stream().filter(line -> first(line).orElse(0) <= h)
-            .filter(line -> record(line, lost).filter(change -> !Collections.disjoint(change.holders(), aside)).isPresent())
-            .reduce((earlier, later) -> later)
-            .or(() -> lines.stream().filter(line -> line.row().filter(row -> row.holds(h)).isPresent())
-                .max(Comparator.comparing(line -> line.row().flatMap(QuorumRow::facts).map(facts -> facts.voters().branch())
-                    .equals(model.branchAtCursor()))));
+    private static Optional<QuorumLine> lineOf(QuorumAnswer answer, List<QuorumLine> lines) {
+        return lines.stream().filter(line -> line.row().filter(row -> row.has(answer)).isPresent()).findFirst();
     }
 }

@@ -23,6 +23,7 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.explore.AnswerFields;
 import kraftaudit.gui.explore.ChangeEntry;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.Directory;
@@ -207,8 +208,7 @@ public final class AnswerBenchmark {
     private boolean hasAnswered() {
         Exploration exploration = view.exploration();
         return !exploration.awaitsExcerpt() && window.tools().searchField().isCurrent()
-            && view.model().askedTime().get().stream()
-                .allMatch(time -> exploration.then().get().filter(then -> then.time() == time).isPresent())
+            && !AnswerFields.of(exploration.answer().get()).isEmpty()
             && Stream.of(view.tables().partitions(), view.tables().changes())
             .allMatch(table -> !table.isVisible() || table.isCurrent());
     }

@@ -59,7 +59,7 @@ class AnswersTest {
 
     private List<String> spans(String name) {
         Lane lane = opened.lane(name);
-        return lane.items().stream().map(item -> lane.where(item) + ": " + item.label()).toList();
+        return lane.items().stream().map(item -> "up to " + item.offsetTo() + ": " + item.label()).toList();
     }
 
     private TableView<?> table() {
@@ -77,8 +77,8 @@ class AnswersTest {
         opened.open("cluster-id-at-upgrade");
         assertEquals(List.of("committed voters", "cluster id check", "leader"),
             rowsInView().stream().limit(3).map(Row::title).toList());
-        assertEquals(List.of("high watermarks 0 to 11: not applicable", "high watermarks 12 to 25: not applicable",
-            "high watermarks 26 to 27: passes", "high watermarks 28 to 38: passes", "high watermarks 39 to 122: passes"),
+        assertEquals(List.of("up to 11: not applicable", "up to 25: not applicable", "up to 27: passes", "up to 38: passes",
+            "up to 122: passes"),
             spans("cluster id check"), "a bar for each metadata.version");
         opened.run(() -> opened.window().view().orElseThrow().model().go(27));
         selects("26 to 122");
@@ -121,9 +121,11 @@ class AnswersTest {
     @Slow
     @Test
     void aPowerLossIsDrawnOnItsNodes() {
-        opened.open("emergencies/power-loss.tar.xz");
+        TimelinePane pane = opened.open("emergencies/power-loss.tar.xz").view().timeline();
+        opened.until(() -> pane.picture().layout().lines().stream().flatMap(line -> line.row().stream())
+            .anyMatch(row -> row.title().equals("broker 3")));
         assertEquals(List.of("broker 1", "broker 2", "broker 3"), redBars().stream().map(bar -> bar.split(":")[0]).toList());
-        assertTrue(spans("voters").contains("high watermarks 194 to 220: {1, 3}"), spans("voters").toString());
+        assertTrue(spans("voters").contains("up to 220: {1, 3}"), spans("voters").toString());
         assertEquals(List.of(), opened.model().whole().lanes().stream().map(Lane::row)
             .filter(row -> row.matches("(voter|observer|node) [0-9].*")).toList(), "a node has only the lanes of its roles");
     }

@@ -7,10 +7,23 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Proof;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.quorum.changes.Transition;
+import kraftaudit.replay.quorum.timing.Stalls;
+import kraftaudit.replay.quorum.watermark.Bounds;
+import kraftaudit.replay.quorum.watermark.ChangeVerdict;
+import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
+import kraftaudit.replay.quorum.watermark.VoterAnswer;
+import kraftaudit.replay.quorum.watermark.Watermarks;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -66,5 +79,22 @@ class ArchitectureTest {
     void theModelsReadNoFile() {
         noClasses().that(in("kraftaudit.replay.crash..", "kraftaudit.replay.nodes..", "kraftaudit.replay.members.."))
             .should().dependOnClassesThat(in("java.io..", "java.nio..", "kraftaudit.reader.capture..")).check(product);
+    }
+
+    /** The window and the picture only format the answers of {@code replay.quorum}. One page lists the proofs of a record. */
+    @Test
+    void noViewDecidesTheVotersOrTheHighWatermark() {
+        DescribedPredicate<JavaClass> drawing = in("kraftaudit.audit.views.timeline")
+            .and(HasName.Predicates.nameMatching(".*(Picture|Brush|Figure|Bars|Ending|Svg|SvgPen|QuorumView)(\\$.*)?"));
+        DescribedPredicate<JavaClass> views = in("kraftaudit.gui..").or(drawing)
+            .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(ProofsPane.class)));
+        noClasses().that(views).should().dependOnClassesThat().belongToAnyOf(Proof.class, VoterSpan.class, VoterAnswer.class,
+            Watermarks.class, ChangeVerdicts.class, ChangeVerdict.class, Bounds.class, Stalls.class, Transition.class)
+            .check(product);
+        Pattern ofProofs = Pattern.compile("status.*|.*[pP]roven.*|proofs.*|exposedEnd|firmEnd|spans.*");
+        noClasses().that(views).should().callMethodWhere(DescribedPredicate.describe("it asks what is proven",
+            call -> (call.getTargetOwner().isEquivalentTo(Branch.class)
+                    || call.getTargetOwner().isEquivalentTo(CaptureHistory.class))
+                && ofProofs.matcher(call.getName()).matches())).check(product);
     }
 }

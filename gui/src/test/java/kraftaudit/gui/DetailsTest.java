@@ -80,7 +80,7 @@ class DetailsTest extends LostVoterChange {
     void aProofLeadsToItsRecord(FxRobot robot) {
         opened.run(() -> model().go(47));
         opened.section(Drawer.Section.WHY);
-        Hyperlink proof = (Hyperlink) opened.get(() -> opened.window().lookup("#moment").lookupAll(".hyperlink").stream()
+        Hyperlink proof = (Hyperlink) opened.get(() -> opened.window().lookup("#proofs").lookupAll(".hyperlink").stream()
             .filter(n -> ((Hyperlink) n).getText().startsWith("EPOCH_DATA")).findFirst().orElseThrow());
         opened.run(proof::fire);
         opened.until(() -> fields().getItems().stream().anyMatch(f -> f.name().equals("baseOffset") && f.value().equals("53")));

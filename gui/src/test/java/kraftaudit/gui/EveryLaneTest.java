@@ -19,6 +19,8 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.answers.QuorumAt;
 import kraftaudit.audit.raft.RaftHistory;
 import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.gui.explore.MomentAnswer;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,7 +88,8 @@ class EveryLaneTest {
                 canvas.fireEvent(new MouseEvent(type, place.getX(), place.getY(), 0, 0, MouseButton.PRIMARY, 1, false, false,
                     false, false, false, false, false, false, false, true, null));
             }
-            return view.model().askedTime().get();
+            return view.model().moment().get() instanceof SelectedMoment.Time time ? OptionalLong.of(time.millis())
+                : OptionalLong.empty();
         });
     }
 
@@ -97,7 +100,8 @@ class EveryLaneTest {
 
     private void compare(long time, QuorumAt expected) {
         Exploration exploration = opened.view().exploration();
-        Callable<Optional<CursorAnswers.Then>> answered = () -> exploration.then().get().filter(then -> then.time() == time);
+        Callable<Optional<MomentAnswer>> answered = () -> Optional.of(exploration.answer().get())
+            .filter(then -> then.moment().equals(new SelectedMoment.Time(time)) && !then.otherwise().isEmpty());
         if (opened.get(answered).isEmpty()) {
             opened.until(() -> answered.call().isPresent());
         }

@@ -97,7 +97,7 @@ class FirstViewTest {
     @Test
     void aRestoreOpensOnTheVotersAfterIt() {
         opened.open(TESTS + "histories/restore-of-combined-nodes.tar.xz")
-            .shows("cursor", "At 14:37:06Z, the committed voters were 1, 2, 3 ");
+            .shows("cursor", "At 14:37:06.214Z, the committed voters were 1, 2, 3 ");
     }
 
     @Slow

@@ -85,7 +85,8 @@ class IncidentTest {
             happened);
         assertTrue(opened.words("verdict").startsWith("DOWN\nBrokers 11, 12 and 13 are down, and 21 partitions are offline"),
             opened.words("verdict"));
-        assertTrue(opened.words("verdict").contains("Not proven\nrecords 412 to 479") && !opened.words("verdict").contains("KIP"),
+        assertTrue(opened.words("verdict").contains("High watermark\nbetween 412 and 480")
+                && !opened.words("verdict").contains("KIP"),
             opened.words("verdict"));
         assertEquals("21 partitions without a leader", opened.get(() -> opened.model().selected().get().orElseThrow().label()),
             "the window opens at the most urgent diagnosis");
@@ -95,8 +96,7 @@ class IncidentTest {
         assertEquals("21 partitions without a leader", besideTheAxis("partitions without leader"));
         assertEquals("shut down", besideTheAxis("broker 11"));
         assertEquals("Leader: controller 3", besideTheAxis("leader"), "its only record is the last one of the log");
-        assertTrue(opened.words("drawer").startsWith("At high watermark 480, 09:12:33Z, the committed voters were 1, 2, 3 "
-            + "(unchanged, but not proven this far).\nThe files do not prove that the high watermark reached 480."),
+        assertTrue(opened.words("drawer").startsWith("At the end, the committed voters were 1, 2, 3 (proven"),
             opened.words("drawer"));
         assertTrue(opened.state().contains("Not serving\nbrokers 11, 12 and 13\n11 and 12 shut down, 13 fenced\n"),
             opened.state());

@@ -42,6 +42,7 @@ import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.ItemFacts;
 import kraftaudit.gui.model.Search;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.replay.Status;
@@ -194,7 +195,7 @@ class LanesLawTest {
             }
             boolean isFirm = bar.status().equals(Optional.of(Status.PROVEN));
             expect("voters", isFirm ? candidates.equals(List.of(drawn.ids())) : candidates.contains(drawn.ids()));
-            words("card", new VoterChanges(timeline).fieldsOf(lane, bar).stream()
+            words("card", new ItemFacts(timeline, lane, bar).fields().stream()
                 .map(field -> field.name() + " " + field.value()).collect(Collectors.joining("; ")));
             Search.of(timeline, lane.name()).stream().filter(result -> result.item().equals(Optional.of(bar)))
                 .forEach(result -> words("search", result.text()));

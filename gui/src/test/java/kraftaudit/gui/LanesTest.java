@@ -22,6 +22,7 @@ import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
 import kraftaudit.replay.Status;
@@ -167,7 +168,7 @@ class LanesTest extends LostVoterChange {
             return diagnosed.diagnosis().summary();
         }
         return entry instanceof Entry.Changed changed
-            ? "offset=" + changed.change().offset() + " status=" + changed.change().status() : entry.toString();
+            ? "offset=" + changed.mark().offsetFrom() + " status=" + changed.mark().status().orElse(null) : entry.toString();
     }
 
     @Slow
@@ -211,8 +212,7 @@ class LanesTest extends LostVoterChange {
         assertTrue(all.size() >= 4, all.toString());
         opened.run(() -> {
             opened.view().timeline().requestFocus();
-            model().cursor().set(ClusterViewModel.NONE);
-            model().selected().set(java.util.Optional.empty());
+            model().select(SelectedMoment.END, Optional.empty());
         });
         for (Item finding : all) {
             robot.push(KeyCode.F);

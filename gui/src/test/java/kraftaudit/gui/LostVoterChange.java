@@ -66,7 +66,7 @@ abstract class LostVoterChange {
 
     /** The text of the page with the proofs. */
     String moment() {
-        return opened.section(Drawer.Section.WHY).words("moment");
+        return opened.section(Drawer.Section.WHY).words("proofs");
     }
 
     /** The fields of the displayed record. */

@@ -19,6 +19,8 @@ import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Row;
 import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.MomentAnswer;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.Search;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.written.Captures;
@@ -84,7 +86,10 @@ class OneAnswerInLanesTest {
         Explorer explorer = explorer("../audit/src/test/voters/stalled-addition-called-committed");
 
         List<String> results = Search.of(explorer.timeline(), "stalled").stream().map(Search.Result::text).toList();
-        assertTrue(results.stream().anyMatch(text -> text.endsWith("stalled, high watermark 56")), results.toString());
+        Item bar = explorer.timeline().lanes().stream().filter(lane -> lane.name().equals("voters"))
+            .flatMap(lane -> lane.items().stream()).filter(item -> item.label().endsWith("stalled")).findFirst().orElseThrow();
+        MomentAnswer answer = MomentAnswer.of(new SelectedMoment.Time(bar.timestampTo()), explorer.analysis());
+        assertEquals(56, answer.answers().get(0).highWatermark().atMost());
         assertFalse(results.stream().anyMatch(text -> text.contains("high watermarks 57") || text.contains("undecided")),
             results.toString());
     }

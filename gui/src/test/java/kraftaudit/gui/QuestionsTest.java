@@ -209,9 +209,9 @@ class QuestionsTest {
         assertEquals(1, opened.entries().stream().filter(entry -> EntryWords.of(entry).what().contains("was lost")).count());
         opened.unfold();
         assertTrue(opened.entries().stream().noneMatch(entry -> entry instanceof Entry.Changed changed
-            && changed.change().offset() == 54), "the diagnosis tells it, and nothing else does");
-        assertTrue(opened.words("cursor").contains("the committed voters were 1, 2, 3 (proven).\nA change to 1, 2, 3, 4 was in "
-            + "progress, and was lost later."), opened.words("cursor"));
+            && changed.mark().offsetFrom() == 54), "the diagnosis tells it, and nothing else does");
+        assertTrue(opened.words("cursor").matches("(?s).*the committed voters were 1, 2, 3 \\(proven.*A change to 1, 2, 3, 4 was "
+            + "in progress, and was lost later.*"), opened.words("cursor"));
         opened.section(Drawer.Section.CHANGES);
 
         ChangeEntry lost = opened.rows(tables().changes(), rows -> !rows.isEmpty()).stream()

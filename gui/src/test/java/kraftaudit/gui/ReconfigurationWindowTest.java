@@ -182,6 +182,6 @@ class ReconfigurationWindowTest {
 
     private void openAccepting(String id) {
         opened.run(() -> opened.window().open(List.of(Samples.folder("lost-voter-change")), Optional.empty(), Optional.empty(),
-            ComplianceRequest.DEFAULT.withAccepted(Map.of(id, "ticket 812"))));
+            ComplianceRequest.DEFAULT.withAccepted(Map.of(id, "ticket 812", "unwitnessed", "no other change"))));
     }
 }

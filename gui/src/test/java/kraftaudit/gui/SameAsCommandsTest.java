@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -145,19 +146,17 @@ class SameAsCommandsTest {
         ClusterViewModel model = new ClusterViewModel(cluster.report(), cluster.timeline());
         Exploration exploration = new Exploration(cluster, model, Runnable::run, new Verdicts(cluster, Runnable::run));
         for (Item item : Stream.concat(timed(cluster, "voter changes"), timed(cluster, "controller ").limit(1)).toList()) {
-            Screenshots.onWindow(() -> model.show(item));
+            Screenshots.onWindow(() -> model.goToTime(item.timestampFrom(), Optional.of(item)));
             Screenshots.onWindow(() -> { });
             String printed = run("voters", "--at", Instant.ofEpochMilli(item.timestampFrom()).toString(), path)
                 .replaceAll("\\s+", " ");
-            List<QuorumAnswer> answers = exploration.then().get().orElseThrow().answers();
+            List<QuorumAnswer> answers = exploration.answer().get().answers().stream()
+                .filter(answer -> answer.outside().isEmpty()).toList();
             Matcher bound = AT_MOST.matcher(printed);
-            if (Generations.isOfEarlierLog(cluster.analysis(), item.timestampFrom())) {
-                assertTrue(answers.isEmpty() && printed.contains(", before the "), printed);
-                continue;
-            }
             assertEquals(!answers.isEmpty(), bound.find(), printed);
             if (!answers.isEmpty()) {
-                assertEquals(Long.parseLong(bound.group(1).replace(",", "")), model.cursor().get(), item.label());
+                assertEquals(Long.parseLong(bound.group(1).replace(",", "")), answers.get(0).highWatermark().atMost(),
+                    item.label());
                 assertTrue(printed.contains(AnswerWords.withReason(answers.get(0))), printed);
             }
         }

@@ -68,7 +68,7 @@ class SavingTest {
         robot.push(KeyCode.ENTER);
         opened.until(() -> !opened.model().notes().isEmpty());
         assertEquals(List.of(new Session.Note(47, "who asked for this?")), List.copyOf(opened.model().notes()));
-        assertTrue(opened.section(Drawer.Section.WHY).words("moment").contains("who asked for this?"));
+        assertTrue(opened.section(Drawer.Section.WHY).words("proofs").contains("who asked for this?"));
         ListView<?> list = (ListView<?>) opened.node("findings");
         assertEquals(new Entry.Noted(new Session.Note(47, "who asked for this?")), opened.get(() -> list.getItems().get(1)),
             "notes stand first");
@@ -76,7 +76,7 @@ class SavingTest {
         opened.run(() -> list.getSelectionModel().select(1));
         assertEquals(47, opened.model().cursor().get());
         opened.run(() -> opened.view().actions().note(47, " "));
-        assertFalse(opened.section(Drawer.Section.WHY).words("moment").contains("who asked"), "an empty note takes it away");
+        assertFalse(opened.section(Drawer.Section.WHY).words("proofs").contains("who asked"), "an empty note takes it away");
         assertTrue(opened.get(() -> list.getItems().stream().noneMatch(e -> e instanceof Entry.Noted)));
     }
 
@@ -143,7 +143,7 @@ class SavingTest {
         opened.run(() -> opened.window().caseSheet().orElseThrow().write(order));
         opened.until(() -> opened.words("status").startsWith("Saved "));
         Path expected = folder.resolve("expected");
-        assertEquals(0, CommandLineTool.run(new String[] {"audit", "--output", expected.toString(),
+        assertEquals(1, CommandLineTool.run(new String[] {"audit", "--output", expected.toString(),
             Samples.folder("lost-voter-change").toString()}, new PrintWriter(Writer.nullWriter()), new PrintWriter(System.err)));
         try (Stream<Path> files = Files.list(expected)) {
             for (Path file : files.filter(f -> !f.getFileName().toString().startsWith("manifest")).toList()) {

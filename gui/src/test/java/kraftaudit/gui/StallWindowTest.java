@@ -15,7 +15,6 @@ import javafx.scene.Node;
 import javafx.scene.control.TableRow;
 import javafx.stage.Stage;
 import kraftaudit.audit.rules.catalogue.Rules;
-import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.gui.model.ClusterViewModel;
@@ -72,7 +71,7 @@ class StallWindowTest {
         double tabs = topOfTabs();
         robot.clickOn(onVoters("21:16:30.500"));
         String answer = opened.shows("cursor", "A change to 1, 2 had stalled. At that time the high watermark was 46.");
-        assertTrue(answer.startsWith("At 21:16:30Z, the committed voters were 1, 2, 3 "), answer);
+        assertTrue(answer.matches("(?s)At 21:16:30.[0-9]{3}Z, the committed voters were 1, 2, 3 .*"), answer);
         assertEquals(tabs, topOfTabs(), "a longer answer does not move the tabs");
     }
 
@@ -80,7 +79,7 @@ class StallWindowTest {
     void itsMarkKeepsTheOldVotersAndLeadsToTheLineOfTheLateVoter() {
         Item removal = opened.lane("voter changes of controller 3").items().get(0);
         opened.run(() -> model.show(removal));
-        opened.shows("cursor", "At 21:15:50Z, the committed voters were 1, 2, 3 ");
+        assertTrue(opened.shows("cursor", "Z, the committed voters were 1, 2, 3 ").startsWith("At 21:15:50."));
         opened.shows("voters", "committed (after stalling since 21:15:50Z)");
         String details = opened.shows("summary", "Controller 1 only logged the record at 21:17:14Z");
         assertTrue(details.matches("(?s).*Open server.log:[0-9]+ of controller 1\\n.*"), details);
@@ -88,8 +87,8 @@ class StallWindowTest {
 
     @Test
     void aRecordThatWaitedHasTheVotersOfItsTime() {
-        opened.run(() -> model.go(47));
-        opened.shows("cursor", "At the waiting record at offset 46, 21:15:50Z, the committed voters were 1, 2, 3 (proven).");
+        opened.run(() -> model.goToRecord(46));
+        assertTrue(opened.shows("cursor", "Z, the committed voters were 1, 2, 3 ").startsWith("At 21:15:50."));
     }
 
     @Test
@@ -102,7 +101,7 @@ class StallWindowTest {
         for (Layout.Line line : lines) {
             opened.run(() -> model.go(20));
             robot.clickOn(onVoters("21:16:30.500").add(0, line.y() + line.height() / 2 - 10));
-            opened.shows("cursor", "At 21:16:30Z, the committed voters were 1, 2, 3 ");
+            assertTrue(opened.shows("cursor", "Z, the committed voters were 1, 2, 3 ").startsWith("At 21:16:30."));
         }
     }
 
@@ -138,9 +137,9 @@ class StallWindowTest {
 
     @Test
     void aHighWatermarkBehindItsRecordHasNotTheTimeOfThatRecord() {
-        opened.run(() -> model.axis(Axis.OFFSET));
         opened.run(() -> model.go(47));
-        opened.shows("cursor", "At high watermark 47, not before 21:17:14Z, the committed voters were 1, 2 (proven).");
+        opened.shows("cursor", "At high watermark 47, the committed voters were 1, 2 (proven).");
+        assertTrue(opened.get(model::cursorTime) >= Instant.parse("2027-01-02T21:17:14Z").toEpochMilli());
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Set;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ListView;
+import javafx.scene.control.TextArea;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
@@ -51,15 +52,13 @@ class WindowTest extends LostVoterChange {
         assertTrue(opened.words("verdict").contains("The change that added controller 4 as a voter was lost"));
         opened.shows("summary", "What to do\nThis plan covers every diagnosis.\n1.\nIf you still want that voter change");
         String state = opened.state();
-        assertTrue(state.contains("Committed voters\n1, 2, 3\nproven, offset 46"), state);
-        assertTrue(state.contains("Appended on node1, node4\n1, 2, 3, 4\nlost, offset 54"), state);
-        assertTrue(opened.words("drawer").startsWith("At the lost record at offset 54, 20:06:59Z, "), opened.words("drawer"));
+        assertTrue(state.startsWith("Committed voters\n1, 2, 3\n"), state);
+        assertTrue(state.contains("Written voters\n1, 2, 3, 4\nlost"), state);
+        assertTrue(opened.words("drawer").startsWith("At 20:06:59.341Z, "), opened.words("drawer"));
         assertEquals(55, model().cursor().get(), "the cursor stands right behind the lost record");
         assertEquals(Optional.of(Status.LOST), model().selected().get().orElseThrow().status());
         String moment = moment();
-        assertTrue(moment.contains("1, 2, 3\n"), moment);
-        assertTrue(moment.contains("1, 2, 3, 4\n") && moment.contains("LOST · record at 54 on node1, node4")
-            && moment.contains("adds 4"), moment);
+        assertTrue(moment.contains("The record at offset 54 in the log of node1 and node4 is lost."), moment);
     }
 
     @Test
@@ -78,8 +77,8 @@ class WindowTest extends LostVoterChange {
         for (var known : List.of(new Object[] {3L, "1\n"}, new Object[] {44L, "1, 2\n"}, new Object[] {47L, "1, 2, 3\n"},
             new Object[] {70L, "1, 2, 3\n"})) {
             opened.run(() -> model().go((Long) known[0]));
-            String moment = moment();
-            assertTrue(moment.contains("committed voters\n" + known[1]), known[0] + ": " + moment);
+            String state = opened.state();
+            assertTrue(state.startsWith("Committed voters\n" + known[1]), known[0] + ": " + state);
         }
     }
 
@@ -328,9 +327,8 @@ class WindowTest extends LostVoterChange {
         opened.settle();
         assertEquals(47, model().cursor().get());
         assertEquals(44, model().pin().get());
-        String moment = moment();
-        assertTrue(moment.contains("From the pin at 44 to 47"), moment);
-        assertTrue(moment.contains("1, 2  →  1, 2, 3") && moment.contains("adds 3"), moment);
+        TextArea changes = (TextArea) opened.section(Drawer.Section.METADATA).node("metadata-text");
+        opened.until(() -> changes.getText().contains("1, 2 → 1, 2, 3"), changes::getText);
         robot.press(KeyCode.SHIFT).push(KeyCode.LEFT).release(KeyCode.SHIFT);
         opened.settle();
         assertEquals(37, model().cursor().get());
@@ -345,7 +343,7 @@ class WindowTest extends LostVoterChange {
         robot.push(KeyCode.RIGHT);
         opened.settle();
         assertEquals(56, model().cursor().get());
-        assertTrue(opened.state().contains("Quorum leader\n1\nepoch 1"), opened.state());
+        assertTrue(opened.state().contains("Quorum leader\n3\nepoch 3"), "only leader 3 had high watermark 56");
         opened.until(() -> fields().getItems().stream().anyMatch(f -> f.name().equals("partitionLeaderEpoch")
             && f.value().equals("1")), () -> fields().getItems().toString());
         opened.run(() -> model().step(10));
@@ -372,7 +370,7 @@ class WindowTest extends LostVoterChange {
         robot.moveTo(screen(55, "voters, only on node1 and node4"));
         opened.settle();
         String card = opened.words("card");
-        assertTrue(card.startsWith("Voters {1, 2, 3, 4}") && card.contains("offsets 54 to 57"), card);
+        assertTrue(card.startsWith("{1, 2, 3, 4}") && card.contains("lost") && card.contains("offsets 54 to 57"), card);
         Optional<Picture.Hit> hit = opened.get(() -> {
             Point2D local = opened.view().timeline().screenToLocal(screen(55, "voters, only on node1 and node4"));
             return opened.view().timeline().hit(local.getX(), local.getY());
@@ -382,7 +380,7 @@ class WindowTest extends LostVoterChange {
 
     @Test
     void everythingHasANameAndTheKeyboardReachesIt(FxRobot robot) {
-        assertTrue(opened.get(() -> opened.view().timeline().getAccessibleText().contains("cursor at high watermark 55")));
+        assertTrue(opened.get(() -> opened.view().timeline().getAccessibleText().contains("cursor at 20:06:59.341Z")));
         List<String> nameless = opened.get(
             () -> opened.window().lookupAll("*").stream().filter(n -> n.isFocusTraversable() && n.isVisible() && !isNamed(n))
             .map(Object::toString).toList());

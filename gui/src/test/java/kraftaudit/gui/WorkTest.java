@@ -257,7 +257,7 @@ class WorkTest {
         opened.open("lost-voter-change");
         opened.run(() -> {
             opened.model().viewport().set(new Viewport(Axis.OFFSET, 10, 30, opened.model().viewport().get().width()));
-            opened.model().cursor().set(22);
+            opened.model().go(22);
             opened.view().actions().note(22, "here");
         });
         ClusterViewModel before = opened.model();

@@ -79,7 +79,8 @@ final class DescribeCommand extends CaptureCommand {
             : DescribeText.Part.REPLICATION;
         List<Described> shown = high.isEmpty() ? described : described.stream().filter(d -> !d.answers().isEmpty()).toList();
         if (shown.isEmpty()) {
-            described.forEach(none -> page.line(0, 2, QuorumWords.noHighWatermark(none.cluster(), high.orElseThrow())));
+            described.forEach(none -> page.line(0, 2,
+                QuorumWords.noHighWatermark(none.analysis().quorum(), high.orElseThrow())));
         }
         for (int i = 0; i < shown.size(); i++) {
             if (i > 0) {

@@ -54,6 +54,7 @@ import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
@@ -98,9 +99,7 @@ public final class Explorer {
         }
         Timeline printed = ClusterLanes.of(capture, report);
         names = new NodeNames(analysis(), printed);
-        Timeline plain = new Timeline(printed.clusterId(),
-            printed.lanes().stream().filter(lane -> !names.isRepeat(lane)).toList(), printed.offsetFrom(), printed.offsetTo(),
-            printed.timeFrom(), printed.timeTo(), printed.clock(), printed.curve());
+        Timeline plain = printed.withLanes(printed.lanes().stream().filter(lane -> !names.isRepeat(lane)).toList());
         Map<LogLine, Absence> faults = new HashMap<>();
         Histories.of(analysis()).chronicle().faults()
             .forEach(fault -> fault.ending().ifPresent(ending -> faults.put(ending.line(), fault)));
@@ -273,9 +272,16 @@ public final class Explorer {
         return logs;
     }
 
-    /** The row of the case report's central table for a high watermark. */
-    public List<QuorumRow> quorumAt(long highWatermark) {
-        return table.map(known -> known.at(highWatermark)).orElse(List.of());
+    /** The row of the central table that has the upper bound of an answer. */
+    public Optional<QuorumRow> rowOf(QuorumAnswer answer) {
+        return history.stream().flatMap(all -> all.parts().stream()).flatMap(part -> part.allRows().stream())
+            .filter(row -> row.has(answer)).findFirst();
+    }
+
+    /** The report on any generation of this cluster. */
+    public ClusterReport reportOn(Analysis generation) {
+        return generation == analysis() ? report : WholeHistory.reportOn(generation, whole).clusters().stream()
+            .filter(one -> one.cluster() == generation.cluster()).findFirst().orElseThrow();
     }
 
     /** The central table; empty if a file could no longer be read. */

@@ -3,10 +3,9 @@ package kraftaudit.gui.explore;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -19,6 +18,7 @@ import kraftaudit.audit.rules.controllers.Outage;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.timeline.BreakFigure;
 import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Figure;
 import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
@@ -60,9 +60,18 @@ public final class QuorumMarks {
         return Optional.ofNullable(changes.get(change));
     }
 
-    public Optional<Item> markAt(long offset, int epoch) {
-        return changes.keySet().stream().filter(change -> change.offset().equals(OptionalLong.of(offset)))
-            .filter(change -> change.epoch().equals(OptionalInt.of(epoch))).findFirst().map(changes::get);
+    /** The marks of all voter changes. */
+    public List<Item> changes() {
+        return List.copyOf(changes.values());
+    }
+
+    /** For a bar of voters, the interval in which they took effect. A lost change can have the same offset and voters. */
+    public Optional<Figure.Field> effectOf(Item bar) {
+        return changes.entrySet().stream().filter(change -> bar.fact() instanceof Fact.Voters voters
+                && voters.ids().equals(change.getKey().after()) && bar.locator().offset() == change.getKey().offset().orElse(-2)
+                && change.getValue().timestampFrom() <= bar.timestampFrom())
+            .flatMap(change -> ((ChangeFigure) figures.get(change.getValue())).tookEffect().stream())
+            .reduce((earlier, later) -> later);
     }
 
     /** The mark of the failed or undecided change that a diagnosis reports. */

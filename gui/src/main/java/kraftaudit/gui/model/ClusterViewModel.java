@@ -3,7 +3,6 @@ package kraftaudit.gui.model;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -12,15 +11,17 @@ import javafx.beans.property.LongProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyLongProperty;
+import javafx.beans.property.ReadOnlyLongWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleLongProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.views.timeline.Axis;
-import kraftaudit.audit.views.timeline.ChangeFigure;
 import kraftaudit.audit.views.timeline.Clock;
 import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
@@ -28,32 +29,32 @@ import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.audit.views.timeline.Planned;
 import kraftaudit.audit.views.timeline.Row;
+import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.Status;
 
 /**
  * The state that the panes of one cluster share: the visible range, the cursor, the selection, the order of lanes. The panes
  * listen to it and change it; it does not know them.
  */
 public final class ClusterViewModel {
-    /** The value of cursor and pin when they are not set. */
+    /** The value of the pin when it is not set. */
     public static final long NONE = -1;
     private static final double FIRST_WIDTH = 1000;
 
     /** A view that the user can go back to. */
-    private record Place(Viewport viewport, long cursor, Optional<Item> selected, OptionalLong time) {
+    private record Place(Viewport viewport, SelectedMoment moment, long cursor, Optional<Item> selected) {
     }
 
     private final ClusterReport report;
     private final Timeline whole;
     /** What the filter is applied to: all of the timeline, or the history of a part of the cluster. */
     private Timeline base;
-    private Function<Item, OptionalLong> cursorOf =
-        item -> item.isPlaced() ? OptionalLong.of(item.offsetFrom() + 1) : OptionalLong.empty();
+    private Function<Item, OptionalLong> holdsAt = item -> OptionalLong.empty();
     private Map<Item, List<Item>> companions = Map.of();
-    private final ObjectProperty<OptionalLong> askedTime = new SimpleObjectProperty<>(OptionalLong.empty());
+    private final ReadOnlyObjectWrapper<SelectedMoment> moment = new ReadOnlyObjectWrapper<>(SelectedMoment.END);
     private final Rows rows;
     private final Planned planned;
     private final ReadOnlyObjectWrapper<Timeline> timeline;
@@ -61,11 +62,11 @@ public final class ClusterViewModel {
     private final ObjectProperty<Layout.Choice> choice;
     private final ReadOnlyObjectWrapper<Layout> layout = new ReadOnlyObjectWrapper<>();
     private final ObjectProperty<Filter> filter = new SimpleObjectProperty<>(Filter.ALL);
-    private final LongProperty cursor = new SimpleLongProperty(NONE);
+    private final ReadOnlyLongWrapper cursor = new ReadOnlyLongWrapper();
     private final LongProperty pin = new SimpleLongProperty(NONE);
     private final ObjectProperty<Optional<Item>> selected = new SimpleObjectProperty<>(Optional.empty());
     private final ObservableList<Session.Note> notes = FXCollections.observableArrayList();
-    private final NavigationHistory<Place> trail = new NavigationHistory<>();
+    private NavigationHistory<Place> trail = new NavigationHistory<>();
     private final ReadOnlyBooleanWrapper hasBack = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper hasForward = new ReadOnlyBooleanWrapper();
 
@@ -79,8 +80,7 @@ public final class ClusterViewModel {
         choice = new SimpleObjectProperty<>(rows.usual());
         viewport = new SimpleObjectProperty<>(Viewport.all(whole, whole.hasTimes() ? Axis.TIME : Axis.OFFSET, FIRST_WIDTH));
         choice.addListener((of, old, now) -> lay());
-        cursor.addListener((of, old, now) -> askedTime.set(OptionalLong.empty()));
-        selected.addListener((of, old, now) -> askedTime.set(OptionalLong.empty()));
+        cursor.set(logEnd());
         filter.addListener((of, old, now) -> narrow(base));
         lay();
     }
@@ -142,9 +142,9 @@ public final class ClusterViewModel {
         return rows.isAnswer(row);
     }
 
-    /** Sets the high watermark to which {@link #show} moves the cursor for an item; empty leaves the cursor where it is. */
-    public void placeCursorBy(Function<Item, OptionalLong> where) {
-        cursorOf = where;
+    /** Names the items that hold at a high watermark of their own, and not where they are drawn. */
+    public void placeCursorBy(Function<Item, OptionalLong> highWatermark) {
+        holdsAt = highWatermark;
     }
 
     /** Shows all rows in their usual order. */
@@ -156,17 +156,24 @@ public final class ClusterViewModel {
         return filter;
     }
 
-    /** High watermark under the cursor, or {@link #NONE}. */
-    public LongProperty cursor() {
-        return cursor;
+    /** The one moment that all panes answer for. */
+    public ReadOnlyObjectProperty<SelectedMoment> moment() {
+        return moment.getReadOnlyProperty();
     }
 
     /**
-     * The time of the cursor, if it was put at a time and not at a record. The high watermark was then at most that of the
-     * cursor. Moving the cursor or the selection clears it.
+     * The place of the selected moment among the records: the offset after the last one. Notes, the pin and the views of
+     * records use it. It does not say that the high watermark had got so far.
      */
-    public ObjectProperty<OptionalLong> askedTime() {
-        return askedTime;
+    public ReadOnlyLongProperty cursor() {
+        return cursor.getReadOnlyProperty();
+    }
+
+    /** Corrects the place of a time, which is an estimate until the log has been read. A selected record keeps its place. */
+    public void logEndedAt(long end) {
+        if (selected.get().filter(item -> item.offsetFrom() + 1 == cursor.get()).isEmpty()) {
+            cursor.set(clamped(end));
+        }
     }
 
     /** High watermark of the pinned moment, or {@link #NONE}. */
@@ -211,11 +218,11 @@ public final class ClusterViewModel {
     }
 
     public void fit() {
-        jump(Viewport.all(whole, viewport.get().axis(), viewport.get().width()), cursor.get(), selected.get());
+        look(Viewport.all(whole, viewport.get().axis(), viewport.get().width()));
     }
 
     public void range(double x1, double x2) {
-        jump(viewport.get().between(x1, x2, limits()), cursor.get(), selected.get());
+        look(viewport.get().between(x1, x2, limits()));
     }
 
     /** Switches the axis and keeps the visible part of the history. */
@@ -229,27 +236,32 @@ public final class ClusterViewModel {
         axis(viewport.get().axis() == Axis.OFFSET ? Axis.TIME : Axis.OFFSET);
     }
 
-    /** Selects an item, scrolls to it and puts the cursor right after its first record. Its row is opened. */
+    /** Selects an item and the moment at which it begins, and scrolls to it. Its row is opened. */
     public void show(Item item) {
-        lane(item).ifPresent(lane -> choice.set(rows.showing(lane, choice.get())));
-        OptionalLong wanted = cursorOf.apply(item);
-        long h = wanted.isPresent() ? clamped(wanted.getAsLong()) : cursor.get();
+        Optional<Lane> lane = lane(item);
+        lane.ifPresent(its -> choice.set(rows.showing(its, choice.get())));
+        SelectedMoment its = momentOf(item);
+        Viewport view = viewport.get();
         if (!item.isPlaced()) {
-            jump(wanted.isPresent() ? viewport.get().showing(place(h), limits()) : viewport.get(), h, Optional.of(item));
+            select(its, Optional.of(item));
             return;
         }
-        double place = lane(item).map(lane -> lane.from(item, viewport.get().axis()))
-            .orElse(whole.place(viewport.get().axis(), item.offsetFrom()));
-        Viewport view = viewport.get().showing(place, limits());
-        boolean hasOnlyTime = item.locator().isEmpty() && item.timestampFrom() >= 0 && !item.kind().isFailure();
-        // The high watermark behind the record of a delayed change belongs to a later time.
-        boolean isDelayed = lane(item).flatMap(lane -> lane.figure(item))
-            .filter(figure -> figure instanceof ChangeFigure mark && mark.stall().isPresent()).isPresent();
-        if (hasOnlyTime || isDelayed) {
-            jump(at(view, item.timestampFrom(), Optional.of(item)));
-        } else {
-            jump(new Place(view, h, Optional.of(item), OptionalLong.empty()));
+        double place = lane.map(on -> on.from(item, view.axis())).orElse(whole.place(view.axis(), item.offsetFrom()));
+        long behind = its instanceof SelectedMoment.HighWatermark reached ? reached.value() : clamped(item.offsetFrom() + 1);
+        jump(new Place(view.showing(place, limits()), its, behind, Optional.of(item)));
+    }
+
+    /** On the axis of time it is a time, unless the files have none for the item. */
+    private SelectedMoment momentOf(Item item) {
+        OptionalLong own = holdsAt.apply(item);
+        if (own.isEmpty() && (!item.isPlaced() || item.kind().isFailure() && item.offsetFrom() >= logEnd() - 1)) {
+            return SelectedMoment.END;
         }
+        boolean hasRecord = !item.locator().isEmpty() && item.offsetFrom() < item.offsetTo();
+        if (own.isEmpty() && Times.isTime(item.timestampFrom()) && (viewport.get().axis() == Axis.TIME || !hasRecord)) {
+            return new SelectedMoment.Time(item.timestampFrom());
+        }
+        return new SelectedMoment.HighWatermark(clamped(own.orElse(item.offsetFrom() + 1)));
     }
 
     /** Asks for more items to be scrolled into view with the selected one, as far as there is room. */
@@ -263,60 +275,74 @@ public final class ClusterViewModel {
             .flatMap(item -> Stream.concat(companions.getOrDefault(item, List.of()).stream(), Stream.of(item))).toList();
     }
 
-    /** Moves the cursor to a time, in milliseconds since 1970, and scrolls to it. */
+    /** Selects a moment, and with it an item or none. The view scrolls to the moment. */
+    public void select(SelectedMoment wanted, Optional<Item> item) {
+        Place next = at(viewport.get(), wanted, item);
+        jump(at(viewport.get().showing(placeOf(wanted, next.cursor()), limits()), wanted, item));
+    }
+
+    /** Selects a time, in milliseconds since 1970. */
     public void goToTime(long time, Optional<Item> selection) {
-        Viewport view = viewport.get();
-        jump(at(view.showing(view.axis() == Axis.TIME ? time : whole.clock().offsetAt(time), limits()), time, selection));
+        select(new SelectedMoment.Time(time), selection);
     }
 
-    /** The cursor is an estimate until the log has been read at that time. */
-    private Place at(Viewport view, long time, Optional<Item> selection) {
-        Clock clock = selection.flatMap(this::lane).map(Lane::clock).orElse(whole.clock());
-        return new Place(view, clamped((long) clock.offsetAt(time) + 1), selection, OptionalLong.of(time));
+    private Place at(Viewport view, SelectedMoment wanted, Optional<Item> item) {
+        if (wanted instanceof SelectedMoment.Time time) {
+            return new Place(view, wanted, clamped((long) clockOf(item).offsetAt(time.millis()) + 1), item);
+        }
+        return new Place(view, wanted, wanted instanceof SelectedMoment.HighWatermark given ? given.value() : logEnd(), item);
     }
 
-    /** Moves the cursor to a high watermark and scrolls to it. */
+    private Clock clockOf(Optional<Item> item) {
+        return item.flatMap(this::lane).map(Lane::clock).filter(clock -> !clock.isEmpty()).orElse(whole.clock());
+    }
+
+    private long logEnd() {
+        return report.cluster().main().map(main -> clamped(main.held().endOffset())).orElse(0L);
+    }
+
+    /** Selects a high watermark. */
     public void go(long highWatermark) {
-        long h = clamped(highWatermark);
-        jump(viewport.get().showing(place(h), limits()), h, Optional.empty());
+        select(new SelectedMoment.HighWatermark(clamped(highWatermark)), Optional.empty());
     }
 
-    /** Moves the cursor by a number of records; the view follows. */
+    /** Goes to a record of the main branch. That selects its time on the axis of time, if the time is known. */
+    public void goToRecord(long offset) {
+        if (viewport.get().axis() == Axis.TIME && whole.clock().isKnown(offset)) {
+            long time = (long) whole.clock().timeAt(offset);
+            jump(new Place(viewport.get().showing(time, limits()), new SelectedMoment.Time(time), clamped(offset + 1),
+                Optional.empty()));
+        } else {
+            go(offset + 1);
+        }
+    }
+
+    /** Selects the high watermark that is a number of records away; the view follows. */
     public void step(long by) {
-        long from = cursor.get() == NONE ? Math.round(whole.offset(viewport.get().axis(), viewport.get().from())) : cursor.get();
-        long next = clamped(from + by);
+        long next = clamped(cursor.get() + by);
         // On another branch the selected item goes along, since without it the cursor belongs to the main branch.
         boolean stays = selected.get().filter(item -> item.offsetFrom() < next && next <= item.offsetTo()).flatMap(this::lane)
             .filter(lane -> lane.clock() != whole.clock()).isPresent();
         boolean onOtherBranch = branchAtCursor().filter(branch -> !branch.isMain())
             .filter(branch -> branch.forkOffset().orElse(0) < next && next <= branch.held().endOffset()).isPresent();
         boolean fromMark = selected.get().filter(item -> item.kind().isMark()).isPresent();
-        if (!stays && !(fromMark && onOtherBranch)) {
-            selected.set(Optional.empty());
-        }
-        cursor.set(next);
-        viewport.set(viewport.get().showing(place(cursor.get()), limits()));
+        Optional<Item> kept = selected.get().filter(item -> stays || fromMark && onOtherBranch);
+        set(at(viewport.get().showing(place(next), limits()), new SelectedMoment.HighWatermark(next), kept));
     }
 
     public long clamped(long highWatermark) {
         return Math.max(0, Math.min(highWatermark, whole.offsetTo()));
     }
 
-    /** The high watermark at a pixel of the view. */
-    public long highWatermarkAt(double x) {
-        return highWatermarkAt(x, whole.clock());
-    }
-
-    /** The high watermark at a pixel of a bar, which can belong to another branch. */
-    public long highWatermarkAt(double x, Lane lane, Item bar) {
-        return Math.max(bar.offsetFrom() + 1,
-            Math.min(highWatermarkAt(x, lane.clock()), Math.max(bar.offsetTo(), bar.offsetFrom() + 1)));
-    }
-
-    private long highWatermarkAt(double x, Clock clock) {
+    /** The moment at a pixel of the view. The column to the right of the axis stands for the end. */
+    public SelectedMoment momentAt(double x) {
         Viewport now = viewport.get();
-        return clamped(now.axis() == Axis.OFFSET ? (long) Math.ceil(now.place(x))
-            : (long) Math.floor(clock.offsetAt(now.place(x))) + 1);
+        if (x > now.width() + Symbol.MARK / 2) {
+            return SelectedMoment.END;
+        }
+        double place = now.place(Math.min(x, now.width()));
+        return now.axis() == Axis.TIME ? new SelectedMoment.Time((long) place)
+            : new SelectedMoment.HighWatermark(clamped((long) Math.ceil(place)));
     }
 
     /** The pixel of a high watermark in the view. */
@@ -324,41 +350,30 @@ public final class ClusterViewModel {
         return viewport.get().x(place(highWatermark));
     }
 
-    /** The place of a high watermark on the current axis: that of the last record below it. */
+    /** The place of a high watermark on the current axis. */
     private double place(long highWatermark) {
-        Axis axis = viewport.get().axis();
-        return whole.place(axis, axis == Axis.OFFSET ? Math.max(0, highWatermark - 0.5) : highWatermark - 1);
+        return viewport.get().axis() == Axis.OFFSET ? Math.max(0, highWatermark - 0.5) : whole.earliestTimeOf(highWatermark);
     }
 
-    /** The place of the cursor on the current axis. On the axis of time it uses the branch of the selected item. */
+    /** The place of the selected moment on the current axis. */
     public double cursorPlace() {
-        return viewport.get().axis() == Axis.OFFSET ? place(cursor.get()) : timeAtCursor();
+        return placeOf(moment.get(), cursor.get());
     }
 
-    private double timeAtCursor() {
-        if (askedTime.get().isPresent()) {
-            return askedTime.get().getAsLong();
+    private double placeOf(SelectedMoment wanted, long logEnd) {
+        return viewport.get().axis() == Axis.OFFSET ? place(logEnd) : timeOf(wanted);
+    }
+
+    private double timeOf(SelectedMoment wanted) {
+        if (wanted instanceof SelectedMoment.HighWatermark given) {
+            return whole.earliestTimeOf(given.value());
         }
-        long h = cursor.get();
-        Optional<Item> item = selected.get().filter(Item::isPlaced);
-        Optional<Lane> lane = item.flatMap(this::lane);
-        if (lane.isPresent() && item.get().offsetFrom() + 1 == h) {
-            return lane.get().from(item.get(), Axis.TIME);
-        }
-        return clockAtCursor().timeAt(h - 1);
+        return wanted instanceof SelectedMoment.Time time ? time.millis() : whole.timeTo();
     }
 
-    /** The marks of a controller's lane can belong to any branch. */
-    private Clock clockAtCursor() {
-        Optional<List<String>> aside = branchAtCursor().filter(branch -> !branch.isMain()).map(Branch::copies);
-        return whole.lanes().stream().filter(lane -> aside.isPresent() && lane.subject().onlyOn().equals(aside)).findFirst()
-            .or(() -> selected.get().filter(Item::isPlaced).flatMap(this::lane)).map(Lane::clock)
-            .filter(clock -> !clock.isEmpty()).orElse(whole.clock());
-    }
-
-    /** Time of the last record below the cursor in milliseconds since 1970; -1 if unknown. */
+    /** Where the selected moment is drawn on the axis of time, in milliseconds since 1970; -1 if there are no times. */
     public long cursorTime() {
-        return cursor.get() <= 0 || !whole.hasTimes() ? -1 : (long) timeAtCursor();
+        return whole.hasTimes() ? (long) timeOf(moment.get()) : -1;
     }
 
     /** The branch at the cursor: that of the selected item, since copies can hold different records at one offset. */
@@ -368,40 +383,26 @@ public final class ClusterViewModel {
             && cursor.get() > branch.forkOffset().orElse(-1)).findFirst().or(() -> report.cluster().main());
     }
 
-    /** Commit status of the last record before the cursor; empty if no copy holds it. */
-    public Optional<Status> statusAtCursor() {
-        long offset = cursor.get() - 1;
-        OptionalInt epoch = branchAtCursor().map(branch -> branch.held().epochAt(offset)).orElse(OptionalInt.empty());
-        return epoch.isPresent() ? Optional.of(report.cluster().status(offset, epoch.getAsInt())) : Optional.empty();
+    private void look(Viewport to) {
+        jump(new Place(to, moment.get(), cursor.get(), selected.get()));
     }
 
-    /** Whether the log has exactly this time at the cursor. Between records whose times are known it is estimated. */
-    public boolean isCursorTimeKnown() {
-        if (askedTime.get().isPresent()) {
-            return true;
-        }
-        long offset = cursor.get() - 1;
-        Optional<Item> item = selected.get().filter(Item::isPlaced);
-        Clock clock = clockAtCursor();
-        return item.filter(its -> its.offsetFrom() == offset && its.timestampFrom() >= 0).isPresent() || clock.isKnown(offset);
-    }
-
-    private void jump(Viewport to, long h, Optional<Item> item) {
-        boolean stays = h == cursor.get() && item.equals(selected.get());
-        jump(new Place(to, h, item, stays ? askedTime.get() : OptionalLong.empty()));
+    /** Makes this view the first one, which has no previous one. */
+    public void beginHere() {
+        trail = new NavigationHistory<>();
+        set(here());
     }
 
     private void jump(Place next) {
         Place now = here();
-        // The first view has no previous one.
-        if (!now.equals(next) && now.cursor() != NONE) {
+        if (!now.equals(next)) {
             trail.leave(now);
         }
         set(next);
     }
 
     private Place here() {
-        return new Place(viewport.get(), cursor.get(), selected.get(), askedTime.get());
+        return new Place(viewport.get(), moment.get(), cursor.get(), selected.get());
     }
 
     private void set(Place place) {
@@ -411,7 +412,7 @@ public final class ClusterViewModel {
         }
         cursor.set(place.cursor());
         selected.set(place.selected());
-        askedTime.set(place.time());
+        moment.set(place.moment());
         hasBack.set(trail.hasBack());
         hasForward.set(trail.hasForward());
     }
@@ -441,16 +442,19 @@ public final class ClusterViewModel {
      * selected item, otherwise at the cursor. Events follow in the order of the axis in view.
      */
     Optional<Item> neighbour(boolean forward, boolean findings) {
+        // Nothing follows the end, so the search begins again.
+        boolean wraps = forward && moment.get().equals(SelectedMoment.END);
         if (findings) {
             List<Lane> lanes = timeline.get().lanes().stream().filter(lane -> lane.group() == Group.FINDINGS).toList();
-            return new Neighbours(lanes, item -> item.kind().isFinding()).of(selected.get(), cursor.get(), forward);
+            return new Neighbours(lanes, item -> item.kind().isFinding())
+                .of(selected.get(), wraps ? NONE : cursor.get(), forward);
         }
         Predicate<Item> isEvent = item -> !item.kind().isFinding() && item.isPlaced() && Neighbours.isEvent(item);
         if (viewport.get().axis() == Axis.OFFSET) {
-            return new Neighbours(shownLanes(), isEvent).of(selected.get(), cursor.get(), forward);
+            return new Neighbours(shownLanes(), isEvent).of(selected.get(), wraps ? NONE : cursor.get(), forward);
         }
         return new NeighboursInTime(shownLanes(), isEvent, whole.timeFrom(), whole.timeTo())
-            .of(selected.get(), cursorTime(), forward);
+            .of(selected.get(), wraps ? NONE : cursorTime(), forward);
     }
 
     /** Selects the next or previous event or finding, if there is one. */
@@ -471,5 +475,11 @@ public final class ClusterViewModel {
 
     public void restore(Session session) {
         SavedView.restore(session, this);
+        beginHere();
+    }
+
+    /** Selects a saved moment, and leaves the view where it is. */
+    void restore(SelectedMoment saved, long place, Optional<Item> item) {
+        set(new Place(viewport.get(), saved, saved.equals(SelectedMoment.END) ? logEnd() : place, item));
     }
 }

@@ -1,12 +1,15 @@
 package kraftaudit.gui.model;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.Session.Question;
 import kraftaudit.gui.model.Session.Reading;
 
@@ -17,7 +20,8 @@ final class SavedView {
 
     static Session of(ClusterViewModel model, List<Path> paths, int cluster) {
         Viewport view = model.viewport().get();
-        return new Session(paths, cluster, view.axis(), view.from(), view.to(), optional(model.cursor().get()),
+        long cursor = model.moment().get().equals(SelectedMoment.END) ? ClusterViewModel.NONE : model.cursor().get();
+        return new Session(paths, cluster, view.axis(), view.from(), view.to(), optional(cursor),
             optional(model.pin().get()), model.selected().get().map(SavedView::key), model.choice().get(), model.filter().get(),
             model.notes(), Generations.key(model.report().analysis()), Reading.NONE, Question.NONE);
     }
@@ -32,12 +36,12 @@ final class SavedView {
             Viewport view = model.viewport().get();
             model.viewport().set(new Viewport(view.axis(), from, to, view.width()));
         }
-        model.cursor().set(clamped(session.cursor(), model));
         model.pin().set(clamped(session.pin(), model));
-        session.selected().flatMap(key -> model.whole().lanes().stream().flatMap(lane -> lane.items().stream())
-            .filter(item -> key.startsWith(item.kind().name()) && key(item).equals(key)).findFirst())
-            .ifPresent(item -> model.selected().set(Optional.of(item)));
-        model.askedTime().set(session.reading().time());
+        long cursor = clamped(session.cursor(), model);
+        SelectedMoment moment = cursor == ClusterViewModel.NONE ? SelectedMoment.END : new SelectedMoment.HighWatermark(cursor);
+        OptionalLong time = session.reading().time();
+        model.restore(time.isPresent() ? new SelectedMoment.Time(time.getAsLong()) : moment, Math.max(0, cursor),
+            session.selected().flatMap(key -> item(key, model.whole())));
         model.notes().setAll(session.notes());
     }
 
@@ -47,6 +51,16 @@ final class SavedView {
 
     private static long clamped(OptionalLong saved, ClusterViewModel model) {
         return saved.isPresent() ? model.clamped(saved.getAsLong()) : ClusterViewModel.NONE;
+    }
+
+    /** Its kind or the words of its label can have changed since an earlier release. Its record and the other part are enough. */
+    private static Optional<Item> item(String key, Timeline timeline) {
+        String withoutKind = key.substring(key.indexOf(' ') + 1);
+        return timeline.lanes().stream().flatMap(lane -> lane.items().stream())
+            .filter(item -> key.endsWith(item.label()) && withoutKind.equals(item.locator().text() + " " + item.label())
+                || key.startsWith(item.kind().name()) && !item.locator().isEmpty()
+                    && withoutKind.startsWith(item.locator().text() + " "))
+            .max(Comparator.comparing(item -> key(item).equals(key)));
     }
 
     /** Identifies an item in a session file. */

@@ -10,20 +10,19 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.print.Zone;
 import kraftaudit.audit.views.timeline.ChangeFigure;
-import kraftaudit.audit.views.timeline.Figure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.gui.explore.Explorer;
-import kraftaudit.gui.explore.StalledVoters;
-import kraftaudit.replay.quorum.watermark.Stall;
+import kraftaudit.gui.explore.ItemFacts;
 
 /** Finds places by offset, time, locator, or words of an item or its lane. */
 public final class Search {
@@ -71,7 +70,6 @@ public final class Search {
         results.addAll(numbered(timeline, text));
         time(timeline, text).ifPresent(results::add);
         Locator.parse(text).ifPresent(locator -> locator(timeline, locator).ifPresent(results::add));
-        StalledVoters stalled = StalledVoters.of(timeline);
         String[] words = text.split("\\s+");
         List<Result> rest = new ArrayList<>();
         for (Lane lane : timeline.lanes()) {
@@ -81,9 +79,9 @@ public final class Search {
                     return results;
                 }
                 if (named || begins(item.label(), text) || hasOutcome(lane, item, text)) {
-                    results.add(result(stalled, lane, item));
+                    results.add(result(timeline, lane, item));
                 } else if (rest.size() < MOST && matches(lane, item, words)) {
-                    rest.add(result(stalled, lane, item));
+                    rest.add(result(timeline, lane, item));
                 }
             }
         }
@@ -96,18 +94,14 @@ public final class Search {
             && begins(mark.outcome(), text)).isPresent();
     }
 
-    private static Result result(StalledVoters stalled, Lane lane, Item item) {
-        Optional<Figure> figure = lane.figure(item);
-        if (figure.isPresent()) {
-            return Result.of(figure.get().title() + ", " + Times.second(item.timestampFrom()), item);
+    private static Result result(Timeline timeline, Lane lane, Item item) {
+        ItemFacts facts = new ItemFacts(timeline, lane, item);
+        String time = Times.isTime(item.timestampFrom()) ? ", " + Times.second(item.timestampFrom()) : "";
+        if (lane.hasFigures()) {
+            return Result.of(facts.title() + time, item);
         }
-        Optional<Stall> stall = stalled.holdingBack(lane, item);
-        if (stall.isPresent()) {
-            return Result.of(lane.name() + ": " + item.label() + ", high watermark " + StalledVoters.highWatermark(stall.get()),
-                item);
-        }
-        return Result.of(lane.name() + ": " + (item.label().isEmpty() ? item.kind().words() : item.label())
-            + (item.isPlaced() ? ", " + lane.where(item) : "") + item.status().map(status -> ", " + status).orElse(""), item);
+        String place = facts.place().stream().map(field -> ", " + field.value()).collect(Collectors.joining());
+        return Result.of(lane.name() + ": " + facts.title() + (place.isEmpty() ? time : place), item);
     }
 
     /** Whether a name starts with the text as a whole word: {@code voter 11} does not start with {@code voter 1}. */
@@ -130,7 +124,8 @@ public final class Search {
         }
         if (typed.group("watermark") == null) {
             // The record at an offset is the last one below the high watermark that follows it.
-            results.add(Result.at("go to offset " + number, number + 1));
+            results.add(new Result("go to offset " + number, OptionalLong.of(number + 1), Optional.empty(),
+                Optional.of(Locator.offset("", number))));
         }
         results.removeIf(result -> result.highWatermark().orElseThrow() < timeline.offsetFrom()
             || result.highWatermark().orElseThrow() > timeline.offsetTo());
@@ -175,7 +170,7 @@ public final class Search {
                 Locator its = item.locator();
                 if (its.copy().equals(locator.copy()) && its.file().equals(locator.file())
                     && its.position() == locator.position()) {
-                    return Optional.of(result(StalledVoters.of(timeline), lane, item));
+                    return Optional.of(result(timeline, lane, item));
                 }
             }
         }

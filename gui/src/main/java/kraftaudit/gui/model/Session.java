@@ -30,7 +30,7 @@ import kraftaudit.replay.Status;
  * @param cluster which of their clusters, counted from 0
  * @param from    place at the left edge of the view
  * @param to      place at the right edge, above {@code from}
- * @param cursor  high watermark under the cursor
+ * @param cursor  the selected high watermark, or the place of the selected time; empty for the end
  * @param pin     high watermark of the pinned cursor
  * @param selected identifies the selected item
  * @param choice  order of the lanes, and which are hidden

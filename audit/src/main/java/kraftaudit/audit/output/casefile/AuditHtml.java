@@ -136,9 +136,8 @@ public final class AuditHtml {
 
     /** The lanes of the quorum, and those of these types. */
     private static List<Timeline> shown(List<Timeline> timelines, Set<Subject.Type> types) {
-        return timelines.stream().map(whole -> new Timeline(whole.clusterId(),
-            whole.lanes().stream().filter(lane -> lane.hasFigures() || types.contains(lane.subject().type())).toList(),
-            whole.offsetFrom(), whole.offsetTo(), whole.timeFrom(), whole.timeTo(), whole.clock(), whole.curve())).toList();
+        return timelines.stream().map(whole -> whole.withLanes(
+            whole.lanes().stream().filter(lane -> lane.hasFigures() || types.contains(lane.subject().type())).toList())).toList();
     }
 
     private void files(Set<String> written) {

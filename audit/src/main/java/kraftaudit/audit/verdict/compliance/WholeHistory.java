@@ -33,7 +33,7 @@ public final class WholeHistory {
     }
 
     /** The given report if it is about this generation. The rules are applied to any other one once. */
-    static AuditReport reportOn(Analysis generation, AuditReport report) {
+    public static AuditReport reportOn(Analysis generation, AuditReport report) {
         record Applied(AuditReport report) {
         }
         if (report.clusters().stream().anyMatch(one -> one.cluster() == generation.cluster())) {

@@ -8,6 +8,7 @@ import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.clusterid.ClusterIdProblem;
 import kraftaudit.replay.quorum.clusterid.Exemption;
@@ -116,6 +117,11 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
     /** The appended voters at the last high watermark, if they are other nodes than the committed ones. */
     public Optional<List<Integer>> appended() {
         return facts.flatMap(known -> known.voters().appended(last.orElseThrow()));
+    }
+
+    /** Whether the upper bound of an answer is in this row, and in the same branch. */
+    public boolean has(QuorumAnswer answer) {
+        return holds(answer.highWatermark().atMost()) && facts.filter(known -> answer.isOn(known.voters().branch())).isPresent();
     }
 
     /** Whether a high watermark is in this row. */

@@ -32,6 +32,7 @@ import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.quorum.clusterid.ClusterIdProblem;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Rivalry;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.quorum.watermark.Watermarks;
@@ -159,9 +160,10 @@ public final class QuorumWords {
     }
 
     /** A sentence for a number that no branch has as a high watermark. */
-    public static String noHighWatermark(CaptureHistory cluster, long asked) {
+    public static String noHighWatermark(QuorumEvidence quorum, long asked) {
+        CaptureHistory cluster = quorum.cluster();
         return "This cluster has no high watermark " + Names.number(asked) + "." + cluster.branches().stream()
-            .flatMap(branch -> Watermarks.withoutLineage(cluster, branch).evenIfLost(asked).stream())
+            .flatMap(branch -> Watermarks.of(quorum, branch).evenIfLost(asked).stream())
             .filter(answer -> answer.reached() == Status.LOST).findFirst().map(lost -> " The record at offset "
                 + Names.number(asked - 1) + " " + whose(cluster, lost.branch()) + " was lost.").orElse("");
     }

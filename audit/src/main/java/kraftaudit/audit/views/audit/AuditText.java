@@ -56,7 +56,7 @@ public final class AuditText {
             undecided(page, cluster, StoppedAnswer.of(cluster.cluster()));
             List<Strain> strains = Strain.of(cluster.cluster(), cluster.findings());
             VoterChangesText.render(page, cluster.analysis(), strains);
-            VotersText.render(page, cluster.cluster(), branch -> OptionalLong.empty(), strains);
+            VotersText.render(page, cluster.analysis().quorum(), branch -> OptionalLong.empty(), strains);
             page.heading(heading);
             ClusterText.render(page, report, cluster);
             // With a single cluster, rules about the whole capture are listed among the others.

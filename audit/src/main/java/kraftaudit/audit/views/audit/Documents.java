@@ -234,7 +234,7 @@ public final class Documents {
     private static ClusterVoters voters(ClusterReport report, OptionalLong at, Function<Branch, OptionalLong> onBranch) {
         CaptureHistory cluster = report.cluster();
         return new ClusterVoters(Words.clusterId(cluster), cluster.copies().stream().map(Documents::copy).toList(),
-            cluster.branches().stream().map(branch -> branch(cluster, branch, onBranch.apply(branch)))
+            cluster.branches().stream().map(branch -> branch(report, branch, onBranch.apply(branch)))
             .filter(b -> at.isEmpty() || !b.committedVoters().isEmpty())
                 .toList(), Strain.of(cluster, report.findings()).stream().map(ChangeDocuments::strain).toList(),
             StoppedAnswer.of(cluster).map(ChangeDocuments::stopped));
@@ -257,7 +257,7 @@ public final class Documents {
         return new ClusterDocument(report.clusterId(), cluster.clusterIds(), cluster.conflict(), cluster.tiedByIdOnly(),
             cluster.copies().stream().map(Documents::copy).toList(),
             cluster.others().stream().map(other -> directory(other.id())).toList(),
-            cluster.branches().stream().map(branch -> branch(cluster, branch, OptionalLong.empty())).toList(),
+            cluster.branches().stream().map(branch -> branch(report, branch, OptionalLong.empty())).toList(),
             Reconfigurations.of(report.analysis()).records().stream().map(ChangeDocuments::change).toList(),
             Strain.of(cluster, report.findings()).stream().map(ChangeDocuments::strain).toList(),
             StoppedAnswer.of(cluster).map(ChangeDocuments::stopped),
@@ -280,11 +280,12 @@ public final class Documents {
             copy.clusterId());
     }
 
-    static BranchDocument branch(CaptureHistory cluster, Branch branch, OptionalLong at) {
+    private static BranchDocument branch(ClusterReport report, Branch branch, OptionalLong at) {
+        CaptureHistory cluster = report.cluster();
         return new BranchDocument(branch.isMain(), branch.apart() ? OptionalLong.empty() : branch.forkOffset(),
             branch.held().startOffset(), branch.held().endOffset(), branch.provenEnd(), branch.exposedEnd(),
             Words.inOrder(branch.copies(), cluster), branch.proofs().stream().map(Documents::proof).toList(),
-            Watermarks.withoutLineage(cluster, branch).table().rows(at).stream()
+            Watermarks.of(report.analysis().quorum(), branch).table().rows(at).stream()
                 .map(span -> span(span, Words.inOrder(span.copies(), cluster))).toList());
     }
 

@@ -23,6 +23,7 @@ import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 
@@ -41,7 +42,7 @@ public final class VotersText {
                 + String.join(", ", cluster.series().current().stream().map(r -> r.id().name() + " (" + r.id().label() + ")")
                     .toList()) + Words.earlierCopies(cluster).map(earlier -> ", and " + earlier).orElse(""));
             List<Strain> strains = Strain.of(cluster, report.findings());
-            render(page, cluster, at, strains);
+            render(page, report.analysis().quorum(), at, strains);
             VoterChangesText.render(page, report.analysis(), strains);
             if (report != reports.get(reports.size() - 1)) {
                 page.blank();
@@ -51,7 +52,8 @@ public final class VotersText {
     }
 
     /** The committed voters of one cluster, and what proves the bound below which everything is committed. */
-    static void render(Page page, CaptureHistory cluster, Function<Branch, OptionalLong> onBranch, List<Strain> strains) {
+    static void render(Page page, QuorumEvidence quorum, Function<Branch, OptionalLong> onBranch, List<Strain> strains) {
+        CaptureHistory cluster = quorum.cluster();
         if (cluster.branches().isEmpty()) {
             page.heading("Committed voters");
             page.line(2, 2, "no copy holds a log or a checkpoint, so the voters are unknown");
@@ -59,14 +61,14 @@ public final class VotersText {
         }
         for (Branch branch : cluster.branches()) {
             OptionalLong at = onBranch.apply(branch);
-            List<VoterSpan> spans = Watermarks.withoutLineage(cluster, branch).table().rows(at);
+            List<VoterSpan> spans = Watermarks.of(quorum, branch).table().rows(at);
             if (branch.isMain()) {
                 page.heading(heading(branch, at));
             } else if (!spans.isEmpty()) {
                 page.heading("On the branch of " + String.join(", ", Words.inOrder(branch.copies(), cluster)) + ", "
                     + BranchName.of(branch).parting());
             }
-            List<Proof> shown = spans(page, cluster, branch, spans);
+            List<Proof> shown = spans(page, quorum, branch, spans);
             ProofText.assumptions(shown, spans, strains).forEach(line -> page.line(2, 6, line + "."));
         }
     }
@@ -81,14 +83,15 @@ public final class VotersText {
     }
 
     /** Prints the spans, and returns the proofs that it named. */
-    private static List<Proof> spans(Page page, CaptureHistory cluster, Branch branch, List<VoterSpan> spans) {
+    private static List<Proof> spans(Page page, QuorumEvidence quorum, Branch branch, List<VoterSpan> spans) {
+        CaptureHistory cluster = quorum.cluster();
         if (spans.isEmpty()) {
             if (branch.isMain()) {
                 page.line(2, 2, "none");
             }
             return List.of();
         }
-        page.table(2, rows(Watermarks.withoutLineage(cluster, branch), spans));
+        page.table(2, rows(Watermarks.of(quorum, branch), spans));
         List<List<String>> voters = voters(spans);
         if (voters.size() > 1) {
             page.blank();

@@ -80,7 +80,8 @@ public final class DescribeText {
     /** What {@code describe --at H} prints for a cluster, including assumptions that its findings weaken. */
     public static String at(ClusterReport report, long highWatermark) {
         Described described = Described.of(List.of(report), OptionalLong.of(highWatermark)).get(0);
-        return described.answers().isEmpty() ? QuorumWords.noHighWatermark(report.cluster(), highWatermark) : plain(described);
+        return described.answers().isEmpty() ? QuorumWords.noHighWatermark(report.analysis().quorum(), highWatermark)
+            : plain(described);
     }
 
     /**
@@ -90,6 +91,11 @@ public final class DescribeText {
      */
     public static String atTime(ClusterReport report, long time) throws IOException {
         return plain(Described.of(List.of(report), OptionalLong.empty()).get(0).atTime(time, report.analysis()));
+    }
+
+    /** The same for the end of the files. */
+    public static String present(ClusterReport report) {
+        return plain(Described.of(List.of(report), OptionalLong.empty()).get(0));
     }
 
     private static String plain(Described described) {

@@ -24,7 +24,6 @@ import kraftaudit.replay.quorum.watermark.Stall;
 /** The lane of the committed voters, with the high watermarks, times and outcomes of the rows that {@code voters} prints. */
 final class CommittedLane {
     private static final Set<Place> ON_AXIS = Set.of(Place.IN_LOG, Place.GAP, Place.DIVERGED);
-    private static final long NOTICEABLE_MS = 2000;
 
     private CommittedLane() {
     }
@@ -98,13 +97,13 @@ final class CommittedLane {
         return parts;
     }
 
-    /** New voters are drawn from the time by which they had taken effect. A long interval before it gets a bar of its own. */
+    /** New voters are drawn from the time by which they had taken effect. The interval before it gets a bar of its own. */
     private static void addCommittedChange(List<Item> bars, QuorumRow row, Item bar) {
         Item before = bars.get(bars.size() - 1);
-        if (row.settled() - row.from() >= NOTICEABLE_MS && before.fact() instanceof Fact.Voters old
+        if (row.settled() > row.from() && before.fact() instanceof Fact.Voters old
             && bar.fact() instanceof Fact.Voters next && !old.ids().equals(next.ids())) {
             bars.add(new Item(Kind.UNKNOWN, bar.offsetFrom(), bar.offsetFrom(), row.from(), row.settled(), Optional.empty(),
-                "changing to " + English.list(next.ids()), Locator.offset("", -1)));
+                "changing to " + English.list(next.ids()), Locator.offset("", -1)).with(new Fact.Changing(next.ids())));
         }
         bars.add(during(bar, bar.offsetTo(), row.settled(), Math.max(row.settled(), bar.timestampTo())));
     }
@@ -122,7 +121,8 @@ final class CommittedLane {
             + (stall.isPresent() ? "stalled" : "undecided");
         bars.set(bars.size() - 1, during(before, before.offsetTo(), before.timestampFrom(), from));
         bars.add(new Item(bar.kind(), bar.offsetFrom(), bar.offsetTo(), from, bar.timestampTo(),
-            stall.isPresent() ? before.status() : Optional.of(Status.UNPROVEN), label, bar.locator()).with(committed));
+            stall.isPresent() ? before.status() : Optional.of(Status.UNPROVEN), label, bar.locator())
+            .with(committed.open(stall.isEmpty())));
     }
 
     private static Optional<Item> setAt(Lane sets, long highWatermark) {
@@ -140,7 +140,8 @@ final class CommittedLane {
         Optional<Status> status = set.status().map(own -> row.standing() == Standing.UNDECIDED ? Status.UNPROVEN : own);
         long since = set.fact().fromZeroCheckpoint() ? -1 : row.from();
         return new Item(set.kind(), from, row.last().orElseThrow(), since, row.until(),
-            status, set.label(), set.locator()).with(set.fact());
+            status, set.label(), set.locator())
+            .with(set.fact() instanceof Fact.Voters voters ? voters.open(row.standing() == Standing.UNDECIDED) : set.fact());
     }
 
     private static Item extended(Item bar, QuorumRow row) {

@@ -190,8 +190,8 @@ public record Ending(Map<String, List<Last>> byRow) {
             String words = partitions.count() + (item.kind() == Kind.LEADERLESS ? " without leader" : " below min ISR");
             return words.length() <= MOST_LETTERS ? words : Integer.toString(partitions.count());
         }
-        if (item.fact() instanceof Fact.Voters) {
-            String doubt = item.status().equals(Optional.of(Status.UNPROVEN)) ? "unproven: " : "";
+        if (item.fact() instanceof Fact.Voters voters) {
+            String doubt = voters.isOpen() ? "undecided: " : "";
             String words = doubt + ids(item);
             return Widths.fitted(words.length() <= MOST_LETTERS ? words : words.replace(", ", ","), Picture.LABEL_SIZE,
                 WIDEST - GAP - 8);

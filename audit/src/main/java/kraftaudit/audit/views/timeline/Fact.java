@@ -2,6 +2,7 @@ package kraftaudit.audit.views.timeline;
 
 import java.util.List;
 import java.util.OptionalInt;
+import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.cluster.Broker;
 
 /** The values behind the label of an item. Code reads these; the label is for people. */
@@ -25,11 +26,20 @@ public sealed interface Fact {
     /**
      * @param ids    an id is there twice if two directories have it
      * @param number the same for sets with the same ids and directories, counted from 0 in the order of the lanes; -1 for none
+     * @param isOpen whether it is undecided if these were the committed voters
      */
-    record Voters(List<Integer> ids, boolean fromZeroCheckpoint, int number) implements Fact {
+    record Voters(List<Integer> ids, boolean fromZeroCheckpoint, int number, boolean isOpen) implements Fact {
         public Voters {
             ids = List.copyOf(ids);
         }
+
+        Voters open(boolean isUndecided) {
+            return new Voters(ids, fromZeroCheckpoint, number, isUndecided);
+        }
+    }
+
+    /** A committed change to these voters was taking effect. */
+    record Changing(List<Integer> to) implements Fact {
     }
 
     /** A node is a member of the voters. */
@@ -46,5 +56,9 @@ public sealed interface Fact {
 
     /** What a rule has found. */
     record Found(String rule, String message) implements Fact {
+    }
+
+    /** The kind of a proof. */
+    record Proven(ProofKind by) implements Fact {
     }
 }

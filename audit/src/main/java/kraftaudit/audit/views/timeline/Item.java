@@ -62,6 +62,10 @@ public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom
     /** Kind, label and offsets in one line, for tooltips, screen readers and search. */
     public String text() {
         StringBuilder text = new StringBuilder(label.isEmpty() ? kind.words() : label);
+        if ((fact instanceof Fact.Voters || fact instanceof Fact.Member) && !status.equals(Optional.of(Status.LOST))) {
+            // Neither their offsets nor the status of their record say how far the high watermark got.
+            return text.toString();
+        }
         if (isPlaced()) {
             text.append(offsetTo > offsetFrom + 1 ? ", offsets " + offsetFrom + " to " + (offsetTo - 1)
                 : ", offset " + offsetFrom);

@@ -44,7 +44,8 @@ final class ItemWords {
         } else if (item.fact() instanceof Fact.Voters voters) {
             String source = voters.fromZeroCheckpoint() ? " as formatted" : item.status().isEmpty() ? " as configured" : "";
             int index = lane.items().indexOf(item);
-            boolean staySame = index > 0 && voters.equals(lane.items().get(index - 1).fact());
+            boolean staySame = index > 0 && lane.items().get(index - 1).fact() instanceof Fact.Voters before
+                && before.number() == voters.number() && before.fromZeroCheckpoint() == voters.fromZeroCheckpoint();
             return (staySame ? "The voters stay " : "Voters" + source + ": ")
                 + String.join(", ", voters.ids().stream().map(String::valueOf).toList());
         }

@@ -38,8 +38,6 @@ public enum Kind {
     STATIC("static voter"),
     /** The node has a copy of the log but is not a voter. */
     OBSERVER("observer"),
-    /** From the record of a change to the first proof that it is committed. */
-    TRANSITION("in transition"),
 
     // ---- copies ----
     /** Offsets that a copy holds undamaged. */

@@ -8,10 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.controllers.Shortfall;
 import kraftaudit.reader.batch.Sorted;
-import kraftaudit.replay.Status;
 
 /**
  * One line of the picture: items of the same sort, by offset. They may overlap. Finding the items in a range, or the one with
@@ -178,18 +176,6 @@ public final class Lane {
             equal = equal < 0 && at >= 0 ? i : equal;
         }
         return equal;
-    }
-
-    /** Such as {@code offset 54}. Voters and levels are in force at high watermarks, so theirs are named, unless lost. */
-    public String where(Item item) {
-        if (group() != Group.VOTERS && group() != Group.LEVELS || item.status().equals(Optional.of(Status.LOST))) {
-            return range("offset", item.offsetFrom(), item.offsetTo() - 1);
-        }
-        return range("high watermark", item.offsetFrom() == 0 ? 0 : item.offsetFrom() + 1, item.offsetTo());
-    }
-
-    private static String range(String unit, long first, long last) {
-        return last > first ? unit + "s " + Names.number(first) + " to " + Names.number(last) : unit + " " + Names.number(first);
     }
 
     /** What is broken in the cluster, and not in the bytes of a copy, has the strongest look. */

@@ -13,8 +13,8 @@ public enum Look {
     LOST(Form.BAR, 'x', "lost", "#fdecea", "#c0392b", "#4a1d19", "#ff7a6b"),
     STATIC(Form.BAR, 's', "voter by configuration", "#e6eef5", "#9dbbd6", "#1c2f3f", "#41698b"),
     OBSERVER(Form.THIN, '-', "has a copy, not a voter", "#ccd3da", "none", "#4a545e", "none"),
-    TRANSITION(Form.HIDDEN, Look.NO_SIGN, "until the first proof", "#fbf4e2", "#d3a94e", "#33290f", "#a37f30"),
     VOTERS(Form.BAR, '=', "set of voters", "#e2ecf6", "#b8cfe3", "#1b3347", "#35597a"),
+    CHANGING(Form.BAR, '~', "voters changing", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
     UNKNOWN(Form.BAR, '?', "unknown", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
     EPOCH(Form.BAR, '0', "leader epoch", "#eaedf1", "#c3ced8", "#252c35", "#46525e"),
     NEXT_EPOCH(Form.BAR, '0', "leader epoch", "#dde2e8", "#c3ced8", "#323b46", "#46525e"),
@@ -111,15 +111,15 @@ public enum Look {
             case PROVEN -> PROVEN;
             case UNPROVEN -> UNPROVEN;
             case PROOF -> PROOF;
-            case VOTERS -> lost ? LOST : unproven ? PENDING : VOTERS;
-            case UNKNOWN, CHECK_UNDECIDED -> UNKNOWN;
+            case VOTERS -> lost ? LOST : item.fact() instanceof Fact.Voters voters
+                && (voters.isOpen() || voters.fromZeroCheckpoint()) ? PENDING : VOTERS;
+            case UNKNOWN, CHECK_UNDECIDED -> item.fact() instanceof Fact.Changing ? CHANGING : UNKNOWN;
             case COMMITTED -> COMMITTED;
             case PENDING -> PENDING;
             case PENDING_REMOVAL -> PENDING_REMOVAL;
             case LOST, LOST_REMOVAL -> LOST;
             case STATIC -> STATIC;
             case OBSERVER -> OBSERVER;
-            case TRANSITION -> TRANSITION;
             case LOG -> unproven ? LOG_UNPROVEN : LOG;
             case DEAD_BRANCH -> lost ? DEAD_BRANCH : OTHER_BRANCH;
             case GAP -> GAP;

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.audit.print.Zone;
@@ -31,8 +30,6 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     /** The detail beside a name is left out if there are fewer pixels than this. */
     private static final double LEAST_DETAIL = 36;
     private static final double DETAIL_SIZE = 9.5;
-    /** What a bar of voters leaves to its tooltip. The dots show how far the proof reaches. */
-    private static final Pattern PROOF_OR_BRACE = Pattern.compile("[{}]|, proven up to [0-9]+");
 
     /** The item at a pixel. */
     public record Hit(Row row, Lane lane, Item item) {
@@ -187,7 +184,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 Symbol.UNKNOWN.draw(ink, gutter + from, y + GRAIN, to - from, line.height() - 2 * GRAIN);
             }
         }
-        if (row.isOfMain()) {
+        if (row.isOfMain() && !row.has(Subject.Type.VOTER_SETS)) {
             doubt(pen, y, line.height());
         }
         if (pen instanceof Ink ink && row.isOfMain() && row.has(Subject.Type.VOTER_SETS)) {
@@ -206,18 +203,17 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         return row.isOfController() ? Math.min(FigureBrush.BAR_ROW, line.height()) : line.height();
     }
 
-    /** Covers the part that nothing proves, so that no bar there looks like a fact. */
+    /** Covers the records above the lower bound of the last high watermark, so that no bar there looks like a fact. */
     private void doubt(Pen pen, double y, double height) {
         for (Lane lane : timeline.lanes()) {
-            if (lane.subject().is(Subject.Type.PROVEN)) {
-                lane.items().stream().filter(item -> item.kind() == Kind.UNPROVEN).forEach(item -> {
-                    double from = Math.max(0, viewport.x(lane.from(item, viewport.axis())));
-                    double to = Math.min(viewport.width(), viewport.x(lane.to(item, viewport.axis())));
-                    if (to > from) {
-                        pen.doubt(gutter + from, y, to - from, height);
-                    }
-                });
-            }
+            lane.chart().ifPresent(chart -> {
+                long first = chart.committedEnd();
+                double from = Math.max(0, viewport.x(timeline.place(viewport.axis(), first)));
+                double to = Math.min(viewport.width(), viewport.x(chart.log().until().on(viewport.axis())));
+                if (to > from && first < chart.log().until().offset()) {
+                    pen.doubt(gutter + from, y, to - from, height);
+                }
+            });
         }
     }
 
@@ -361,7 +357,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             double left = Math.max(x1, gutter) + 5;
             double room = Math.min(x2, gutter + viewport.width()) - left - 4;
             double baseline = top + bar / 2 + 4;
-            String text = item.kind() == Kind.VOTERS ? PROOF_OR_BRACE.matcher(item.label()).replaceAll("") : item.label();
+            String text = item.kind() == Kind.VOTERS ? item.label().replace("{", "").replace("}", "") : item.label();
             if (look == Look.LOST || look == Look.DAMAGE || look == Look.DEAD_BRANCH) {
                 loud(text, left, room, baseline, nextLeft);
                 return;

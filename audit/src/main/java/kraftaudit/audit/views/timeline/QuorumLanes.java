@@ -135,14 +135,25 @@ final class QuorumLanes {
     private static List<Item> proofs(Branch main) {
         List<Item> items = new ArrayList<>();
         for (Proof proof : main.proofs()) {
-            long shown = ProvenCurve.shownAt(proof, main.held().endOffset());
+            long shown = shownAt(proof, main.held().endOffset());
             Optional<Evidence> evidence = proof.evidence().stream().findFirst();
             String copies = proof.evidence().stream().map(Evidence::copy).distinct().collect(Collectors.joining(" "));
             items.add(new Item(Kind.PROOF, proof.endOffset(), shown, -1, proof.timestamp(), Optional.of(Status.PROVEN),
                 proof.kind() + " by " + (copies.isEmpty() ? "the person who runs the audit" : copies) + ": "
                 + (proof.kind().exposed() ? "committed" : "final") + " below " + proof.endOffset(),
-                evidence.map(Places::locator).orElse(Locator.offset("", proof.endOffset() - 1))));
+                evidence.map(Places::locator).orElse(Locator.offset("", proof.endOffset() - 1)))
+                .with(new Fact.Proven(proof.kind())));
         }
         return items;
+    }
+
+    /** The log end at which a proof first shows: after the record that gives it, or the end offset of the file that gives it. */
+    private static long shownAt(Proof proof, long logEnd) {
+        boolean record = switch (proof.kind()) {
+            case EPOCH_DATA, LATER_CHANGE, BROKER_EVENT -> true;
+            case CHECKPOINT, LOG_START, MAJORITY, WHOLE_QUORUM, OPERATOR -> false;
+        };
+        long shown = record ? Math.min(proof.shownAt() + 1, Math.max(logEnd, proof.shownAt())) : proof.shownAt();
+        return Math.max(shown, proof.endOffset());
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,7 +54,9 @@ public final class QuorumView {
             .filter(Lane::hasFigures).flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
             .map(Figure::symbol);
         Stream<Symbol> ofOthers = used(layout, Planned.of(timeline, timeline.mainEnd())).flatMap(look -> Signs.of(look).stream());
-        return Stream.concat(ofFigures, ofOthers).distinct().filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
+        Stream<Symbol> ofStalls = StallBars.of(timeline).stream().map(stall -> Symbol.STALL);
+        return Stream.of(ofFigures, ofOthers, ofStalls).flatMap(Function.identity()).distinct()
+            .filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
     }
 
     /** The looks that follow the symbols in the legend, each with its meaning. */

@@ -18,6 +18,7 @@ final class Signs {
             case FENCED, UNDER_MIN_ISR -> Symbol.DEGRADED;
             case STARTING_OR_STOPPING -> Symbol.ROUTINE;
             case UNKNOWN -> Symbol.UNKNOWN;
+            case CHANGING -> Symbol.CHANGING;
             case VIOLATION, IRREGULAR, LOGGED_ERROR, UNCLEAN_LEADER -> Symbol.PROBLEM;
             case NOTE, CREATED, CHANGED, DELETED, STARTED, STOPPED -> Symbol.EVENT;
             case LOST_CHANGE -> Symbol.LOST;

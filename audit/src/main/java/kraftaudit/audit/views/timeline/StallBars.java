@@ -2,6 +2,7 @@ package kraftaudit.audit.views.timeline;
 
 import java.util.List;
 import kraftaudit.audit.facts.voters.Standing;
+import kraftaudit.replay.quorum.watermark.Stall;
 
 /** Colours the lane of the committed voters where a voter change stalled, as the chart below it does. */
 final class StallBars {
@@ -11,18 +12,21 @@ final class StallBars {
     private StallBars() {
     }
 
-    private static List<LogChart.Stalled> of(Timeline timeline) {
-        return timeline.lanes().stream().flatMap(lane -> lane.chart().stream()).findFirst().map(LogChart::stalls)
-            .orElse(List.of());
+    static List<Stall> of(Timeline timeline) {
+        return timeline.lanes().stream().filter(lane -> lane.shows(ChangeFigure.class))
+            .flatMap(lane -> lane.items().stream().flatMap(mark -> ((ChangeFigure) lane.figure(mark).orElseThrow()).stall()
+                .stream())).toList();
     }
 
     static void draw(Ink ink, Timeline timeline, Viewport viewport, double gutter, double y, double height) {
         double end = timeline.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS))
             .flatMapToDouble(lane -> lane.items().stream().mapToDouble(bar -> lane.to(bar, viewport.axis()))).max().orElse(0);
-        for (LogChart.Stalled stall : of(timeline)) {
-            double left = Math.max(0, viewport.x(stall.from().on(viewport.axis())));
+        boolean byTime = viewport.axis() == Axis.TIME;
+        for (Stall stall : of(timeline)) {
+            double left = Math.max(0, viewport.x(byTime ? stall.record().timestamp() : stall.record().offset()));
+            double until = byTime ? stall.until() : timeline.clock().offsetAt(stall.until() - 1) + 1;
             // The lane of a stall that has not ended goes on after the last record.
-            double right = Math.min(viewport.width(), viewport.x(stall.isOngoing() ? end : stall.until().on(viewport.axis())));
+            double right = Math.min(viewport.width(), viewport.x(stall.isOngoing() ? end : until));
             if (right >= left) {
                 Symbol.STALL.draw(ink, gutter + left, y + MARGIN, Math.max(LEAST_WIDTH, right - left), height - 2 * MARGIN);
             }

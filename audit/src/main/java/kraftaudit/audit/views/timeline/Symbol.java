@@ -18,12 +18,17 @@ public enum Symbol {
     /** Downtime that somebody wanted. */
     ROUTINE("routine", "#f1ead6 #6b5b2c", "#2b2820 #b5a67c"),
     UNKNOWN("unknown", "#8f99a4 #434b54", "#7d8895 #bcc5cd"),
+    /** The interval in which a voter change took effect. */
+    CHANGING("voters changing", "#cdbff0 #3b2a6b", "#4b3d80 #e2d9ff"),
+    /** The records waited behind a voter change, or for slow followers. */
+    STALL("stalled or late", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
     /** A failed check, or a break in the log. */
     FAILED("failure", "#b3202c #ffffff", "#ff8a80 #2b0605"),
     ADDED("added", "#1a7f37 #1a7f37", "#56d364 #56d364"),
-    REMOVED("removed", "#1a7f37 #1a7f37", "#56d364 #56d364"),
-    /** Any other committed change. */
-    COMMITTED("changed", "#1a7f37 #1a7f37", "#56d364 #56d364"),
+    /** The legend explains the plus, which also explains this minus. */
+    REMOVED("", "#1a7f37 #1a7f37", "#56d364 #56d364"),
+    /** Any other committed change. Its caption names it. */
+    COMMITTED("", "#1a7f37 #1a7f37", "#56d364 #56d364"),
     LOST("lost", "#cf222e #b3202c", "#ff7b72 #ff9a92"),
     ABORTED("aborted", "#9a6700 #855900", "#e3b341 #e3b341"),
     UNDECIDED("undecided", "#6e40c9 #6e40c9", "#c39bff #c39bff"),
@@ -35,7 +40,6 @@ public enum Symbol {
     EVENT("event", "#57606a #434b54", "#a9bccd #bcc5cd"),
     INCIDENT("incident", "#fef6ee #d9772b", "#1e1915 #f0883e"),
     /** The following symbols always have a caption that explains them, and so no entry in the legend. */
-    STALL("", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
     PASSED("", "#c9e9cf #14461f", "#1c4a2a #d2f4da"),
     SPLIT("", "#b3202c #ffffff", "#ff8a80 #2b0605"),
     PLAIN("", "#e9edf1 #1f2328", "#272f39 #e6edf3"),
@@ -117,6 +121,11 @@ public enum Symbol {
                 ink.hatch(x, y, width, height, colour(ink));
                 ink.fill(x + Math.max(0, width - 2), y, Math.min(2, width), height, textColour(ink));
             }
+            case CHANGING -> {
+                ink.fill(x, y, width, height, paper(ink));
+                ink.polygon(colour(ink), x, y + height, x + width, y, x + width, y + height);
+                ink.fill(x, y + height - 1, width, 1, textColour(ink));
+            }
             case CROWDED -> {
                 ink.fill(x, y, width, height, VOTER.colour(ink));
                 for (double stripe = 0; stripe < width - 1; stripe += 4) {
@@ -140,6 +149,11 @@ public enum Symbol {
             case DEGRADED -> {
                 ink.fill(x, y, width, isNarrow ? height : 2, INCIDENT.textColour(ink));
                 ink.fill(x, y + height - 2, width, 2, INCIDENT.textColour(ink));
+            }
+            case STALL -> {
+                for (double dash = 0; dash < width; dash += 6) {
+                    ink.fill(x + dash, y + height - 2, Math.min(4, width - dash), 2, textColour(ink));
+                }
             }
             case ROUTINE -> {
                 ink.fill(x, y, 2, height, textColour(ink));

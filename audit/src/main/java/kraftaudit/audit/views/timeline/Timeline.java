@@ -9,7 +9,7 @@ import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * The history of one cluster as lanes of items over log offsets. Immutable.
@@ -21,10 +21,9 @@ import kraftaudit.replay.CaptureHistory;
  * @param timeFrom   first time of any item or record, milliseconds since 1970; 0 if there is none
  * @param timeTo     last time; 0 if there is none
  * @param clock      times of the offsets on the main branch
- * @param curve      the proven high watermark on the main branch
  */
 public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long offsetTo, long timeFrom, long timeTo,
-                       Clock clock, ProvenCurve curve) {
+                       Clock clock) {
     /** How the detail of a row begins that is about another branch. */
     public static final String ONLY_ON = "only on ";
 
@@ -37,21 +36,20 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
 
     /** The timeline of a cluster with its findings. */
     public static Timeline of(ClusterReport report) {
-        return of(report.cluster(), FindingItems.of(report));
+        return of(report.analysis().quorum(), FindingItems.of(report));
     }
 
     /**
      * The timeline of a cluster.
      *
-     * @param history  the cluster
      * @param findings as items of kind VIOLATION, IRREGULAR or NOTE
      */
-    public static Timeline of(CaptureHistory history, List<Item> findings) {
-        return TimelineBuilder.ofLog(history, findings);
+    public static Timeline of(QuorumEvidence quorum, List<Item> findings) {
+        return TimelineBuilder.ofLog(quorum, findings);
     }
 
     /** A timeline of these lanes. */
-    static Timeline of(String clusterId, List<Lane> lanes, Clock clock, ProvenCurve curve) {
+    static Timeline of(String clusterId, List<Lane> lanes, Clock clock) {
         long from = Long.MAX_VALUE;
         long to = 0;
         long timeFrom = Long.MAX_VALUE;
@@ -71,7 +69,7 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
             }
         }
         long start = from == Long.MAX_VALUE ? 0 : from;
-        return new Timeline(clusterId, lanes, start, Math.max(to, start + 1), timeTo == 0 ? 0 : timeFrom, timeTo, clock, curve);
+        return new Timeline(clusterId, lanes, start, Math.max(to, start + 1), timeTo == 0 ? 0 : timeFrom, timeTo, clock);
     }
 
     /**
@@ -86,24 +84,22 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
             ? lane.mapped(finding -> FindingItems.placed(finding, finer)) : lane);
         all.addAll(more);
         all.sort(Comparator.comparing(Lane::group));
-        return of(clusterId, all, finer, curve);
+        return of(clusterId, all, finer);
     }
 
     /** The same axis with other lanes. */
-    Timeline withLanes(List<Lane> others) {
-        return new Timeline(clusterId, others, offsetFrom, offsetTo, timeFrom, timeTo, clock, curve);
+    public Timeline withLanes(List<Lane> others) {
+        return new Timeline(clusterId, others, offsetFrom, offsetTo, timeFrom, timeTo, clock);
     }
 
     /** The same with an axis of time that reaches at least so far. */
     Timeline until(long time) {
-        return new Timeline(clusterId, lanes, offsetFrom, offsetTo, timeFrom, hasTimes() ? Math.max(timeTo, time) : 0, clock,
-            curve);
+        return new Timeline(clusterId, lanes, offsetFrom, offsetTo, timeFrom, hasTimes() ? Math.max(timeTo, time) : 0, clock);
     }
 
     /** The same axis with only the items that match. Lanes are kept even if they become empty. */
     public Timeline filtered(Predicate<Item> wanted) {
-        List<Lane> kept = lanes.stream().map(lane -> lane.filtered(wanted)).toList();
-        return new Timeline(clusterId, kept, offsetFrom, offsetTo, timeFrom, timeTo, clock, curve);
+        return withLanes(lanes.stream().map(lane -> lane.filtered(wanted)).toList());
     }
 
     /** A part of it: what began there, and what was in force. */
@@ -112,12 +108,12 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
         List<Lane> kept = lanes.stream().map(lane -> lane.filtered(item -> item.isPlaced()
             && (begins(part, lane, item) || goesOn(part, lane, item)))).filter(lane -> !lane.items().isEmpty()).toList();
         if (!hasTimes()) {
-            return new Timeline(clusterId, kept, part.from(), end, 0, 0, clock, curve);
+            return new Timeline(clusterId, kept, part.from(), end, 0, 0, clock);
         }
         // A quorum without a leader writes nothing, so a period can begin or end far from any record.
         long from = Math.max(timeFrom, part.timeFrom().orElse((long) clock.timeAt(part.from())));
         long until = Math.min(timeTo, part.timeTo().orElse((long) clock.timeAt(end - 1)));
-        return new Timeline(clusterId, kept, part.from(), end, Math.min(from, until), until, clock, curve);
+        return new Timeline(clusterId, kept, part.from(), end, Math.min(from, until), until, clock);
     }
 
     /** Whether an item begins in a part of the log. */
@@ -164,6 +160,13 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
     /** The place on an axis for a log offset of the main branch. */
     public double place(Axis axis, double offset) {
         return axis == Axis.OFFSET ? offset : clock.timeAt(offset);
+    }
+
+    /** The earliest time at which the high watermark can have got so far: its records were written, and its voters in effect. */
+    public double earliestTimeOf(long highWatermark) {
+        return lanes.stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS))
+            .flatMap(lane -> lane.between(Axis.OFFSET, highWatermark - 0.5, highWatermark - 0.5).stream())
+            .mapToDouble(Item::timestampFrom).reduce(clock.timeAt(highWatermark - 1), Math::max);
     }
 
     /** The log offset of the main branch at a place on an axis. */

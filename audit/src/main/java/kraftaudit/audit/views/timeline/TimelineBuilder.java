@@ -14,21 +14,24 @@ import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /** Builds every lane of a timeline once, on the finest clock that is known. */
 final class TimelineBuilder {
+    private final QuorumEvidence quorum;
     private final CaptureHistory history;
     private final Clocks clocks;
 
-    private TimelineBuilder(CaptureHistory history, Clocks clocks) {
-        this.history = history;
+    private TimelineBuilder(QuorumEvidence quorum, Clocks clocks) {
+        this.quorum = quorum;
+        history = quorum.cluster();
         this.clocks = clocks;
     }
 
     /** What the replay of the metadata log shows by itself. No file is read. */
-    static Timeline ofLog(CaptureHistory history, List<Item> findings) {
-        TimelineBuilder builder = new TimelineBuilder(history, new Clocks(history, List.of()));
-        List<Lane> ofLog = builder.logLanes(() -> LogChart.of(history, builder.clocks));
+    static Timeline ofLog(QuorumEvidence quorum, List<Item> findings) {
+        TimelineBuilder builder = new TimelineBuilder(quorum, new Clocks(quorum.cluster(), List.of()));
+        List<Lane> ofLog = builder.logLanes(() -> LogChart.of(quorum.cluster(), builder.clocks));
         return builder.timeline(joined(builder.findings(findings), ofLog));
     }
 
@@ -43,7 +46,8 @@ final class TimelineBuilder {
             return Timeline.of(report);
         }
         Analysis analysis = capture.analysis(history).orThrow();
-        return new TimelineBuilder(history, new Clocks(history, analysis.journal().times())).audited(report, analysis);
+        return new TimelineBuilder(report.analysis().quorum(), new Clocks(history, analysis.journal().times()))
+            .audited(report, analysis);
     }
 
     private Timeline audited(ClusterReport report, Analysis analysis) throws IOException {
@@ -71,7 +75,7 @@ final class TimelineBuilder {
     }
 
     private List<Lane> logLanes(Supplier<LogChart> chart) {
-        return joined(QuorumLanes.of(history, clocks, chart), VoterLanes.of(history, clocks), CopyLanes.of(history, clocks),
+        return joined(QuorumLanes.of(history, clocks, chart), VoterLanes.of(quorum, clocks), CopyLanes.of(history, clocks),
             LevelLanes.of(history, clocks), RecordLanes.of(history, clocks));
     }
 
@@ -95,7 +99,7 @@ final class TimelineBuilder {
     }
 
     private Timeline timeline(List<Lane> lanes) {
-        return Timeline.of(String.join(";", history.clusterIds()), lanes, clocks.main(), ProvenCurve.of(history.main()));
+        return Timeline.of(String.join(";", history.clusterIds()), lanes, clocks.main());
     }
 
     /** By group, and within a group in the order given. */

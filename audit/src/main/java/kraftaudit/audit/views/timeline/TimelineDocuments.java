@@ -1,5 +1,7 @@
 package kraftaudit.audit.views.timeline;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -54,7 +56,7 @@ public final class TimelineDocuments {
     private static ClusterTimeline cluster(Timeline timeline) {
         return new ClusterTimeline(timeline.clusterId(), timeline.offsetFrom(), timeline.offsetTo(),
             time(timeline, timeline.timeFrom()), time(timeline, timeline.timeTo()),
-            timeline.curve().points().stream().map(TimelineDocuments::point).toList(),
+            points(timeline),
             timeline.lanes().stream().map(TimelineDocuments::lane).toList());
     }
 
@@ -62,8 +64,17 @@ public final class TimelineDocuments {
         return timeline.hasTimes() ? Times.iso(time) : Optional.empty();
     }
 
-    private static CurvePoint point(ProvenCurve.Point point) {
-        return new CurvePoint(point.logEnd(), point.highWatermark(), point.proof().kind());
+    /** The proofs that reach further than all earlier ones. */
+    private static List<CurvePoint> points(Timeline timeline) {
+        List<CurvePoint> rising = new ArrayList<>();
+        Comparator<Item> earliestFirst = Comparator.comparingLong(Item::offsetTo).thenComparingLong(proof -> -proof.offsetFrom());
+        for (Item item : timeline.items(Subject.Type.PROOFS).sorted(earliestFirst).toList()) {
+            if (item.fact() instanceof Fact.Proven proof
+                && (rising.isEmpty() || item.offsetFrom() > rising.get(rising.size() - 1).highWatermark())) {
+                rising.add(new CurvePoint(item.offsetTo(), item.offsetFrom(), proof.by()));
+            }
+        }
+        return rising;
     }
 
     private static LaneDocument lane(Lane lane) {

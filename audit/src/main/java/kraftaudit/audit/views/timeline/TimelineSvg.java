@@ -74,7 +74,7 @@ public final class TimelineSvg {
             .mapToLong(Item::timestampFrom).filter(Clock::isUsable).reduce(all.timeFrom(), Math::min);
         long to = top.stream().flatMap(lane -> lane.items().stream()).mapToLong(Item::timestampTo).filter(Clock::isUsable)
             .reduce(all.timeTo(), Math::max);
-        return new Timeline(all.clusterId(), lanes, all.offsetFrom(), all.offsetTo(), from, to, all.clock(), all.curve());
+        return new Timeline(all.clusterId(), lanes, all.offsetFrom(), all.offsetTo(), from, to, all.clock());
     }
 
     /** The same, with the notice of a redacted copy if it is of one. */

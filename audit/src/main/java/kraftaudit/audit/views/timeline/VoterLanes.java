@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.facts.voters.Standing;
-import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
@@ -23,6 +22,7 @@ import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.ChangeVerdict;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.quorum.watermark.Watermarks;
@@ -32,21 +32,24 @@ final class VoterLanes {
     private record Key(int id, DirectoryId directoryId) {
     }
 
+    private final QuorumEvidence quorum;
     private final CaptureHistory history;
     private final Clocks clocks;
     private final Optional<ChangeVerdicts> verdicts;
     private final Map<Key, List<Item>> items = new TreeMap<>(Comparator.comparingInt(Key::id).thenComparing(Key::directoryId));
     private final Map<List<Key>, Integer> numbers = new HashMap<>();
 
-    private VoterLanes(CaptureHistory history, Clocks clocks) {
-        this.history = history;
+    private VoterLanes(QuorumEvidence quorum, Clocks clocks) {
+        this.quorum = quorum;
+        history = quorum.cluster();
         this.clocks = clocks;
-        verdicts = ChangeVerdicts.ofMain(history);
+        verdicts = ChangeVerdicts.ofMain(quorum);
     }
 
-    static List<Lane> of(CaptureHistory history, Clocks clocks) {
+    static List<Lane> of(QuorumEvidence quorum, Clocks clocks) {
+        CaptureHistory history = quorum.cluster();
         List<Lane> lanes = new ArrayList<>();
-        VoterLanes voters = new VoterLanes(history, clocks);
+        VoterLanes voters = new VoterLanes(quorum, clocks);
         Optional<Branch> main = history.main();
         for (Branch branch : history.branches()) {
             String of = Timeline.ofBranch(branch);
@@ -81,9 +84,9 @@ final class VoterLanes {
 
     private List<Item> sets(Branch branch) {
         List<Item> sets = new ArrayList<>();
-        Watermarks watermarks = Watermarks.withoutLineage(history, branch);
-        // Each side of a split is drawn like the main branch: proven voters, with a label that says how far the proof reaches.
-        List<VoterSpan> spans = Split.of(history, branch).isPresent() ? history.spansOf(branch) : watermarks.table().spans();
+        // Each side of a split is drawn like the main branch.
+        List<VoterSpan> spans = Split.of(history, branch).isPresent() ? history.spansOf(branch)
+            : Watermarks.of(quorum, branch).table().spans();
         for (int i = 0; i < spans.size(); i++) {
             VoterSpan span = spans.get(i);
             // The axis begins where the log begins.
@@ -92,14 +95,17 @@ final class VoterLanes {
                     + (span.source() == VoterSource.STATIC ? " by configuration" : span.isAsFormatted()
                     ? " by the zero checkpoint" : "");
                 Fact fact = span.voters().<Fact>map(set -> new Fact.Voters(set.voters().stream().map(Voter::id).toList(),
-                    span.isAsFormatted(), number(set))).orElse(Fact.NONE);
+                    span.isAsFormatted(), number(set), isOpen(branch, span))).orElse(Fact.NONE);
                 Kind kind = span.voters().isEmpty() ? Kind.UNKNOWN : Kind.VOTERS;
-                String limit = branch.isMain() && hasStalled(span) ? ", " + Standing.STALLED.word()
-                    : QuorumWords.provenTo(watermarks, span);
+                String limit = branch.isMain() && hasStalled(span) ? ", " + Standing.STALLED.word() : "";
                 sets.add(item(branch, spans, i, kind, label + limit).with(fact));
             }
         }
         return sets;
+    }
+
+    private boolean isOpen(Branch branch, VoterSpan span) {
+        return Watermarks.of(quorum, branch).evenIfLost(span.to()).filter(answer -> !answer.nodesAreKnown()).isPresent();
     }
 
     private int number(VoterSet set) {
@@ -145,7 +151,6 @@ final class VoterLanes {
 
     private void ofMain(Branch main) {
         VoterSet proven = new VoterSet(List.of());
-        VoterSet before = proven;
         for (int i = 0; i < main.spans().size(); i++) {
             VoterSpan span = main.spans().get(i);
             if (to(span) <= from(span) || span.voters().isEmpty()) {
@@ -165,10 +170,6 @@ final class VoterLanes {
             } else {
                 proven = now;
             }
-            if (span.source() == VoterSource.VOTERS_RECORD && kind == Kind.COMMITTED) {
-                transition(main, i, before, now);
-            }
-            before = now;
         }
     }
 
@@ -185,32 +186,6 @@ final class VoterLanes {
             case OPEN, STALLED -> Kind.PENDING;
             case LOST -> Kind.LOST;
         };
-    }
-
-    /** The quorum was in transition from the record to the first proof that it is committed. */
-    private void transition(Branch main, int index, VoterSet before, VoterSet now) {
-        VoterSpan span = main.spans().get(index);
-        long offset = from(span);
-        Optional<ProvenCurve.Point> first = curve(main).covering(offset);
-        if (first.isEmpty() || first.get().logEnd() <= offset + 1 || main.proofsOf(offset).isEmpty()) {
-            return;
-        }
-        Item whole = item(main, index, Kind.TRANSITION,
-            "appended at " + offset + ", first proof when the log ended at " + first.get().logEnd()
-            + " · " + first.get().proof().kind());
-        Item until = new Item(whole.kind(), offset, first.get().logEnd(), whole.timestampFrom(), first.get().proof().timestamp(),
-            whole.status(), whole.label(), whole.locator());
-        var change = before.changeTo(now);
-        List.of(change.added(), change.removed(), change.updated()).forEach(voters -> voters.forEach(v -> add(v, until)));
-    }
-
-    private ProvenCurve mainCurve;
-
-    private ProvenCurve curve(Branch main) {
-        if (mainCurve == null) {
-            mainCurve = ProvenCurve.of(Optional.of(main));
-        }
-        return mainCurve;
     }
 
     /** For another branch, only what differs from the main branch at the same offsets. */
@@ -270,7 +245,7 @@ final class VoterLanes {
         boolean idAlone = items.keySet().stream().anyMatch(k -> k.id() == id && k.directoryId().isZero());
         Key key = new Key(id, idAlone ? DirectoryId.ZERO : name.directoryId().orElse(DirectoryId.ZERO));
         List<Item> lane = items.computeIfAbsent(key, k -> new ArrayList<>());
-        List<Item> voting = lane.stream().filter(i -> i.kind() != Kind.TRANSITION && i.kind() != Kind.OBSERVER)
+        List<Item> voting = lane.stream().filter(i -> i.kind() != Kind.OBSERVER)
             .sorted(Comparator.comparingLong(Item::offsetFrom)).toList();
         long at = copy.held().startOffset();
         long end = copy.held().endOffset();

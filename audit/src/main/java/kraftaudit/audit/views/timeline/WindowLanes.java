@@ -43,7 +43,7 @@ public final class WindowLanes {
             Clocks clocks = new Clocks(cluster, List.of());
             aside.forEach((branch, changes) -> lanes.add(changes(cluster, branch, clocks.of(branch), changes)));
         }
-        return Timeline.of(timeline.clusterId(), ordered(lanes), timeline.clock(), timeline.curve());
+        return Timeline.of(timeline.clusterId(), ordered(lanes), timeline.clock());
     }
 
     /**
@@ -122,8 +122,7 @@ public final class WindowLanes {
             }
         }
         lanes.removeIf(lane -> lane.group() == Group.CLUSTER && lane.items().isEmpty());
-        return new Timeline(whole.clusterId(), ordered(lanes), whole.offsetFrom(), whole.offsetTo(), whole.timeFrom(),
-            whole.timeTo(), whole.clock(), whole.curve());
+        return whole.withLanes(ordered(lanes));
     }
 
     /** An item for each number of episodes that were under way. */

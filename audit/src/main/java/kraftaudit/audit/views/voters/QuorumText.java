@@ -161,7 +161,7 @@ public final class QuorumText {
     private void lines(QuorumTable table) {
         List<QuorumLine> lines = chosen(table);
         if (lines.isEmpty()) {
-            page.line(0, 2, QuorumWords.noHighWatermark(table.cluster().cluster(), at.orElseThrow()));
+            page.line(0, 2, QuorumWords.noHighWatermark(table.cluster().analysis().quorum(), at.orElseThrow()));
             return;
         }
         LinesText.write(page.blank(), style, LinesText.cells(lines), everyRow || at.isPresent());

@@ -97,7 +97,7 @@ class OneAnswerTest {
             assertTablesAgree(path, spans);
             assertLibraryAgrees(audit, cluster, spans);
             List<CSVRecord> listed = Ran.onLoaded("voters", "--format", "csv", path.toString()).csv();
-            Timeline timeline = Timeline.of(cluster, List.of());
+            Timeline timeline = Timeline.of(Analyses.of(cluster).quorum(), List.of());
             CaptureInput input = CaptureLoader.load(List.of(path), Pipe.Settings.defaults());
             for (QuorumSpan span : spans) {
                 for (long h = span.first(); h <= span.last(); h++) {
@@ -161,7 +161,7 @@ class OneAnswerTest {
 
     private static VoterAnswer answerAt(CaptureHistory cluster, QuorumSpan span) {
         return cluster.branches().stream().filter(branch -> BranchName.of(branch).equals(span.branch())).findFirst()
-            .flatMap(branch -> Watermarks.withoutLineage(cluster, branch).at(span.last())).orElseThrow();
+            .flatMap(branch -> Watermarks.of(Analyses.of(cluster).quorum(), branch).at(span.last())).orElseThrow();
     }
 
     private static void assertDescribeAgrees(CaptureHistory cluster, QuorumSpan span, long h) {

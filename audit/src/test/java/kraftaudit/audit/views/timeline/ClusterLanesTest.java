@@ -72,7 +72,7 @@ class ClusterLanesTest {
         Item item = new Item(Kind.FENCED, 0, 5, -1, -1, Optional.empty(), "any words", Locator.offset("", 0), 1, true, fenced);
         List<Lane> lanes = Stream.generate(() -> ClusterLanes.lane(Subject.Type.BROKER, "any name", clock, List.of(item)))
             .limit(7).toList();
-        Lane all = BrokerLanes.others(Timeline.of("", lanes, clock, new ProvenCurve(List.of()))).orElseThrow().lane();
+        Lane all = BrokerLanes.others(Timeline.of("", lanes, clock)).orElseThrow().lane();
         assertEquals(Collections.nCopies(7, fenced), all.items().stream().map(Item::fact).toList());
     }
 

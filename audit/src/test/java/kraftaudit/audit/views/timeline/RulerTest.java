@@ -15,7 +15,7 @@ class RulerTest {
 
     @Test
     void noTwoLabelsOverlapAndNoneLeavesTheAxis() {
-        Timeline timeline = Timeline.of("", List.of(), new Clock.Builder().build(), new ProvenCurve(List.of()));
+        Timeline timeline = Timeline.of("", List.of(), new Clock.Builder().build());
         long start = Instant.parse("2026-12-30T09:44:09Z").toEpochMilli();
         for (int shift = 0; shift < 1000; shift += 20) {
             for (long span : List.of(3_400L, 4_500L, 6_800L)) {

@@ -51,7 +51,7 @@ class SampleTimelineTest {
         List<String> sets = voters.items().stream().filter(i -> i.status().equals(Optional.of(Status.PROVEN)))
             .map(i -> i.label() + " " + i.offsetFrom() + "-" + i.offsetTo()).toList();
         // {1} from high watermark 3 to 43 means offsets 2 to 42.
-        assertEquals(List.of("{1} 2-43", "{1, 2} 43-46", "{1, 2, 3}, proven up to 69 46-70"), sets);
+        assertEquals(List.of("{1} 2-43", "{1, 2} 43-46", "{1, 2, 3} 46-70"), sets);
     }
 
     @Test
@@ -96,7 +96,7 @@ class SampleTimelineTest {
     @Test
     void aStaticQuorumHasVotersByConfiguration() {
         Timeline timeline = SampleTimelines.of("static-3.9");
-        assertEquals("{1, 2, 3} by configuration, proven up to 34", lane(timeline, "voters").items().get(0).label());
+        assertEquals("{1, 2, 3} by configuration", lane(timeline, "voters").items().get(0).label());
         assertEquals(List.of(Kind.STATIC), lane(timeline, "voter 2").items().stream().map(Item::kind).distinct().toList());
         assertEquals("0, static", lane(timeline, "kraft.version").items().get(0).label());
     }

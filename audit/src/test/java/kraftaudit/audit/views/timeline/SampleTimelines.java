@@ -29,7 +29,7 @@ final class SampleTimelines {
 
     /** A timeline without findings, because the words of the rules may change. */
     static Timeline withoutFindings(String sample) {
-        return Timeline.of(report(sample).clusters().get(0).cluster(), List.of());
+        return Timeline.of(report(sample).clusters().get(0).analysis().quorum(), List.of());
     }
 
     static AuditReport report(String sample, String... copies) {

@@ -218,7 +218,7 @@ class TimelineOutputsTest {
         Lane lane = new Lane(Subject.of(Subject.Type.FINDINGS), evil, evil, evil, "", new Clock.Builder().build(),
             List.of(item));
         Lane level = new Lane(Subject.of(Subject.Type.FEATURE), evil, evil, "", "", new Clock.Builder().build(), List.of(bar));
-        Timeline timeline = Timeline.of(evil, List.of(lane, level), new Clock.Builder().build(), new ProvenCurve(List.of()));
+        Timeline timeline = Timeline.of(evil, List.of(lane, level), new Clock.Builder().build());
         Document document = xml(TimelineSvg.svg(List.of(timeline), Axis.TIME, 900, Palette.DARK));
         assertEquals(0, document.getElementsByTagName("script").getLength());
         String text = TimelineText.render(List.of(timeline), List.of(), Axis.OFFSET, Style.PLAIN);
@@ -227,8 +227,7 @@ class TimelineOutputsTest {
 
     @Test
     void nothingHeldIsAPictureToo() throws Exception {
-        Timeline empty = Timeline.of("", List.of(LaneTest.lane(List.of())), new Clock.Builder().build(),
-            new ProvenCurve(List.of()));
+        Timeline empty = Timeline.of("", List.of(LaneTest.lane(List.of())), new Clock.Builder().build());
         xml(TimelineSvg.svg(List.of(empty), Axis.OFFSET, 900, Palette.LIGHT));
         xml(TimelineSvg.svg(List.of(empty), Axis.TIME, 900, Palette.LIGHT));
         assertTrue(TimelineText.render(List.of(empty), List.of(), Axis.TIME, Style.PLAIN)
@@ -249,7 +248,6 @@ class TimelineOutputsTest {
         Clock none = new Clock.Builder().build();
         return Timeline.of("many", List.of(
             new Lane(Subject.of(Subject.Type.FINDINGS), "findings", "findings", "", "", none, findings),
-            new Lane(Subject.of(Subject.Type.EPOCHS), "epochs", "epochs", "with leaders", "", none, epochs)), none,
-            new ProvenCurve(List.of()));
+            new Lane(Subject.of(Subject.Type.EPOCHS), "epochs", "epochs", "with leaders", "", none, epochs)), none);
     }
 }

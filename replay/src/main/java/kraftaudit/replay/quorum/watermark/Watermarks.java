@@ -69,14 +69,6 @@ public final class Watermarks {
             .computeIfAbsent(branch, first -> new Watermarks(cluster, branch, isSuccession ? successor : Rivalry.SPLIT));
     }
 
-    /**
-     * For released methods that are given no analysis, and for what the analysis itself is built from. Any two logs that
-     * contradict each other count as a split here, so never take a certainty or a standing from these answers.
-     */
-    public static Watermarks withoutLineage(CaptureHistory cluster, Branch branch) {
-        return new Watermarks(cluster, branch, Rivalry.SPLIT);
-    }
-
     /** The lowest offset at which two branches differ. */
     public static long firstFork(CaptureHistory cluster) {
         return cluster.branches().stream().flatMapToLong(other -> other.forkOffset().stream()).min().orElse(Long.MAX_VALUE);

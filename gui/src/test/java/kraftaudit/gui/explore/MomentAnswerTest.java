@@ -1,4 +1,4 @@
-package kraftaudit.gui;
+package kraftaudit.gui.explore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,26 +12,25 @@ import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CursorAnswersTest {
+class MomentAnswerTest {
     @Test
     void deletedFilesAreNotMistakenForATimeOutsideTheLog(@TempDir Path folder) throws Exception {
         Path capture = folder.resolve("capture");
         Samples.copy(Samples.folder("lost-voter-change"), capture);
         ClusterReport report = Rules.check(CaptureLoader.load(List.of(capture), Pipe.Settings.defaults())).clusters().get(0);
         Timeline timeline = Timeline.of(report);
-        CursorAnswers answers = new CursorAnswers(new ClusterViewModel(report, timeline));
         try (Stream<Path> files = Files.walk(capture)) {
             for (Path segment : files.filter(file -> file.toString().endsWith(".log")).toList()) {
                 Files.delete(segment);
             }
         }
 
-        CursorAnswers.Then then = answers.atTime((timeline.timeFrom() + timeline.timeTo()) / 2);
+        MomentAnswer then = MomentAnswer.of(new SelectedMoment.Time((timeline.timeFrom() + timeline.timeTo()) / 2),
+            report.analysis());
 
         assertEquals(List.of(), then.answers());
         assertTrue(then.otherwise().contains("cannot be read any more"), then.otherwise());
