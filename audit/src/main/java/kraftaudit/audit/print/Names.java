@@ -104,4 +104,9 @@ public final class Names {
     public static String cluster(String id) {
         return "Cluster " + clusterId(id);
     }
+
+    /** Such as {@code the topics audit and orders}. */
+    public static String theTopics(List<String> names) {
+        return (names.size() == 1 ? "the topic " : "the topics ") + some(names.stream());
+    }
 }

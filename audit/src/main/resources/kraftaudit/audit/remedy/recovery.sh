@@ -219,6 +219,30 @@ format_if_empty() {
   mark_done
 }
 
+# Empties the log directories of a node that was formatted for a cluster which the recovery gives up.
+set_all_aside() {
+  configured_directories | grep . | while IFS= read -r dir; do
+    [ -e "$dir/meta.properties" ] || continue
+    is_directory "$dir" "$node" "$cluster" '' || no "$dir does not belong to node $node of cluster $cluster"
+    aside=$keep/${dir#/}
+    (umask 077; run mkdir -p "$aside")
+    for file in "$dir"/* "$dir"/.[!.]*; do
+      case ${file##*/} in meta.properties | lost+found) ;; *) [ ! -e "$file" ] || run mv "$file" "$aside" ;; esac
+    done
+    # It goes last, so that the step can be repeated after an interruption.
+    run mv "$dir/meta.properties" "$aside"
+  done
+  [ -n "$DRY_RUN" ] || echo "node $node: done. The files are now in $keep"
+}
+
+# format_other_directories [OPTION] prepares the emptied log directories beside the one with the metadata log.
+format_other_directories() {
+  configured_directories | grep . | while IFS= read -r dir; do
+    [ ! -d "$dir" ] || [ -n "$(ls -A "$dir/" | grep -vx lost+found)" ] ||
+      run env JMX_PORT= "$(kafka_script storage)" format --cluster-id="$cluster" --ignore-formatted --config "$CONFIG" "$@"
+  done
+}
+
 # Former voters with empty logs would elect each other.
 must_not_name_voters() {
   [ -z "$(setting "$CONFIG" controller.quorum.voters)" ] || no 'controller.quorum.voters is still set'

@@ -9,7 +9,7 @@ import kraftaudit.replay.state.ClusterState;
  * @param state    what the recovered log holds
  * @param voters   the node ids of the new voters
  * @param wentBack whether the old quorum may have committed more. Its leaders and in-sync replicas can then be out of date
- * @param gone     the nodes that, by the operator's word, never come back with their disks
+ * @param gone     the nodes that never come back with their disks
  */
 public record AssumedRecovery(ClusterState state, List<Integer> voters, boolean wentBack, List<Integer> gone) {
 

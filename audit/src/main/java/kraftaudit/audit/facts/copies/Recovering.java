@@ -80,7 +80,7 @@ public final class Recovering {
      * @param wrong names of copies with a checkpoint whose state is not that of the log; an equal copy is preferred
      */
     public static Recovery recovery(CaptureHistory history, Set<String> wrong) {
-        return recovery(history, wrong, List.of());
+        return recovery(history, wrong, List.of(), Optional.empty());
     }
 
     /** The same, with the restores that only text logs, earlier copies or the folders of topics show. */
@@ -97,16 +97,17 @@ public final class Recovering {
                 undone.add(new Recovery.Undone(List.of(), event.undoneFrom(), event.reached()));
             }
         }
-        return recovery(analysis.cluster(), wrong, undone);
+        return recovery(analysis.cluster(), wrong, undone, SideTopics.insteadOfMain(analysis));
     }
 
-    private static Recovery recovery(CaptureHistory history, Set<String> wrong, List<Recovery.Undone> undone) {
-        return history.main().map(main -> new Recovering(history, main).ranking(wrong, undone))
+    private static Recovery recovery(CaptureHistory history, Set<String> wrong, List<Recovery.Undone> undone,
+            Optional<SideTopics> larger) {
+        return history.main().map(main -> new Recovering(history, main).ranking(wrong, undone, larger))
             .orElse(new Recovery(List.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of(), 0,
-            Optional.empty(), true, List.of(), List.of()));
+            Optional.empty(), true, List.of(), List.of(), List.of()));
     }
 
-    private Recovery ranking(Set<String> wrong, List<Recovery.Undone> undone) {
+    private Recovery ranking(Set<String> wrong, List<Recovery.Undone> undone, Optional<SideTopics> larger) {
         Predicate<CopyHistory> bad = copy -> wrong.contains(copy.id().name()) || copy.checkpoints().stream()
             .filter(checkpoint -> checkpoint.file().kind() == FileKind.CHECKPOINT).reduce((first, last) -> last)
             .filter(newest -> !newest.usable()).isPresent();
@@ -114,8 +115,11 @@ public final class Recovering {
         byTip.sort(Comparator.comparing(Copies::tip).reversed().thenComparing(this::role).thenComparing(bad::test)
             .thenComparing(copy -> !history.series().isCurrent(copy.id().name())).thenComparing(copy -> copy.id().name()));
         List<CopyHistory> current = byTip.stream().filter(copy -> history.series().isCurrent(copy.id().name())).toList();
+        Optional<CopyHistory> withTopics = larger.flatMap(one -> byTip.stream()
+            .filter(copy -> one.side().holders().contains(copy.id().name()) && missingStart(copy).isEmpty()).findFirst());
         // An earlier capture is the better source only if the disks have lost something since.
-        Optional<CopyHistory> best = recommended(current).filter(this::holdsProven).or(() -> recommended(byTip));
+        Optional<CopyHistory> best = withTopics.or(() -> recommended(current).filter(this::holdsProven))
+            .or(() -> recommended(byTip));
         List<Recovery.Ranked> ranking = byTip.stream().map(copy -> ranked(copy, best)).toList();
         List<String> equals = best.isEmpty() ? List.of() : current.stream()
             .filter(copy -> copy != best.get() && Copies.tip(copy).equals(Copies.tip(best.get()))
@@ -125,7 +129,8 @@ public final class Recovering {
         return new Recovery(ranking, best.map(copy -> copy.id().name()), equals, lastProven,
             voters.stream().filter(v -> !Copies.of(history, v).isEmpty()).toList(),
             voters.stream().filter(v -> Copies.of(history, v).isEmpty()).toList(), provenEnd, rest(current),
-            everAppended.isEmpty(), history.copies().stream().filter(bad).map(copy -> copy.id().name()).toList(), undone);
+            everAppended.isEmpty(), history.copies().stream().filter(bad).map(copy -> copy.id().name()).toList(), undone,
+            withTopics.flatMap(any -> larger).map(SideTopics::names).orElse(List.of()));
     }
 
     /**

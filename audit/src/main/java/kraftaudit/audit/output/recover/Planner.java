@@ -115,6 +115,11 @@ public final class Planner {
     /** Leaves out the histories that a wrong format has begun, in place of the cluster's own or beside it. */
     private static List<CaptureHistory> withoutMistakenHistories(CaptureInput whole) {
         List<CaptureHistory> all = whole.clusters();
+        List<CaptureHistory> withTopics = whole.analyses().stream()
+            .flatMap(one -> Members.of(one).rivals().toBringBack().stream()).map(Analysis::cluster).distinct().toList();
+        if (!withTopics.isEmpty()) {
+            return withTopics;
+        }
         List<Reformatted> replaced = Reformatted.among(all);
         if (all.size() == 2 && replaced.size() == 1) {
             return List.of(replaced.get(0).old());
@@ -184,9 +189,11 @@ public final class Planner {
         boolean lostLeaders = loss.leaders() + loss.isrs() > 0 || loss.conflict() || !corrections.raises().isEmpty()
             || !abandoned.isEmpty();
         List<Integer> voterIds = voters.stream().map(voter -> voter.voter().id()).toList();
-        RunningBrokers running = new RunningBrokers(before, request.gone(), lostLeaders);
+        Optional<OtherCluster> givenUp = OtherCluster.of(before, request);
+        List<Integer> empty = Ids.union(request.gone(), givenUp.map(OtherCluster::nodes).orElse(List.of()));
+        RunningBrokers running = new RunningBrokers(before, empty, lostLeaders);
         Analysis after = before.after(new AssumedRecovery(state.state(), voterIds, wentBack && !running.keepReplicasInSync(),
-            request.gone()));
+            empty));
         Obstacles found = Preparation.obstacles(whole, after);
         Repairs repairs = Repairs.of(after, GoneBrokers.leftOutOf(found.actions(), request.gone()));
         Optional<String> notOffered = ChoiceWords.notOffered(after.lossAccepted(),
@@ -207,7 +214,7 @@ public final class Planner {
         boolean isNeeded = wentBack || disksWentBack || !recovery.majorityHere() || dynamic != wasDynamic
             || voters.stream().anyMatch(voter -> voter.moved() && !voter.fresh());
         List<Integer> unexamined = nodes.brokers().stream().filter(id -> !nodes.examined().contains(id))
-            .filter(id -> !request.gone().contains(id))
+            .filter(id -> !empty.contains(id))
             .filter(id -> after.replicas().node(id).filter(node -> node.blank() || node.isUnformatted()).isEmpty()).toList();
         List<Action> needed = new ArrayList<>(repairs.actions());
         running.check(repairs.actions()).ifPresent(needed::add);
@@ -220,7 +227,7 @@ public final class Planner {
             Preparation.topicNames(List.of(before, after)), Preparation.addresses(known, before.settings().values()),
             unexamined, isNeeded, RepairActions.isUntried(before), RestartModel.of(after).cluster(), batch,
             OffsetTable.of(after, repairs.repair().rescues()), Preparation.segments(voters, copies),
-            cluster.series().current().stream().filter(hasStayed).anyMatch(one -> !CopyDates.isDisk(one)), brokerStop);
+            cluster.series().current().stream().filter(hasStayed).anyMatch(one -> !CopyDates.isDisk(one)), brokerStop, givenUp);
         return new RecoveryPlan(clusterId(), dynamic, source, addition,
             known.voters().stream().map(Voter::id).distinct().sorted().toList(),
             recovery.lastProven().flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of()), voters,

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.output.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.output.recover.RecoveryPlan.Node;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
@@ -20,6 +21,7 @@ import kraftaudit.audit.remedy.Task;
 import kraftaudit.audit.verdict.diagnosis.Plan;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.members.Ids;
 
 /** What a recovery adds to the one plan, by the role of each node. */
 final class RecoveryActions {
@@ -67,6 +69,9 @@ final class RecoveryActions {
         obstacles.stream().filter(action -> action.type() != Type.KEEP_DOWN).forEach(actions::add);
         prepare();
         stop(obstacles.stream().filter(action -> action.type() == Type.KEEP_DOWN).flatMap(action -> action.nodes().stream()));
+        recovery.preparation().givenUp().ifPresent(other -> actions.add(Action.of(Type.SAVE, other.nodes(),
+            "Move the files of cluster " + Names.clusterId(other.id()) + " out of the log directories, to OLD.")
+            .with(tasks.empty(other))));
         recovery.voters().forEach(this::setUpVoter);
         actions.add(new Action(Type.VERIFY, List.of(), "", List.of(), voters.stream().map(tasks::isPlaced).toList()));
         if (tasks.blocksVoters()) {
@@ -113,7 +118,7 @@ final class RecoveryActions {
     private void stop(Stream<Integer> keptDown) {
         Optional<BrokerStop> ofAll = recovery.preparation().brokerStop();
         List<Integer> stopped = others(node -> ofAll.isPresent() || node.controller());
-        List<Integer> ids = Stream.of(voters.stream(), stopped.stream(), keptDown)
+        List<Integer> ids = Stream.of(voters.stream(), stopped.stream(), keptDown, recovery.preparation().emptied().stream())
             .flatMap(some -> some).filter(id -> !gone.contains(id)).distinct().sorted().toList();
         String text = "Make sure that none restarts automatically: former controllers would elect a leader of their own.";
         if (!others(node -> !ids.contains(node.id()) && !held.contains(node.id())).isEmpty()) {
@@ -127,15 +132,17 @@ final class RecoveryActions {
             text += " Without a leader, a broker needs five minutes to stop. You can use `kill -9` instead, which only "
                 + "makes the next start slower.";
         }
-        actions.add(Action.of(Type.SHUT_DOWN, ids, text).with(tasks.stop(ids)
-            // The new voters cannot start on the recovered metadata before they have it.
-            .causing(voters.stream().<Step>map(Step.Block::new).toList())));
+        Action stop = Action.of(Type.SHUT_DOWN, ids, text)
+            .with(tasks.stop(recovery.clusterId(), Ids.minus(ids, recovery.preparation().emptied()))
+                // The new voters cannot start on the recovered metadata before they have it.
+                .causing(voters.stream().<Step>map(Step.Block::new).toList()));
+        actions.add(recovery.preparation().givenUp().map(other -> stop.with(tasks.stop(other.id(), other.nodes()))).orElse(stop));
     }
 
     private void setUpVoter(NewVoter voter) {
         int id = voter.voter().id();
         String text = "Check these settings." + quorumAdvice();
-        if (voter.fresh()) {
+        if (voter.fresh() && !recovery.preparation().emptied().contains(id)) {
             text += " There is no copy of its log directory, so create an empty one for Kafka's user and name it in the settings."
                 + (voter.alsoBroker() ? EMPTY_BROKER : "");
         }

@@ -26,15 +26,24 @@ final class RecoveryTasks {
     }
 
     private Task on(List<Integer> nodes, List<String> lines) {
+        return on(plan.clusterId(), nodes, lines);
+    }
+
+    private Task on(String cluster, List<Integer> nodes, List<String> lines) {
         // As the script reads it from meta.properties, where it drops the backslash of every escape.
-        String clusterId = Quote.property(plan.clusterId()).replaceAll("\\\\(.)", "$1").stripTrailing();
+        String clusterId = Quote.property(cluster).replaceAll("\\\\(.)", "$1").stripTrailing();
         Object[] arguments = Stream.concat(Stream.of(clusterId, plan.addition().epoch()), nodes.stream()).toArray();
         return new Task(Stream.concat(Stream.of(Task.call("recovery", arguments)), lines.stream()).toList())
             .with(FixProgram.jar());
     }
 
-    Task stop(List<Integer> nodes) {
-        return on(nodes, List.of("stop_node", "save_settings"));
+    /** @param cluster the id that the nodes have now */
+    Task stop(String cluster, List<Integer> nodes) {
+        return on(cluster, nodes, List.of("stop_node", "save_settings"));
+    }
+
+    Task empty(OtherCluster other) {
+        return on(other.id(), other.nodes(), List.of("node_must_be_down", "set_all_aside"));
     }
 
     Task place(NewVoter voter) {
@@ -116,6 +125,8 @@ final class RecoveryTasks {
         lines.add("skip_if_running");
         lines.addAll(ifDown);
         lines.addAll(foldersAreReady());
+        plan.preparation().emptied().forEach(id -> lines.add("[ \"$node\" != " + id + " ] || format_other_directories"
+            + (plan.dynamic() ? " --no-initial-controllers" : "")));
         if (plan.circumstances().strays()) {
             // A broker that starts without its folders creates empty ones, and other replicas may truncate to match them.
             lines.add("rename_strays");

@@ -75,6 +75,7 @@ public final class Sentences {
         RecoveryPlan.Source source = plan.source();
         List<String> lines = new ArrayList<>();
         RecoveryPlan.Circumstances circumstances = plan.circumstances();
+        plan.preparation().givenUp().map(OtherCluster::warning).ifPresent(lines::add);
         if (!circumstances.abandoned().isEmpty()) {
             lines.add("""
                 STOP THE CONTROLLERS NOW. Another history with this cluster id is on %s, as after formatting again. While

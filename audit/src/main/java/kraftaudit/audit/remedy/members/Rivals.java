@@ -31,7 +31,13 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
     /** A history with topics and another cluster id, whose controllers may have been formatted again to make the kept one. */
     public Optional<Analysis> perhapsReplaced() {
         return foreign.stream().filter(other -> haveOtherIds(other, kept) && !topics(other).isEmpty())
-            .filter(other -> topics(kept).isEmpty() || !claimedBy(other).isEmpty()).findFirst();
+            .filter(other -> topics(kept).isEmpty() || !claimedBy(other).isEmpty())
+            .max(Comparator.comparingInt(other -> topics(other).size()));
+    }
+
+    /** The same, if it has more topics than the kept one. A plan then brings it back. */
+    public Optional<Analysis> toBringBack() {
+        return perhapsReplaced().filter(other -> topics(other).size() > topics(kept).size());
     }
 
     /** The nodes of the kept history that another one has as its voters. */
@@ -39,8 +45,10 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
         return QuorumSigns.atEnd(other).voters().stream().filter(ids(kept)::contains).toList();
     }
 
-    public static List<Entity> topics(Analysis history) {
-        return history.end().stream().flatMap(end -> end.entities(kraftaudit.replay.state.Kind.TOPIC)).toList();
+    /** Their names, sorted. */
+    public static List<String> topics(Analysis history) {
+        return history.end().stream().flatMap(end -> end.entities(kraftaudit.replay.state.Kind.TOPIC)).map(Entity::name).sorted()
+            .toList();
     }
 
     static boolean haveOtherIds(Analysis one, Analysis other) {
@@ -145,7 +153,7 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
         return history.settings().values().stream().flatMap(settings -> settings.controllers().stream()).toList();
     }
 
-    private static List<Integer> ids(Analysis history) {
+    public static List<Integer> ids(Analysis history) {
         return machines(history).map(machine -> machine.otherId().orElse(machine.copy().id())).toList();
     }
 }

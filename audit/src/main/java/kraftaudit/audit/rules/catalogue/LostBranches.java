@@ -11,6 +11,7 @@ import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovery;
+import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.voters.Reconfigurations;
@@ -20,6 +21,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
+import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.RootCause.Shared;
 import kraftaudit.audit.remedy.SharedWords;
@@ -87,29 +89,53 @@ final class LostBranches {
             .because("From offset " + branch.forkOffset().orElseThrow() + " on, they hold different records in the same epoch.")
             .because("Each "
                 + "history can have committed changes that the other lacks, and Kafka cannot tell them apart.");
-        return holdAndChoose(told, choose(analysis, branch, "Choose the history to keep."));
+        return choose(hold(told.noting(beganTwice(main, branch))), analysis, branch, "Choose the history to keep.");
     }
 
-    private static Assessment holdAndChoose(Assessment told, Action choice) {
+    /** A sentence if both branches begin with an election of the same controller. */
+    private static List<String> beganTwice(Branch main, Branch other) {
+        List<Event.LeaderChange> first = Stream.of(main, other).flatMap(side -> side.state().events()
+                .only(Event.LeaderChange.class))
+            .filter(election -> election.at().offset() == other.forkOffset().orElseThrow()).toList();
+        return first.size() < 2 || first.get(0).leaderId() != first.get(1).leaderId() ? List.of()
+            : List.of("Controller " + first.get(0).leaderId() + " began epoch " + first.get(0).at().epoch()
+                + " twice, as it does after it is restored from an older backup than the other nodes.");
+    }
+
+    private static Assessment hold(Assessment told) {
         return told.as(Assessment.Role.CAUSE_OF_ALL)
-            .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied."))
-            .needs(choice);
+            .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied."));
     }
 
-    /** The commands come in the order main branch, other branch. */
-    private static Action choose(Analysis analysis, Branch other, String words) {
-        String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
-        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Neither command changes anything. Each prints a plan "
-            + "that shows what you would lose and how to save the affected messages.");
-        for (Branch side : List.of(analysis.cluster().main().orElseThrow(), other)) {
-            // A collected folder gives way to a copy of its disk.
-            String copy = Stream.concat(side.holders().stream().filter(name -> analysis.cluster().series().isCurrent(name)
-                || CopyDates.isDisk(analysis.cluster().copy(name).orElseThrow())), side.copies().stream()).findFirst()
-                .orElse("COPY");
-            recover = recover.tool("recover", "--from=" + Quote.shell(copy) + " --voters "
-                + (voters.isEmpty() ? "IDS" : voters) + " --plan");
+    /**
+     * Adds the topics that only one side has, and the recovery from the side with more of them.
+     *
+     * @param choice for sides with equally many. The commands then come in the order main branch, other branch
+     */
+    private static Assessment choose(Assessment told, Analysis analysis, Branch other, String choice) {
+        List<SideTopics> sides = SideTopics.of(analysis, other);
+        Optional<SideTopics> larger = SideTopics.larger(sides);
+        String topics = sides.stream().filter(one -> !one.names().isEmpty()).map(one -> " Only the history on "
+            + Copies.owners(analysis, one.side().holders()) + " has " + Names.theTopics(one.names()) + ".")
+            .collect(Collectors.joining());
+        Action recover = Action.of(Action.Type.RECOVER_QUORUM, larger.map(one -> "Recover the quorum from the history with "
+            + Names.theTopics(one.names()) + ". This command changes nothing, and prints the plan and what it loses. To keep the "
+            + "other history instead, use " + from(analysis, one.side().isMain() ? other : sides.get(0).side()) + ".")
+            .orElse(choice + " Neither command changes anything. Each prints a plan that shows what you would lose and how to "
+                + "save the affected messages."));
+        String voters = new Purpose.Recovery(QuorumSigns.atEnd(analysis).voters()).ids();
+        for (SideTopics one : larger.map(List::of).orElse(sides)) {
+            recover = recover.tool("recover", from(analysis, one.side()) + " --voters " + voters + " --plan");
         }
-        return recover;
+        return told.saying(told.summary() + topics).needs(recover);
+    }
+
+    /** A collected folder gives way to a copy of its disk. */
+    private static String from(Analysis analysis, Branch side) {
+        return "--from=" + Quote.shell(Stream.concat(side.holders().stream()
+            .filter(name -> analysis.cluster().series().isCurrent(name)
+                || CopyDates.isDisk(analysis.cluster().copy(name).orElseThrow())), side.copies().stream()).findFirst()
+            .orElse("COPY"));
     }
 
     /** Finds the split that this branch belongs to, if the leader was elected after the two sides parted. */
@@ -163,12 +189,12 @@ final class LostBranches {
             assessment = assessment.needs(Action.of(Action.Type.STOP, toStop, "Stop Kafka now. If the two sides "
                 + "reconnect, one of them discards its records or crashes."));
         }
-        return assessment.needs(Action.of(Action.Type.HOLD,
+        assessment = assessment.needs(Action.of(Action.Type.HOLD,
                 "Do not start any node that is down, and keep all the files that you copied."))
             .needs(Action.of(Action.Type.CHECK, controllers, COPY_AGAIN))
-            .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))
-            .needs(choose(analysis, branch, "Choose one side. To keep the metadata of " + split.main().name() + ", use the "
-                + "first command. To keep the metadata of " + split.other().name() + ", use the second."));
+            .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""));
+        return choose(assessment, analysis, branch, "Choose one side. To keep the metadata of " + split.main().name()
+            + ", use the first command. To keep the metadata of " + split.other().name() + ", use the second.");
     }
 
     /** Whether all files of a side are from before the other one began, so that its nodes can have joined that one since. */
@@ -200,9 +226,9 @@ final class LostBranches {
             told = told.needs(Action.of(Action.Type.STOP, split.main().controllers(), "Stop Kafka now. Once this quorum reaches "
                 + "the epoch of the earlier log, a node that has that log discards its records or crashes."));
         }
-        return holdAndChoose(told.needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", "")),
-            choose(analysis, earlier, "Choose the history to keep. The first command goes on with the later log, and the second "
-                + "goes back to the earlier one."));
+        return choose(hold(told.needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))),
+            analysis, earlier, "Choose the history to keep. The first command goes on with the later log, and the second "
+                + "goes back to the earlier one.");
     }
 
     private static boolean isSeenAfter(long time, int node, Analysis analysis) {

@@ -182,7 +182,8 @@ final class SameEvent {
     /** Whether a node failed on a metadata log that a recovery replaces, or that has been formatted again and not used since. */
     boolean isOfFormerLog(LogTrouble trouble) {
         boolean isOfLog = trouble.cause().filter(SameEvent::isAboutOtherLog).isPresent();
-        if (isOfLog && analysis.recovery().isPresent()) {
+        if (analysis.recovery().isPresent() && (isOfLog || isAboutClusterId(trouble) && Members.of(analysis)
+                .isOfOtherCluster())) {
             return true;
         }
         List<CopyHistory> own = analysis.cluster().series().current().stream()

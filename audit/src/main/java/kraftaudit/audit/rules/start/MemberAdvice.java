@@ -31,6 +31,7 @@ import kraftaudit.audit.remedy.members.Installer;
 import kraftaudit.audit.remedy.members.Limits;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.remedy.members.PlannedAddresses;
+import kraftaudit.audit.remedy.members.ReplacedCluster;
 import kraftaudit.audit.remedy.members.Rivals;
 import kraftaudit.audit.remedy.members.RouteSteps;
 import kraftaudit.audit.remedy.members.RouteSummary;
@@ -50,7 +51,6 @@ import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.NodeHistory;
-import kraftaudit.replay.state.Entity;
 
 /** The one diagnosis about the members of a quorum, with the planner's steps. */
 public final class MemberAdvice {
@@ -150,6 +150,10 @@ public final class MemberAdvice {
         if (members.concerns().isEmpty()) {
             return Optional.empty();
         }
+        Optional<ReplacedCluster> replaced = ReplacedCluster.of(members);
+        if (members.rivals().toBringBack().isPresent()) {
+            return replaced.map(ReplacedCluster::broughtBack);
+        }
         Quorum quorum = members.quorum().orElseThrow();
         ConcernWords words = new ConcernWords(members);
         List<Concern> concerns = members.concerns().stream().sorted(Comparator.comparing(concern -> words.of(concern).urgency()))
@@ -175,7 +179,8 @@ public final class MemberAdvice {
             Concern.Type.REFUSED, Concern.Type.STORED_VOTERS, Concern.Type.FOREIGN))
             .stream().flatMap(id -> new AwayAtEnd(members.analysis()).incidents(id).stream()).toList();
         Route route = RoutePlanner.plan(quorum, Target.shownBy(quorum));
-        return Optional.of(Assessment.of(lead.urgency(), RootCause.Shared.MEMBERS, IncidentWords.sentence(lead.what()))
+        return Optional.of(Assessment.of(lead.urgency(), RootCause.Shared.MEMBERS, IncidentWords.sentence(lead.what())
+            + replaced.map(old -> " " + old.topics()).orElse(""))
             .joining(outages).as(route.recovers() ? Assessment.Role.CAUSE_OF_ALL : Assessment.Role.CAUSE)
             .at(time(members, concerns.get(0))).about(List.copyOf(named)).because(lead.why()).because(further).inShort(gist)
             .blaming(new Blame(lead.cause(), blamed)).needs(actions(members, quorum, route)));
@@ -231,24 +236,14 @@ public final class MemberAdvice {
         }
         int urgent = (int) actions.stream().map(Action::type)
             .takeWhile(type -> type == Action.Type.SHUT_DOWN || type == Action.Type.SAVE).count();
-        otherCluster(members).ifPresent(doubt -> actions.add(urgent, doubt));
+        ReplacedCluster.of(members).ifPresent(old -> actions.add(urgent, note("Decide which cluster you want. The steps keep the "
+            + "one with " + Names.theTopics(Rivals.topics(members.analysis())) + ". If its controllers were formatted again by "
+            + "mistake, follow this command's plan instead.").tool("recover", old.recovery())));
         alternative(members, quorum, route).ifPresent(other -> actions.add(urgent, other));
         if (!route.moves(Kind.CONFIGURE, Kind.DEMOTE, Kind.AUTHORIZE).isEmpty()) {
             Installer.of(members).ifPresent(installer -> actions.add(urgent, note(installer.warning())));
         }
         return actions;
-    }
-
-    /** Controllers that have lost their disks often get a new id. Then the quorum is the mistake, and the brokers are right. */
-    private static Optional<Action> otherCluster(Members members) {
-        return members.rivals().perhapsReplaced().map(other -> {
-            String id = Names.clusterId(other.cluster().clusterIds().get(0));
-            String reason = Rivals.topics(members.analysis()).isEmpty() ? "The quorum has no topics, but cluster " + id + " has."
-                : "Cluster " + id + " lists " + members.name(members.rivals().claimedBy(other)) + " among its voters, and has "
-                    + "topics of its own (" + Names.some(Rivals.topics(other).stream().map(Entity::name)) + ").";
-            return note("Decide which cluster you want. " + reason + " If the controllers were formatted again by mistake, stop "
-                + "here, and run `kraft-audit recover` on only the copies of that cluster.");
-        });
     }
 
     /** No other diagnosis may start a node that the rest of the route would have prepared first. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.Reformatted;
 import kraftaudit.audit.facts.history.ChangeSummary;
@@ -74,8 +75,9 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         CommittedVoters voters = CommittedVoters.inDetail(report.analysis());
         Nodes nodes = Nodes.of(report.analysis());
         Members members = Members.of(report.analysis());
-        RecoverFrom from = members.isForeign() && !members.isOfOtherCluster()
-            ? RecoverFrom.insteadOfMistaken(members.keptHistory())
+        CaptureHistory wanted = members.rivals().toBringBack().map(Analysis::cluster)
+            .orElse(members.isOfOtherCluster() ? history : members.keptHistory());
+        RecoverFrom from = wanted != history ? RecoverFrom.insteadOfMistaken(wanted)
             : RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList(), nodes::brief);
         Readiness kip1262 = Readiness.of(CheckedLog.undated(report));
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(report.analysis()), nodes::brief);

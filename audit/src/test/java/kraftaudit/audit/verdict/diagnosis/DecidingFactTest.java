@@ -77,10 +77,12 @@ class DecidingFactTest {
         addresses-swapped-2 | Controller 6 > Why > answers at quorum-b:23093 > Restart controller 6 | do not show why
         second-site-own-id | DOWN Controller 3 cannot join > Stop controllers 3 and 4 > cluster.id=HTDEV9Fe > Start | Wait until
         each-own-cluster-id | ids differ > gives all nodes the id qjNF > Stop nodes 2 and 3 > Start nodes 1 | Cluster 1 of
-        broker-of-other-cluster | the quorum has AAAA > (orders-0) > Decide which cluster > move everything > id AAAA | fix.sh
+        broker-of-other-cluster | topic orders > Look for controller 9 > --voters 1=127.0.0.1:22151 > Only if | move everything
+        controller-redeployed | controller 10 was formatted > topics audit and orders > --from=node2 --voters 10 | --cluster-id
+        rolling-backup-restored | brokers 1 and 2 has the topic late > is restored > --from=node1 --voters | node10 --voters
         broker-edited-id | Broker 11 cannot join > (solo-0) > Move only its metadata > --cluster-id AAAA > Restart | fix.sh
         wrong-id-keeps-partitions | Node 3 cannot join > (solo-0 and tri-0) > Move only its metadata > Restart | move everything
-        new-quorum-has-topic | Decide which cluster > nodes 1 and 2 > (orders, solo and tri) > recover > Format | has no topics
+        new-quorum-has-topic | orders, solo and tri > only the topic solo > --from=node3 --voters 1,2,3 | --cluster-id
         standalone-own-id | Controller 2 cannot join > move everything > --no-initial-controllers > add-controller | fix.sh
         standalone-with-list | Keep controller 1 stopped > Format > Start controller 1 | replication.factor
         leader-name-unknown | On broker 12: Make the host name kafka-2.site-a.test resolve | Check the network

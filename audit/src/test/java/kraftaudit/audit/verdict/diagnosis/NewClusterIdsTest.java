@@ -30,7 +30,8 @@ class NewClusterIdsTest {
     @Test
     void aControllersEarlierRunDoesNotKeepItInTheOldCluster() {
         Audits.assertInOrder(Ran.run("audit", PackedCaptures.ofScreens("controller-given-new-id").toString()).flat(),
-            "Node 4 cannot join > id Zold > the quorum has Znew > Decide which cluster > --cluster-id Znew", "has no leader");
+            "Node 4 cannot join > controller 1 was formatted > Only cluster Zold > id Znew > Recover cluster Zold",
+                    "has no leader");
     }
 
     @Test

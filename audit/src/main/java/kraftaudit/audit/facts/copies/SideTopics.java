@@ -1,0 +1,65 @@
+package kraftaudit.audit.facts.copies;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.voters.Split;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.StateFold;
+
+/**
+ * One side of a split log, with the topics that only it has. A topic from before the split does not count, because the other
+ * side can only lack it if someone has deleted it there.
+ */
+public record SideTopics(Branch side, List<String> names) {
+    public SideTopics {
+        names = List.copyOf(names);
+    }
+
+    /** The two sides, that of the main branch first. */
+    public static List<SideTopics> of(Analysis analysis, Branch other) {
+        Branch main = analysis.cluster().main().orElseThrow();
+        long fork = other.forkOffset().orElseThrow();
+        return List.of(own(analysis, main, other, fork), own(analysis, other, main, fork));
+    }
+
+    /** The side that has more topics than the one it is compared with; empty if they have equally many. */
+    public static Optional<SideTopics> larger(List<SideTopics> two) {
+        int order = Integer.compare(two.get(0).names.size(), two.get(1).names.size());
+        return order == 0 ? Optional.empty() : Optional.of(two.get(order > 0 ? 0 : 1));
+    }
+
+    /** The side that a recovery has to start from in place of the main branch, to keep the most topics. */
+    static Optional<SideTopics> insteadOfMain(Analysis analysis) {
+        return Split.all(analysis.cluster()).stream().flatMap(split -> larger(of(analysis, split.other().branch())).stream())
+            .filter(one -> !one.side.isMain()).max(Comparator.comparingInt(one -> one.names.size()));
+    }
+
+    private static SideTopics own(Analysis analysis, Branch side, Branch opposite, long fork) {
+        Map<DirectoryId, String> own = topics(analysis, side, Long.MAX_VALUE);
+        own.keySet().removeAll(topics(analysis, opposite, Long.MAX_VALUE).keySet());
+        if (!own.isEmpty()) {
+            own.keySet().removeAll(topics(analysis, opposite, fork).keySet());
+        }
+        return new SideTopics(side, own.values().stream().sorted().toList());
+    }
+
+    private static Map<DirectoryId, String> topics(Analysis analysis, Branch branch, long highWatermark) {
+        try (StateFold fold = analysis.replay(branch, false)) {
+            fold.advance(highWatermark, Change.Listener.NONE);
+            Map<DirectoryId, String> topics = new HashMap<>();
+            fold.state().entities(Kind.TOPIC).forEach(topic -> topic.id().ifPresent(id -> topics.put(id, topic.name())));
+            return topics;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}

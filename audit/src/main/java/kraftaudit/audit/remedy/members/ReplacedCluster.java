@@ -1,0 +1,78 @@
+package kraftaudit.audit.remedy.members;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kraftaudit.audit.Urgency;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.copies.Recovering;
+import kraftaudit.audit.facts.history.QuorumSigns;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Quote;
+import kraftaudit.audit.remedy.Action;
+import kraftaudit.audit.remedy.Assessment;
+import kraftaudit.audit.remedy.Purpose;
+import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.audit.remedy.tools.KafkaTools;
+import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
+
+/**
+ * Controllers that have lost their disks often get a new cluster id. The nodes that they refuse then hold the data, and the new
+ * quorum is the mistake.
+ *
+ * @param members of the new quorum
+ * @param old     the history with the other id
+ */
+public record ReplacedCluster(Members members, Analysis old) {
+    public static Optional<ReplacedCluster> of(Members members) {
+        return members.rivals().perhapsReplaced().map(old -> new ReplacedCluster(members, old));
+    }
+
+    /** A sentence on the topics that the quorum lacks. */
+    public String topics() {
+        return "Only cluster " + id(old) + ", on " + Names.nodes("node", Rivals.ids(old)) + ", has "
+            + Names.theTopics(Rivals.topics(old)) + ".";
+    }
+
+    /** The diagnosis if the old cluster has more topics. Its plan formats none of that cluster's nodes. */
+    public Assessment broughtBack() {
+        List<Integer> holders = Rivals.ids(old);
+        List<Integer> voters = members.quorum().orElseThrow().voters();
+        List<Integer> anew = Rivals.ids(members.analysis());
+        List<String> own = Rivals.topics(members.analysis());
+        List<Integer> elsewhere = Ids.minus(QuorumSigns.atEnd(old).voters(), Ids.union(anew, holders));
+        String refused = Names.nodes("node", holders);
+        return Assessment.of(Urgency.DOWN, RootCause.Shared.MEMBERS, IncidentWords.sentence(refused + " cannot join, because "
+            + members.name(anew) + Names.verb(anew.size(), "was", "were") + " formatted for a new cluster") + " " + topics())
+            .as(Assessment.Role.CAUSE_OF_ALL).about(holders).blaming(new Blame(CauseKind.SETTING, anew))
+            .because("The new cluster has the id " + id(members.analysis()) + ", and "
+                + (own.isEmpty() ? "no topics." : "only " + Names.theTopics(own) + ", which a recovery gives up."))
+            .needs(Action.of(Action.Type.HOLD, "Do not format or empty " + refused + ", and do not edit any cluster id."))
+            .needs(elsewhere.isEmpty() ? List.of() : List.of(Action.of(Action.Type.CHECK, "Look for "
+                + Names.controllers(elsewhere) + " of cluster " + id(old) + ". If that quorum still exists, point " + refused
+                + " at it again, and stop here.")))
+            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover cluster " + id(old) + ". This command changes nothing, and "
+                + "prints the plan.").tool("recover", recovery()))
+            .needs(Action.of(Action.Type.FOLLOW_UP, "Only if you want to give up " + Names.theTopics(Rivals.topics(old))
+                + ", follow this command's plan instead of the recovery.")
+                .tool("plan", "--voters " + new Purpose.Recovery(voters).ids()));
+    }
+
+    /** The options of {@code recover} that give the old cluster the voters of the new one. */
+    public String recovery() {
+        Addresses known = Members.of(old).addresses();
+        String voters = members.quorum().orElseThrow().voters().stream().map(id -> id + members.addresses().of(id)
+            .filter(now -> !known.recorded(id).or(() -> known.registered(id)).equals(Optional.of(now)))
+            .map(now -> "=" + KafkaTools.hostAndPort(now)).orElse("")).collect(Collectors.joining(","));
+        return "--from=" + Quote.shell(Recovering.recovery(old, Set.of()).recommended().orElseThrow()) + " --voters "
+            + Quote.shell(voters) + " --plan";
+    }
+
+    private static String id(Analysis history) {
+        return Names.clusterId(history.cluster().clusterIds().get(0));
+    }
+}

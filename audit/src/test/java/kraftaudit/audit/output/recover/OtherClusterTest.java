@@ -1,0 +1,59 @@
+package kraftaudit.audit.output.recover;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import kraftaudit.audit.PackedCaptures;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.verdict.diagnosis.Audits;
+import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Controllers were formatted with a new cluster id, and only the nodes that they refuse have the topics. */
+@Slow
+class OtherClusterTest {
+    private static Ran recover(Path copies, String voters) {
+        return Ran.run("recover", copies.toString(), "--voters", voters, "--plan");
+    }
+
+    @Test
+    void theNewControllerIsEmptiedBeforeItGetsTheLogOfABroker() {
+        Audits.assertInOrder(recover(PackedCaptures.ofScreens("controller-redeployed"), "10").flat(),
+            "quorum of cluster cbj7 > log of node2 > gives up cluster e4mr > Stop controller 10 > On controller 10: Move the "
+                + "files of cluster e4mr > Put the new metadata log > Start controller 10 > start brokers 1 and 2",
+            "Compare cluster.id");
+    }
+
+    @Test
+    void emptiedBrokersNeedNoCopyAndDoNotLead() {
+        Audits.assertInOrder(recover(PackedCaptures.ofScreens("new-quorum-has-topic"), "1,2,3").flat(),
+            "with it the topic solo > only the complete replicas > On nodes 1 and 2: Move the files > On nodes 1, 2 and 3: "
+                + "Verify > Start nodes 1, 2 and 3", "Leave Kafka stopped");
+    }
+
+    @Test
+    void aNodeThatStillHasPartitionsOfTheOldClusterIsNotEmptied(@TempDir Path folder) throws IOException {
+        Samples.copy(PackedCaptures.ofScreens("new-quorum-has-topic"), folder);
+        try (Stream<Path> files = Files.walk(folder.resolve("n3"))) {
+            Samples.copy(files.filter(file -> file.endsWith("tri-0")).findFirst().orElseThrow(), folder.resolve("n1/d1/tri-0"));
+        }
+        Audits.assertHas(recover(folder, "1,2,3").err(), "node 1 has another cluster id, but still holds partitions");
+    }
+
+    @Test
+    void theTopicsAreOnlyGivenUpOnRequest() {
+        Audits.assertInOrder(Ran.run("plan", PackedCaptures.ofScreens("broker-of-other-cluster").toString(), "--voters", "1")
+            .flat(), "(orders-0) > move everything > --cluster-id AAAA", "fix.sh");
+    }
+
+    @Test
+    void afterARestoreTheDefaultIsTheLogWithTheTopic() {
+        Path copies = PackedCaptures.ofScreens("rolling-backup-restored");
+        Audits.assertInOrder(recover(copies, "10").flat(), "starts from the log of node1 up to", "topic late");
+        Audits.assertInOrder(Ran.run("compare", copies.toString()).flat(), "Recover from: node1 > has the topic late",
+            "INCOMPLETE");
+    }
+}

@@ -1,0 +1,88 @@
+package kraftaudit.audit.verdict.diagnosis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.voters.Split;
+import kraftaudit.reader.NothingFound;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.StateFold;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Sweep;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * No plan of an audit ends with fewer topics than the copies could have saved, and each {@code recover} command in it runs as it
+ * is printed.
+ */
+class MostTopicsLawTest {
+    static Stream<String> captures() throws IOException {
+        return Sweep.share(Captures.archives()).filter(name -> name.matches(System.getProperty("captures", ".*")));
+    }
+
+    @Sampled
+    @ParameterizedTest
+    @MethodSource("captures")
+    void noPlanGivesUpTheSideWithMoreTopics(String archive) throws Exception {
+        Path copies = Captures.unpacked(Path.of("..", archive));
+        Map<String, Integer> byCopy = new HashMap<>();
+        Map<String, Integer> byClusterId = new HashMap<>();
+        for (Analysis analysis : histories(copies)) {
+            for (Branch branch : analysis.cluster().branches()) {
+                if (branch.isMain() || Split.of(analysis.cluster(), branch).isPresent()) {
+                    int topics = topics(analysis, branch);
+                    branch.holders().forEach(copy -> byCopy.merge(copy, topics, Math::max));
+                    analysis.cluster().clusterIds().forEach(id -> byClusterId.merge(id, topics, Math::max));
+                }
+            }
+        }
+        if (Set.copyOf(byCopy.values()).size() < 2) {
+            return;
+        }
+        int most = Collections.max(byCopy.values());
+        for (JsonNode step : Audits.audit(copies.toString()).path("plan")) {
+            for (JsonNode printed : step.path("commands")) {
+                String command = printed.asText();
+                if (command.contains("kraft-audit recover ")) {
+                    Ran ran = Ran.run(Stream.of((command.replaceFirst(".*?kraft-audit ", "") + " --format json").split(" "))
+                        .map(word -> word.equals("COPIES") ? copies.toString() : word).toArray(String[]::new));
+                    assertEquals(0, ran.code(), command + ": " + ran.err());
+                    assertEquals(most, byCopy.get(ran.json().path("source").path("copy").asText()), command);
+                } else if (command.contains(" format --config ")) {
+                    assertEquals(most, byClusterId.get(step.path("clusterId").asText()), command);
+                }
+            }
+        }
+    }
+
+    private static List<Analysis> histories(Path copies) {
+        try {
+            return CaptureLoader.load(List.of(copies), Pipe.Settings.defaults()).analyses();
+        } catch (NothingFound onlyTextLogs) {
+            return List.of();
+        }
+    }
+
+    private static int topics(Analysis analysis, Branch branch) throws IOException {
+        try (StateFold fold = analysis.replay(branch, false)) {
+            fold.advance(Long.MAX_VALUE, Change.Listener.NONE);
+            return fold.state().count(Kind.TOPIC);
+        }
+    }
+}
