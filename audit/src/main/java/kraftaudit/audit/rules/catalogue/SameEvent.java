@@ -300,9 +300,9 @@ final class SameEvent {
         if (trouble.kind() != LogTrouble.Kind.DOWN && trouble.kind() != LogTrouble.Kind.BLOCKED) {
             return List.of();
         }
-        List<Assessment> ofBootstrap = on(node, start.of(RuleId.C07).stream());
-        if (!ofBootstrap.isEmpty() && trouble.cause().filter(cause -> cause.is("UNSUPPORTED_LEVEL")).isPresent()) {
-            return ofBootstrap;
+        List<Assessment> ofLevels = on(node, Stream.of(RuleId.C07, RuleId.N14).flatMap(rule -> start.of(rule).stream()));
+        if (!ofLevels.isEmpty() && trouble.cause().filter(cause -> cause.is("UNSUPPORTED_LEVEL")).isPresent()) {
+            return ofLevels;
         }
         if (!isVague(trouble)) {
             Optional<String> named = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule);

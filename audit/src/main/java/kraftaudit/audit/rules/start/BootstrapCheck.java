@@ -10,9 +10,6 @@ import kraftaudit.audit.rules.RuleId;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.reader.settings.Release;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.copy.LogState;
 
 /** C07: Kafka parses bootstrap.checkpoint at every start, even when the log has long had a metadata.version of its own. */
@@ -27,16 +24,9 @@ final class BootstrapCheck {
             .filter(file -> file.file().kind() == FileKind.BOOTSTRAP_CHECKPOINT)
             .flatMap(file -> Stream.ofNullable(file.features().get(LogState.METADATA_VERSION)))
             .filter(level -> level > inLog && supports(Release.NEWEST, level))
-            .filter(level -> wasRefused(analysis, node, level)
+            .filter(level -> DowngradeCheck.levelInError(analysis, node, "UNSUPPORTED_LEVEL").equals(Optional.of(level))
                 || Releases.of(analysis, node.id()).possible().stream().noneMatch(own -> supports(own, level)))
             .findFirst().map(level -> problem(analysis, node, level, inLog));
-    }
-
-    /** A start that fails does not always print its release, which can be another than at the start before. */
-    private static boolean wasRefused(Analysis analysis, BrokerCopy node, int level) {
-        return analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().flatMap(KafkaProcess::ending)
-                .flatMap(Ending::cause).filter(cause -> cause.is("UNSUPPORTED_LEVEL")).stream())
-            .anyMatch(cause -> cause.field(Field.NUMBER).equals(Optional.of(Integer.toString(level))));
     }
 
     private static boolean supports(Release release, int level) {
