@@ -284,6 +284,9 @@ public final class LogScanner {
         if (id.equals(Life.START)) {
             return finder.start(fresh);
         }
+        if (id.equals(Life.SIGNAL)) {
+            return finder.signalled(fresh);
+        }
         String self = message.fields().get(Field.SELF);
         int node = ofContext == Context.NO_NODE && self != null ? Context.number(self, 0) : ofContext;
         boolean startup = id.equals(Life.CONTROLLER_STARTS) || id.equals(Life.BROKER_STARTS);

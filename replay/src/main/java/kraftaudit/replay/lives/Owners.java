@@ -82,9 +82,13 @@ final class Owners {
         }
     }
 
-    /** A KRaft node that is started with the settings for ZooKeeper fails under another id, and is still that node. */
+    /**
+     * A KRaft node that is started with the settings for ZooKeeper fails under another id, and is still that node, unless it was
+     * running then.
+     */
     private static void adoptMistakenStarts(List<Run> ofFile) {
-        if (ofFile.stream().noneMatch(run -> run.failedWithZooKeeper)) {
+        if (ofFile.stream().noneMatch(run -> run.failedWithZooKeeper && ofFile.stream().noneMatch(other -> other.has(Life.READY)
+            && other.line.number() < run.line.number() && run.line.number() < other.lastLine))) {
             return;
         }
         List<Run> started = ofFile.stream().filter(run -> run.node != Context.NO_NODE)

@@ -3,6 +3,7 @@ package kraftaudit.replay.lives;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import kraftaudit.reader.text.Stamp;
@@ -70,6 +71,13 @@ final class RunFinder {
             current = fresh.get();
         }
         return current;
+    }
+
+    /** A signal cannot be for a process that has already failed. */
+    Run signalled(Supplier<Run> fresh) {
+        List<Run> alive = byNode.values().stream().filter(run -> run.fatalBursts == 0).toList();
+        return unnamed.isEmpty() && alive.size() == 1 && latest.written() - alternated <= SHARED_FOR ? alive.get(0)
+                : withoutNode(fresh);
     }
 
     /** @param startup the id of the line if a process writes it once, when it starts; otherwise null */
