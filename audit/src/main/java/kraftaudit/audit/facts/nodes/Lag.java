@@ -28,8 +28,21 @@ public record Lag(NodeCopy copy, long records, long since, long millis) {
     private static final long USUAL_MS = 5_000;
     private static final long LONG_MS = 30_000;
 
-    /** The node that is furthest behind comes first. */
+    /** The node that is furthest behind comes first. The leader is never behind, because it wrote the records. */
     public static List<Lag> of(Analysis analysis) {
+        return all(analysis).stream().filter(lag -> !leads(analysis, lag.node())).toList();
+    }
+
+    /** By how much the leader was copied earlier than the node with the longest log. */
+    public static Optional<Lag> ofLeader(Analysis analysis) {
+        return all(analysis).stream().filter(lag -> leads(analysis, lag.node())).findFirst();
+    }
+
+    static boolean leads(Analysis analysis, int node) {
+        return ClusterEnd.of(analysis).voters().stream().anyMatch(one -> one.id() == node && one.vote() == NodeEnd.Vote.LEADS);
+    }
+
+    private static List<Lag> all(Analysis analysis) {
         Optional<Branch> main = analysis.cluster().main().filter(any -> !analysis.cluster().conflict());
         List<Integer> up = main.map(any -> ClusterEnd.of(analysis).in(NodeEnd.State.UP)).orElse(List.of());
         List<Lag> lags = new ArrayList<>();

@@ -9,6 +9,7 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.trouble.LogTrouble;
 import kraftaudit.audit.facts.trouble.RecentErrors;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.state.ConfigResource;
 
@@ -32,6 +33,8 @@ final class Reservations {
         if (behind.containsKey(node)) {
             phrases.add(English.count(behind.get(node), "record") + " behind when copied");
         }
+        Lag.ofLeader(analysis).filter(early -> early.node() == node && early.isLong())
+            .ifPresent(early -> phrases.add("copied " + Times.lasted(early.millis()) + " before the newest copy"));
         if (outOfSync.containsKey(node)) {
             phrases.add("out of sync in " + English.count(outOfSync.get(node), "partition")
                 + (isThrottled(node) ? ", with a replication throttle" : ""));

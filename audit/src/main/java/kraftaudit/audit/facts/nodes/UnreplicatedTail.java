@@ -13,7 +13,7 @@ import kraftaudit.replay.state.Kind;
  * The last changes that people made, if the copies of so many voters lack them that they are not known to be committed. Copies
  * of a running cluster often end at different records, but rarely around such a change.
  *
- * @param lacking how many records each of those voters is behind the longest copy
+ * @param lacking how many records each of those voters is behind the longest copy. The leader is not among them
  */
 public record UnreplicatedTail(List<Change> changes, Map<Integer, Long> lacking) {
     public static Optional<UnreplicatedTail> of(Analysis analysis) {
@@ -30,6 +30,7 @@ public record UnreplicatedTail(List<Change> changes, Map<Integer, Long> lacking)
                 .mapToLong(copy -> copy.held().endOffset()).max().stream().filter(end -> end <= changes.get(0).at().offset())
                 .forEach(end -> lacking.put(voter, main.get().held().endOffset() - end));
         }
+        lacking.keySet().removeIf(voter -> Lag.leads(analysis, voter));
         boolean hasMajority = 2 * lacking.size() < voters.size();
         return hasMajority || voters.isEmpty() ? Optional.empty() : Optional.of(new UnreplicatedTail(changes, lacking));
     }

@@ -109,7 +109,9 @@ final class DescribedNodes {
         CopyHistory copy = copies.get(0);
         long end = Copies.endOn(copy, branch);
         OptionalLong shown = logEnd.isPresent() ? OptionalLong.of(end) : OptionalLong.empty();
-        OptionalLong lag = logEnd.isPresent() ? OptionalLong.of(Math.max(0, logEnd.getAsLong() - end)) : OptionalLong.empty();
+        // The leader wrote the whole log, even if it was copied before the others.
+        OptionalLong lag = logEnd.isEmpty() ? OptionalLong.empty()
+            : OptionalLong.of(role == NodeState.Role.LEADER ? 0 : Math.max(0, logEnd.getAsLong() - end));
         return new NodeState(id, directory, voter.endpoints(), role, names, shown, lag, note(copy, end));
     }
 
