@@ -64,9 +64,21 @@ public final class OtherClusterIds {
         return machines.of(node).flatMap(OtherClusterIds::idOf);
     }
 
-    /** Whether a node has another id, and a record or a partition. Its id must not be edited. */
+    /** Whether a node has another id, and a record or a partition that may be of another cluster. Its id must not be edited. */
     boolean hasData(int node) {
-        return hasPartitions(node) || includes(node) && machines.of(node).orElseThrow().hasRecords();
+        return !wasEdited(node) && (hasPartitions(node) || includes(node) && machines.of(node).orElseThrow().hasRecords());
+    }
+
+    /**
+     * Whether only the id of a node is wrong: all its records are this cluster's, and none of its partitions has a topic that the
+     * cluster lacks. A format leaves no such log, so the id was edited, and can be put back.
+     */
+    public boolean wasEdited(int node) {
+        return includes(node) && machines.of(node).filter(machine -> machine.history() == analysis && machine.hasRecords())
+            .filter(machine -> folders(machine.copy()).allMatch(folder -> folder.topicId()
+                .flatMap(id -> analysis.end().flatMap(end -> end.topicWithId(id))).isPresent()))
+            .flatMap(Machine::log).filter(log -> analysis.cluster().main().orElseThrow().copies().contains(log.id().name()))
+            .isPresent();
     }
 
     /** Whether a node has another id, and the copies have partitions of it. */

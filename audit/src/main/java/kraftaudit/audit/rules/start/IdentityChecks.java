@@ -25,6 +25,7 @@ import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.remedy.members.OtherClusterIds;
 import kraftaudit.audit.remedy.tools.KafkaTools;
+import kraftaudit.audit.rules.AwayAtEnd;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.directory.DirectoryScan;
@@ -147,7 +148,11 @@ final class IdentityChecks {
             found.add(problem.assessed(one -> withoutAnyRecord(one, members.otherIds())));
         } else {
             String summary = IncidentWords.sentence(Nodes.of(analysis).name(List.of(node.id())) + " cannot join: " + what);
-            found.add(wasRefused ? problem.assessed(one -> one.saying(summary)) : problem);
+            found.add(members.otherIds().wasEdited(node.id())
+                    ? problem.assessed(one -> one.saying(summary).as(Assessment.Role.CAUSE)
+                .because("Its metadata log and its partitions are this cluster's, so only the id was changed.")
+                .joining(new AwayAtEnd(analysis).incidents(node.id())))
+                : wasRefused ? problem.assessed(one -> one.saying(summary)) : problem);
         }
     }
 
@@ -162,11 +167,13 @@ final class IdentityChecks {
             .joining(List.of(RootCause.Shared.FAILED_ELECTIONS)).as(Assessment.Role.CAUSE);
     }
 
-    /** Only an empty directory gets another id, or a further disk of a node that is shown to be this cluster's own. */
+    /** Only an empty directory gets another id, or a disk that is shown to be this cluster's own. */
     private Action takeId(Disk disk) {
         String id = clusterId().orElseThrow();
-        if (disks.get(0).clusterId().equals(Optional.of(id)) && (isRegistered(disk) || hasOnlyKnownTopics(disk))) {
-            return rewrite(disk, true, "The metadata shows that this disk belongs to cluster " + id);
+        boolean isOwnNode = disks.get(0).clusterId().equals(Optional.of(id));
+        if (Members.of(analysis).otherIds().wasEdited(node.id()) || isOwnNode && (isRegistered(disk)
+                || hasOnlyKnownTopics(disk))) {
+            return rewrite(disk, true, "The metadata shows that " + disk.label() + " belongs to cluster " + id);
         }
         boolean hasPartitions = BrokerCopy.hasPartitions(disk);
         if (hasPartitions || disk.hasMetadataLog() && node.metadataEnd() > 0) {
@@ -315,6 +322,7 @@ final class IdentityChecks {
             }
         }
         ignoredClusterId(settings);
+        settings.launch().ifPresent(this::idOfImage);
         BorrowedDirectory.of(analysis).stream().filter(directory -> directory.borrower() == node.id()).findFirst()
             .ifPresentOrElse(this::borrowed, this::misplacedLog);
     }
@@ -331,6 +339,19 @@ final class IdentityChecks {
         node.node().path(disks.get(0)).filter(path -> disks.get(0).hasMetadataLog() && configured.indexOf(path) > 0)
             .ifPresent(path -> refuses("its metadata log is in " + path + ", but its settings expect it in " + configured.get(0),
                 Action.of(Type.CHANGE_SETTING, "Set metadata.log.dir=" + Quote.property(path) + " in its settings.")));
+    }
+
+    /** Apache's image runs the format at every start, which fails on a directory with another id. */
+    private void idOfImage(Launch launch) {
+        Optional<String> wanted = clusterId().map(id -> id.replaceFirst("==$", ""));
+        if (launch.whole() && launch.clusterId().isPresent() && wanted.isPresent() && !launch.clusterId().equals(wanted)) {
+            String id = Names.clusterId(wanted.get());
+            String what = "its container is set up for another cluster id than " + id;
+            Action fix = Action.of(Type.CHANGE_SETTING, "Set the cluster id in the container's environment to " + id
+                + ". In Apache's and Confluent's images, that is CLUSTER_ID.");
+            found.add(launch.image() != Launch.Image.APACHE ? Problem.of(RuleId.N01, Effect.AT_RISK, node, what, fix)
+                : SettingsChecks.atItsNextStart(analysis, node, Problem.of(RuleId.N01, Effect.REFUSES, node, what, fix)));
+        }
     }
 
     /** Container images format with such a variable, but Kafka itself has no such setting. */

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.remedy.members.Addresses;
@@ -76,8 +77,9 @@ public final class MemberSymptoms {
             return true;
         }
         if (event.is("CLUSTER_ID_REJECTED")) {
-            return members.otherIds().nodes().stream().anyMatch(members::formatsForClusterId)
-                && log.nodeId().stream().allMatch(id -> members.formatsForClusterId(id) || !members.otherIds().includes(id));
+            Predicate<Integer> isCorrected = id -> members.formatsForClusterId(id) || members.otherIds().wasEdited(id);
+            return members.otherIds().nodes().stream().anyMatch(isCorrected)
+                && log.nodeId().stream().allMatch(id -> isCorrected.test(id) || !members.otherIds().includes(id));
         }
         if (event.is("NOT_AUTHORIZED")) {
             return log.nodeId().stream().anyMatch(members.concerned(Concern.Type.UNAUTHORIZED)::contains);

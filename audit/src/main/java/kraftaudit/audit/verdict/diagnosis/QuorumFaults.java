@@ -311,7 +311,7 @@ final class QuorumFaults {
             case I05 -> scene.cluster().filter(report -> report.cluster().recordsClusterId()).isEmpty() ? null
                 : new Fault("The files of " + scene.nodeName() + " do not include meta.properties.", "",
                     Action.of(Type.FOLLOW_UP, "Copy meta.properties too. If the node has lost it, restore it from a backup."));
-            case M16 -> new Fault("The nodes were formatted with different cluster ids, so they refuse each other.",
+            case M16 -> new Fault("The nodes have different cluster ids, so they refuse each other.",
                 "The id of " + scene.nodeName() + " differs from that of other nodes.",
                 Action.of(Type.FOLLOW_UP, "Find out which cluster id the clients and brokers use, and whether " + scene.nodeName()
                     + " has it."), scene.askPlanner());

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.PackedCaptures;
@@ -80,7 +81,13 @@ class DecidingFactTest {
         broker-of-other-cluster | topic orders > Look for controller 9 > --voters 1=127.0.0.1:22151 > Only if | move everything
         controller-redeployed | controller 10 was formatted > topics audit and orders > --from=node2 --voters 10 | --cluster-id
         rolling-backup-restored | brokers 1 and 2 has the topic late > is restored > --from=node1 --voters | node10 --voters
-        broker-edited-id | Broker 11 cannot join > (solo-0) > Move only its metadata > --cluster-id AAAA > Restart | fix.sh
+        broker-edited-id | Broker 11 cannot join > only the id was changed > cluster.id=AAAA > Start broker 11 | Do not edit
+        edited-id-three-directories | Node 3 cannot join > Stop node 3 > n3/meta belongs > n3/d1 belongs > n3/d2 belongs | Format
+        pinned-to-older | too old for metadata.version 30 > Run Kafka 4.3 or later > Start node 1 | Compare the level
+        second-process-same-log | Node 0 failed to start > node 1 > started Kafka > stopped by SIGTERM > node 0 | no node id
+        stale-copy-makes-majority-2 | controllers 1 and 2 are old > Behind when copied controller 2 by 214 | before the others
+        repair-keeps-cluster-id-variable/before | cluster.id=AAAA > 3: Set the cluster id > CLUSTER_ID > Start | 1: Set the
+        repair-keeps-cluster-id-variable/after | DOWN Controller 3 refuses to start > On controller 3: Set > CLUSTER_ID | nothing
         wrong-id-keeps-partitions | Node 3 cannot join > (solo-0 and tri-0) > Move only its metadata > Restart | move everything
         new-quorum-has-topic | orders, solo and tri > only the topic solo > --from=node3 --voters 1,2,3 | --cluster-id
         standalone-own-id | Controller 2 cannot join > move everything > --no-initial-controllers > add-controller | fix.sh
@@ -89,7 +96,7 @@ class DecidingFactTest {
         cordon-survives | Broker 13 is cordoned > inherited > --delete-config cordoned.log.dirs > No replicas | No problem
         """)
     void showsTheFact(String name, String inOrder, String never) {
-        String said = Ran.run("audit", PackedCaptures.ofScreens(name).toString()).flat();
+        String said = Ran.run("audit", PackedCaptures.ofScreens(name.split("/")[0]).resolveSibling(name).toString()).flat();
         Audits.assertInOrder(said, inOrder, never);
     }
 
@@ -116,6 +123,16 @@ class DecidingFactTest {
             "no other in-sync replica of solo-0 > stop here > back empty > move everything", "will not use");
     }
 
+    /** The leader, controller 2, was copied before it wrote the last changes. */
+    @Test
+    void aLeaderThatWasCopiedFirstIsNotBehind(@TempDir Path folder) throws IOException {
+        Samples.copy(Samples.folder("reconfiguration"), folder);
+        Path log = folder.resolve("node2/__cluster_metadata-0/00000000000000000000.log");
+        Files.write(log, Arrays.copyOf(Files.readAllBytes(log), 7454));
+        Audits.assertInOrder(Ran.run("audit", folder.toString()).flat(), "Controller 2 leading", "records behind when copied");
+        Audits.assertHas(Ran.run("describe", folder.toString()).flat(), "Leader 92 0 ");
+    }
+
     /** All in-sync replicas are on brokers 11 and 12. */
     @Slow
     @Test
@@ -124,6 +141,8 @@ class DecidingFactTest {
         for (String node : List.of("kafka-11", "kafka-12")) {
             Files.writeString(folder.resolve(node + "/data/meta.properties"), "cluster.id=" + OTHER_ID + "\n",
                 StandardOpenOption.APPEND);
+            // Without its records, nothing shows that the id was only edited.
+            Files.write(folder.resolve(node + "/data/__cluster_metadata-0/00000000000000000000.log"), new byte[0]);
         }
         Audits.assertInOrder(Ran.run("audit", folder.toString()).flat(),
             "On broker 11 > Move only its metadata > On broker 12 > Move only its metadata", "move everything");

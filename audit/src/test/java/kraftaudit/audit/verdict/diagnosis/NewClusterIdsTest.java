@@ -52,7 +52,8 @@ class NewClusterIdsTest {
     @Test
     void theNextPlanRepairsBothNodes() {
         Audits.assertInOrder(planWhenStopped(twoNewIds("running")),
-            NODE_3_TAKES_ID + " > On broker 4: Format > --cluster-id " + QUORUMS_ID + " > Restart broker 4", "repeat the audit");
+            "On broker 4: The metadata shows > cluster.id=" + QUORUMS_ID + " > " + NODE_3_TAKES_ID + " > Start node 3",
+                    "repeat the audit");
     }
 
     /** At its shutdown, node 3 wrote offset checkpoints without any entry. */
