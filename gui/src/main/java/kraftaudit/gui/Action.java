@@ -30,6 +30,7 @@ enum Action {
     PERIOD(Page.LOOK, "choose the period", MainWindow::choosePeriod, "Q"),
     VERDICT(Page.LOOK, "show the controls, and export the report", MainWindow::showVerdict, "Shift+Q"),
     WHOLE_CLUSTER(Page.FIND, "show the whole cluster again", view(v -> v.exploration().narrow(Scope.ALL)), "X"),
+    EARLIER_LOGS(Page.FIND, "open a log from before a restore by itself", w -> w.tab().ifPresent(CaptureTab::offerLogs), "U"),
     NEXT_CHANGE(Page.FIND, "next voter change", view(v -> v.voterSteps().step(true)), "J"),
     PREVIOUS_CHANGE(Page.FIND, "previous voter change", view(v -> v.voterSteps().step(false)), "Shift+J"),
     NEXT_EVENT(Page.FIND, "next event", model(m -> m.showNeighbour(true, false)), "E"),

@@ -189,14 +189,21 @@ final class CaptureTab extends Tab {
         List<String> names = result.choices().stream().map(Explorer::report).map(CaptureTab::named).toList();
         clusters.getSelectionModel().clearSelection();
         clusters.getItems().setAll(names);
-        if (names.size() > 1) {
+        clusters.getSelectionModel().select(session.map(s -> SavedChoice.of(s, result)).orElse(0));
+        if (result.clusters().size() > 1 || clusterIndex() > 0) {
+            offerLogs();
+        }
+    }
+
+    /** Shows the chooser, which also has each log that a restore or a wipe has replaced. */
+    void offerLogs() {
+        if (clusters.getItems().size() > 1 && view.get().isPresent()) {
             Label cluster = new Label("Cluster");
             cluster.setMinWidth(Region.USE_PREF_SIZE);
             HBox choose = Controls.row(8, cluster, clusters);
             choose.setPadding(new Insets(4, 12, 4, 12));
             content.setTop(choose);
         }
-        clusters.getSelectionModel().select(session.map(s -> SavedChoice.of(s, result)).orElse(0));
     }
 
     /** The name of a cluster in the chooser: how bad it is, its copies and its id. */

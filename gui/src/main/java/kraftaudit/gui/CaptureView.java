@@ -85,6 +85,7 @@ final class CaptureView extends BorderPane implements Links {
     private final DetailPane.Records records;
     private final WindowServices services;
     private final MomentActions actions;
+    private final Consumer<Action> run;
 
     /**
      * @param index which of the clusters
@@ -92,6 +93,7 @@ final class CaptureView extends BorderPane implements Links {
      */
     CaptureView(Loading.Loaded loaded, int index, List<Path> paths, WindowServices services, Consumer<Action> run) {
         this.services = services;
+        this.run = run;
         AuditReport whole = loaded.report();
         Answers answers = loaded.answers();
         triage = answers.triage();
@@ -360,6 +362,11 @@ final class CaptureView extends BorderPane implements Links {
     public void record(Locator place) {
         exploration.goTo(place);
         showRecord(place);
+    }
+
+    @Override
+    public void run(Action action) {
+        run.accept(action);
     }
 
     @Override

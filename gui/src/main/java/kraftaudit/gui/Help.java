@@ -119,7 +119,7 @@ final class Help {
             case INCIDENT -> "shaded behind all lanes";
             case STALL -> "records waited for a majority";
             case UNDECIDED -> "a voter change with an open outcome";
-            case REMOVED, COMMITTED, STALLED, PASSED, SPLIT, PLAIN, CROWDED -> "";
+            case REMOVED, COMMITTED, STALLED, UNDONE, PASSED, SPLIT, PLAIN, CROWDED -> "";
         };
     }
 }

@@ -15,4 +15,6 @@ interface Links {
 
     /** Shows the plan on a sheet that is wide enough for its commands. */
     void plan();
+
+    void run(Action action);
 }

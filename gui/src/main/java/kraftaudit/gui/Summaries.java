@@ -20,6 +20,7 @@ import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Sources;
 import kraftaudit.audit.views.loglines.MaskedLine;
 import kraftaudit.audit.views.logs.LogRow;
+import kraftaudit.audit.views.timeline.BreakFigure;
 import kraftaudit.audit.views.timeline.ChangeFigure;
 import kraftaudit.audit.views.timeline.Figure;
 import kraftaudit.audit.views.timeline.Item;
@@ -181,6 +182,9 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
             out.text(mark.evidence());
         } else {
             figure.line().ifPresent(line -> stories.links(out, line.toString()));
+        }
+        if (figure instanceof BreakFigure && !exploration.explorer().analysis().lineage().earlier().isEmpty()) {
+            out.link(Action.EARLIER_LOGS.title(), () -> links.run(Action.EARLIER_LOGS));
         }
         if (figure instanceof StateFigure bar && bar.state().outage().isEmpty() && figure.symbol() != Symbol.LEADER) {
             out.text("This is its role in the metadata log. It does not prove that the process was running.", "small");

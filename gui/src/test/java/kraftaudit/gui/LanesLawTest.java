@@ -108,17 +108,19 @@ class LanesLawTest {
 
     private void compare(Explorer explorer, ClusterReport report) throws IOException {
         Timeline timeline = explorer.timeline();
-        QuorumHistory history = QuorumHistory.of(report.analysis().quorum());
         for (Lane lane : timeline.lanes()) {
             for (Item bar : lane.items()) {
                 for (long time : timesIn(lane, bar)) {
-                    if (Generations.isOfEarlierLog(report.analysis(), time)) {
-                        // The window refers to the earlier log for this time, so no bar may name its voters.
+                    boolean isPresent = Generations.of(report.analysis()).endedBy().isEmpty();
+                    Analysis then = Generations.analysisOf(report.analysis().lineage().inUseAt(time), report.analysis());
+                    if (!isPresent && Generations.isOfEarlierLog(report.analysis(), time)) {
+                        // Only the timeline of the present has the earlier logs.
                         assertFalse(lane.subject().isMain(Subject.Type.VOTER_SETS) && bar.fact() instanceof Fact.Voters,
                             () -> bar + " at " + Instant.ofEpochMilli(time));
                         continue;
                     }
-                    history.atTime(time).stream().filter(answer -> isOnSide(answer, lane)).findFirst()
+                    QuorumHistory.of((isPresent ? then : report.analysis()).quorum()).atTime(time).stream()
+                            .filter(answer -> isOnSide(answer, lane)).findFirst()
                         .ifPresent(answer -> new Comparison(timeline, lane, bar, time, answer).run());
                 }
             }

@@ -44,6 +44,7 @@ import kraftaudit.audit.views.logs.ChosenLogs;
 import kraftaudit.audit.views.logs.LogRow;
 import kraftaudit.audit.views.partitions.PartitionsText;
 import kraftaudit.audit.views.timeline.ClusterLanes;
+import kraftaudit.audit.views.timeline.EarlierLogs;
 import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
@@ -97,7 +98,7 @@ public final class Explorer {
         if (analysis().replicas().areExamined()) {
             analysis().replicas().outlooks().forEach(outlook -> folders.putIfAbsent(outlook.name(), outlook));
         }
-        Timeline printed = ClusterLanes.of(capture, report);
+        Timeline printed = EarlierLogs.addedTo(ClusterLanes.of(capture, report), capture, analysis(), this::reportOn);
         names = new NodeNames(analysis(), printed);
         Timeline plain = printed.withLanes(printed.lanes().stream().filter(lane -> !names.isRepeat(lane)).toList());
         Map<LogLine, Absence> faults = new HashMap<>();

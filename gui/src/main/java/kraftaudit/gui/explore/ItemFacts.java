@@ -54,12 +54,16 @@ public record ItemFacts(Timeline timeline, Lane lane, Item item) {
         if (item.fact() instanceof Fact.Found found) {
             fields.add(new Figure.Field("Rule", found.rule()));
         }
+        if (item.fact() instanceof Fact.Undone) {
+            return List.of(new Figure.Field("In the earlier log", "offset " + Names.number(item.locator().offset())));
+        }
         // Lost voters were never in force, so their bar only stands for its records.
         if (lane.group() == Group.VOTERS && !isLost() || !item.isPlaced() || item.locator().isEmpty()) {
             return fields;
         }
         boolean isOneRecord = item.offsetTo() <= item.offsetFrom() + 1;
-        fields.add(new Figure.Field("In the log", isOneRecord ? "offset " + Names.number(item.offsetFrom())
+        long offset = item.kind().isMark() && item.locator().offset() >= 0 ? item.locator().offset() : item.offsetFrom();
+        fields.add(new Figure.Field("In the log", isOneRecord ? "offset " + Names.number(offset)
             : "offsets " + Names.number(item.offsetFrom()) + " to " + Names.number(item.offsetTo() - 1)));
         item.status().ifPresent(status -> fields.add(new Figure.Field(isOneRecord ? "The record is" : "Its first record is",
             status == Status.UNPROVEN ? "not proven" : status.name().toLowerCase(Locale.ROOT))));

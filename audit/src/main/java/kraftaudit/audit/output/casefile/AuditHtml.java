@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.print.HtmlPage;
 import kraftaudit.audit.rules.AuditReport;
@@ -18,6 +19,7 @@ import kraftaudit.audit.verdict.compliance.ClusterVerdict;
 import kraftaudit.audit.verdict.compliance.ComplianceCheck;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.ClusterLanes;
+import kraftaudit.audit.views.timeline.EarlierLogs;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.audit.views.timeline.Subject;
@@ -81,7 +83,8 @@ public final class AuditHtml {
         if (verdicts.size() == 1 && !verdicts.get(0).history().coverage().examined().isEmpty()) {
             ComplianceRequest request = verdicts.get(0).request();
             ClusterReport cluster = verdicts.get(0).history().cluster();
-            Timeline whole = ClusterLanes.of(capture, cluster);
+            Timeline whole = EarlierLogs.addedTo(ClusterLanes.of(capture, cluster), capture, cluster.analysis(),
+                generation -> ComplianceCheck.applyRules(Generations.only(capture, List.of(generation))).clusters().get(0));
             Period asked = Period.between(request.since(), request.until(), cluster.cluster());
             Period copied = new Period(Math.max(asked.from(), whole.offsetFrom()), asked.to(), asked.timeFrom(), asked.timeTo());
             picture = quorumPicture(List.of(request.since().or(request::until).isEmpty() ? whole : whole.within(copied)));

@@ -22,6 +22,11 @@ public record BreakFigure(Break event, List<String> undone) implements Figure {
         return Symbol.FAILED;
     }
 
+    /** Whether its bar covers a time that it took back. */
+    boolean undidTime() {
+        return event.kind().isSuccession();
+    }
+
     @Override
     public List<String> captions() {
         return List.of(BreakWords.label(event) + ": " + BreakWords.change(event), BreakWords.label(event));

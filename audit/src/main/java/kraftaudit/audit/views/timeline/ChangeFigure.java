@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.voters.EffectWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.StallWords;
@@ -14,6 +15,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.controllers.MajorityWords;
 import kraftaudit.audit.rules.controllers.Shortfall;
 import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.watermark.Stall;
@@ -25,9 +27,10 @@ import kraftaudit.replay.quorum.watermark.Stall;
  * @param effect    empty unless it was committed
  * @param stall     empty unless it had to wait for a majority
  * @param late      the voters that ended that wait
+ * @param undoing   the restore that took it back
  */
 public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall, Optional<TookEffect> effect,
-    Optional<Stall> stall, List<CommitTimes.LateVoter> late) implements Figure {
+    Optional<Stall> stall, List<CommitTimes.LateVoter> late, Optional<Break> undoing) implements Figure {
     @Override
     public Kind kind() {
         return Kind.VOTER_CHANGE;
@@ -77,6 +80,9 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
             String missed = "lost, missed by " + English.and(missedBy());
             return List.of(what + ": " + missed, missed, what + ": " + outcome(), outcome());
         }
+        if (undoing.isPresent()) {
+            return List.of(what + BreakWords.undone(undoing), what);
+        }
         if (stall.isPresent()) {
             String briefly = done ? "stalled for " + Times.lasted(stall.get().lasted()) : "stalled";
             return List.of(what + (done ? ", " : ": ") + briefly, briefly);
@@ -86,7 +92,8 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
 
     @Override
     public String title() {
-        return English.sentences(List.of(change.summary())) + ": " + (symbol() == Symbol.STALLED ? "stalled" : outcome());
+        return English.sentences(List.of(change.summary())) + ": " + (symbol() == Symbol.STALLED ? "stalled" : outcome())
+            + BreakWords.undone(undoing);
     }
 
     @Override

@@ -26,6 +26,7 @@ import kraftaudit.replay.state.Origin;
  * no leader or too few replicas in sync, and changes of topics, settings and ACLs.
  */
 public final class ClusterLanes implements Change.Listener {
+    static final String CHANGES = "topics, configs, ACLs";
     /** Milliseconds without a record before the pause is shown; a controller writes every half second. */
     private static final double SILENCE = 5000;
 
@@ -83,7 +84,7 @@ public final class ClusterLanes implements Change.Listener {
         lanes.add(lane("partitions below min ISR", clock, counts(Kind.UNDER_MIN_ISR, Episode.Type.BELOW_MIN_ISR,
             Health.Count::belowMinIsr)));
         lanes.add(lane("unclean leaders", clock, uncleanLeaders(analysis.health().episodes(), copy)));
-        lanes.add(lane("topics, configs, ACLs", clock, changes));
+        lanes.add(lane(CHANGES, clock, changes));
         lanes.removeIf(lane -> lane.items().isEmpty());
         return lanes;
     }

@@ -84,12 +84,9 @@ final class CommittedLane {
             if (from < until && Clock.isUsable(rest.timestampFrom())) {
                 long kept = isRestore ? event.undoneFrom() : (long) clock.offsetAt(from) + 1;
                 long cut = Math.max(rest.offsetFrom(), Math.min(rest.offsetTo(), kept));
-                String label = event.basis() == Break.Basis.EARLIER_COPIES && isRestore
-                    ? "undone; see the earlier log" : "unknown";
                 parts.add(during(rest, cut, rest.timestampFrom(), from));
-                parts.add(new Item(Kind.UNKNOWN, cut, cut, from, until, Optional.empty(), label, Locator.offset("", -1)));
-                rest = new Item(rest.kind(), cut, rest.offsetTo(), until, rest.timestampTo(), rest.status(), rest.label(),
-                    rest.locator()).with(rest.fact());
+                parts.add(new Item(Kind.UNKNOWN, cut, cut, from, until, Optional.empty(), "unknown", Locator.offset("", -1)));
+                rest = rest.over(cut, rest.offsetTo(), until, rest.timestampTo());
             }
         }
         parts.add(rest);
@@ -149,7 +146,6 @@ final class CommittedLane {
     }
 
     private static Item during(Item bar, long offsetTo, long from, long until) {
-        return new Item(bar.kind(), bar.offsetFrom(), offsetTo, from, until, bar.status(), bar.label(), bar.locator())
-            .with(bar.fact());
+        return bar.over(bar.offsetFrom(), offsetTo, from, until);
     }
 }

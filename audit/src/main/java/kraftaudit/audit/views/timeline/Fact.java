@@ -61,4 +61,8 @@ public sealed interface Fact {
     /** The kind of a proof. */
     record Proven(ProofKind by) implements Fact {
     }
+
+    /** A restore or a wipe took this change back. */
+    record Undone() implements Fact {
+    }
 }

@@ -271,6 +271,12 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         return Widths.of(text, Picture.LABEL_SIZE) * 1.04;
     }
 
+    /** A band behind all rows for the time that each restore took back. */
+    void undone(double top, double bottom) {
+        inView().stream().filter(mark -> ((BreakFigure) mark.figure).undidTime() && mark.width() > 0)
+            .forEach(mark -> Symbol.UNDONE.draw(ink, mark.left, top - 3, mark.width(), bottom - top + 3));
+    }
+
     /** A line across all rows where a split began, or where a log began again. */
     void rules(double top, double bottom) {
         for (Item item : lane.items()) {

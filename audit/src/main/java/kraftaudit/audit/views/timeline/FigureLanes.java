@@ -133,7 +133,8 @@ final class FigureLanes {
                 long offset = change.offset().orElseGet(() -> time < 0 ? -1 : offsets.at(time));
                 Optional<Stall> stall = table.stallOf(change);
                 Figure figure = new ChangeFigure(change, LostRecords.of(analysis).shortfallOf(change), table.effectOf(change),
-                    stall, stall.map(its -> Stalls.lateVoters(analysis.quorum(), its)).orElse(List.of()));
+                    stall, stall.map(its -> Stalls.lateVoters(analysis.quorum(), its)).orElse(List.of()),
+                    table.undoing(change));
                 // Without a time, only their lines tell two attempts apart.
                 String where = time < 0 ? change.line().map(line -> " (" + line + ")").orElse("") : "";
                 marks.put(new Item(figure.kind(), offset, change.offset().isPresent() ? offset + 1 : offset, time, time,

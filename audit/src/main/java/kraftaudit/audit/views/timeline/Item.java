@@ -37,6 +37,11 @@ public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom
         return new Item(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, share, planned, other);
     }
 
+    /** The same at other offsets and times. */
+    Item over(long first, long end, long from, long until) {
+        return new Item(kind, first, end, from, until, status, label, locator, share, planned, fact);
+    }
+
     /** Whether it has a place on the axis. */
     public boolean isPlaced() {
         return offsetFrom >= 0;

@@ -3,11 +3,14 @@ package kraftaudit.audit.views.timeline;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import kraftaudit.audit.rules.controllers.Shortfall;
 import kraftaudit.reader.batch.Sorted;
 
@@ -77,6 +80,25 @@ public final class Lane {
 
     Lane mapped(UnaryOperator<Item> change) {
         return new Lane(subject, row, name, detail, copy, clock, items.stream().map(change).toList());
+    }
+
+    /** Replaces each item by any number of others, which get its figure. */
+    Lane replacing(Function<Item, Stream<Item>> parts, UnaryOperator<Figure> change, Clock other) {
+        List<Item> all = new ArrayList<>();
+        Map<Item, Figure> theirs = new HashMap<>();
+        items.forEach(item -> parts.apply(item).forEach(part -> {
+            all.add(part);
+            figure(item).ifPresent(figure -> theirs.put(part, change.apply(figure)));
+        }));
+        return new Lane(subject, row, name, detail, copy, other, all, theirs, chart);
+    }
+
+    /** With the items of another lane of the same sort. */
+    Lane plus(Lane more) {
+        Map<Item, Figure> both = new HashMap<>(figures);
+        both.putAll(more.figures);
+        return new Lane(subject, row, name, detail, copy, clock, Stream.concat(items.stream(), more.items.stream()).toList(),
+            both, chart);
     }
 
     Lane filtered(Predicate<Item> wanted) {

@@ -137,7 +137,7 @@ public enum Look {
             case LEADERLESS -> LEADERLESS;
             case UNDER_MIN_ISR -> UNDER_MIN_ISR;
             case UNCLEAN_LEADER -> UNCLEAN_LEADER;
-            case CREATED, CHANGED, DELETED -> lost ? LOST_CHANGE : CHANGED;
+            case CREATED, CHANGED, DELETED -> lost || item.fact() instanceof Fact.Undone ? LOST_CHANGE : CHANGED;
             case STARTED -> STARTED;
             case STOPPED -> STOPPED;
             case LOGGED_ERROR -> LOGGED_ERROR;

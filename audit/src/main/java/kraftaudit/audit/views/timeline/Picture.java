@@ -79,6 +79,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         if (pen instanceof Ink ink && last > top) {
             timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class))
                 .forEach(lane -> new FigureBrush(ink, lane, viewport, gutter).bands(top, last));
+            timeline.lanes().stream().filter(lane -> lane.shows(BreakFigure.class))
+                .forEach(lane -> new FigureBrush(ink, lane, viewport, gutter).undone(top, last));
         }
         for (Ticks.Tick tick : ticks()) {
             double x = gutter + viewport.x(tick.place());

@@ -40,6 +40,7 @@ public enum Symbol {
     EVENT("event", "#57606a #434b54", "#a9bccd #bcc5cd"),
     INCIDENT("incident", "#fef6ee #d9772b", "#1e1915 #f0883e"),
     /** The following symbols always have a caption that explains them, and so no entry in the legend. */
+    UNDONE("", "#fde3e0 #b3202c", "#33171a #ff9a92"),
     PASSED("", "#c9e9cf #14461f", "#1c4a2a #d2f4da"),
     SPLIT("", "#b3202c #ffffff", "#ff8a80 #2b0605"),
     PLAIN("", "#e9edf1 #1f2328", "#272f39 #e6edf3"),
@@ -159,7 +160,7 @@ public enum Symbol {
                 ink.fill(x, y, 2, height, textColour(ink));
                 ink.fill(x + Math.max(0, width - 2), y, 2, height, textColour(ink));
             }
-            case INCIDENT -> ink.fill(x, y, width, 3, textColour(ink));
+            case INCIDENT, UNDONE -> ink.fill(x, y, width, 3, textColour(ink));
             case FAILED -> {
                 ink.fill(x, y + 1, width, 1, paper(ink));
                 ink.fill(x, y + height - 2, width, 1, paper(ink));

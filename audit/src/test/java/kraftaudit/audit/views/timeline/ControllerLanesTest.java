@@ -113,7 +113,8 @@ class ControllerLanesTest {
             Reconfiguration.Kind.REMOVE, OptionalInt.of(3), Optional.empty(), List.of(1, 2, 3), List.of(1, 2),
             Reconfiguration.Outcome.LOST, Reconfiguration.Source.METADATA_LOG, "removing controller 3", "", "", Optional.empty());
         assertEquals(List.of("remove: lost (time unknown)", "lost, time unknown", "time unknown", "time?"),
-            new ChangeFigure(change, Optional.empty(), Optional.empty(), Optional.empty(), List.of()).captions());
+            new ChangeFigure(change, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty())
+                .captions());
     }
 
     @Test
