@@ -61,6 +61,10 @@ final class CaptureView extends BorderPane implements Links {
     /** The part of the right side that the timeline takes: usually, and while the tables are large. */
     private static final double TIMELINE = 0.68;
     private static final double SMALL_TIMELINE = 0.2;
+    /** The pixels that the timeline can use besides its lanes: for the overview, the ruler, the legend and a higher chart. */
+    private static final double AROUND_LANES = 220;
+    /** The pixels that both answers of a split need, with a few rows of the table below them. */
+    private static final double TABLES_IN_SPLIT = 222;
     /** The part of the width for the diagnoses. On a small display, it leaves more than half of the window to the lanes. */
     private static final double DIAGNOSES = 0.27;
 
@@ -81,7 +85,7 @@ final class CaptureView extends BorderPane implements Links {
     private final LinesAtCursor lines;
     private final DetailPane details;
     private final Drawer drawer;
-    private final SplitPane right;
+    private final ProportionalSplit right;
     private final DetailPane.Records records;
     private final WindowServices services;
     private final MomentActions actions;
@@ -160,6 +164,9 @@ final class CaptureView extends BorderPane implements Links {
         picture.setMinSize(0, 0);
         timeline.setMinSize(0, 0);
         right = new ProportionalSplit(Orientation.VERTICAL, TIMELINE, picture, drawer);
+        boolean hasTwoAnswers = cluster.cluster().conflict();
+        right.limitFirst(height -> Math.max(height / 2, Math.min(height - (hasTwoAnswers ? TABLES_IN_SPLIT : 0),
+            (model.layout().get().height() + AROUND_LANES) * timeline.textScale())));
         SplitPane left = new ProportionalSplit(Orientation.VERTICAL, triage.diagnoses().size() > 1 ? 0.4 : 0.34, findings,
             summary);
         setTop(new VerdictBanner(answers, ofCluster, explorer.table(), cluster.cluster().branches().size() > 1
@@ -315,8 +322,6 @@ final class CaptureView extends BorderPane implements Links {
         }
         triage.diagnoses().stream().filter(exploration.explorer().diagnoses()::contains).findFirst()
             .ifPresent(first -> exploration.tell(Story.of(first)));
-        // Zooming in on an incident would hide what happened to the quorum before and after it.
-        exploration.landmarks().showWholeAxis();
         if (!exploration.verdicts().shown().get().isOfEverything()) {
             exploration.showPeriod();
         }

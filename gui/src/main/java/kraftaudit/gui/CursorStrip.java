@@ -58,13 +58,13 @@ final class CursorStrip extends GridPane {
         }
         QuorumAnswer first = answers.get(0);
         Stream<Optional<String>> rest = Stream.of(AnswerWords.provisos(first), AnswerWords.changeBriefly(first)
-            .filter(any -> first.asked() != QuorumAnswer.Asked.PRESENT), AnswerWords.highWatermark(first));
+            .filter(any -> first.asked() != QuorumAnswer.Asked.PRESENT), highWatermark(first));
         if (answers.size() == 1) {
-            say(moment + ", the " + voters(found, first, AnswerWords.withCertainty(first)));
+            say(moment + ", the committed voters" + found.whose(first) + " were " + AnswerWords.withCertainty(first) + ".");
         } else {
-            say(moment + ", there were " + answers.size() + " logs.");
-            answers.forEach(answer -> line("The " + voters(found, answer, AnswerWords.withReason(answer))
-                + AnswerWords.highWatermark(answer).map(range -> " " + range).orElse(""), "small"));
+            say(moment + ", there were " + answers.size() + " logs, with these committed voters:");
+            answers.forEach(answer -> line(EntryWords.capital(found.whose(answer).strip()) + ": " + AnswerWords.withReason(answer)
+                + "." + highWatermark(answer).map(range -> " " + range).orElse(""), "small"));
             rest = Stream.empty();
         }
         if (answers.stream().anyMatch(answer -> answer.certainty() == Certainty.SPLIT)) {
@@ -85,8 +85,11 @@ final class CursorStrip extends GridPane {
             .orElseGet(() -> AnswerWords.clusterIdCheck(answer))).filter(any -> explorer.checksClusterId());
     }
 
-    private static String voters(MomentAnswer found, QuorumAnswer answer, String words) {
-        return "committed voters" + found.whose(answer) + " were " + words + ".";
+    private static Optional<String> highWatermark(QuorumAnswer answer) {
+        if (answer.asked() == QuorumAnswer.Asked.PRESENT) {
+            return answer.branch().map(any -> "The high watermark was " + AnswerWords.range(answer.highWatermark()) + ".");
+        }
+        return AnswerWords.highWatermark(answer);
     }
 
     private void say(String words) {

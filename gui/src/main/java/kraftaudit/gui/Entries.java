@@ -56,7 +56,7 @@ record Entries(AuditReport report, Answers answers, Exploration exploration) {
                 .orElse(English.count(count, "event"));
             case QUORUM -> English.count(count, "change") + " of voters and leaders";
             case NOTES -> English.count(count, "note");
-            case UNDECIDED -> English.count(count, "rule") + " with too little evidence";
+            case UNDECIDED -> English.count(count, "check") + " that these files cannot decide";
         };
     }
 

@@ -190,7 +190,12 @@ final class FindingsPane extends VBox {
             if (entry instanceof Entry.Diagnosed diagnosed) {
                 HBox head = Controls.row(8, Paragraphs.badge(diagnosed.diagnosis(), exploration.explorer().analysis()),
                     FactGrid.text(words.when(), "small"));
-                lines.getChildren().addAll(head, sentence(words.what(), "plain", ALL_LINES));
+                lines.getChildren().add(head);
+                if (words.what().equals(entries.answers().lead())) {
+                    head.getChildren().add(FactGrid.text("see above", "small"));
+                } else {
+                    lines.getChildren().add(sentence(words.what(), "plain", ALL_LINES));
+                }
             } else if (words.when().isEmpty()) {
                 lines.getChildren().add(sentence(words.what(), entry instanceof Entry.Heading ? "list-heading" : "faint",
                     ALL_LINES));

@@ -211,14 +211,18 @@ final class Landmarks {
         if (undone.isPresent()) {
             // The log has no answers for the time that was undone, so the cursor goes to where it begins again.
             model.goToTime(undone.get().timestampTo() + 1, undone);
-            showWholeAxis();
+            zoomToSelection();
         } else if (attempt.isPresent()) {
             model.show(attempt.get());
-            showWholeAxis();
+            zoomToSelection();
         } else if (bar.isPresent()) {
             model.show(bar.get());
+            if (isSplit(bar.get())) {
+                // Its second log has only just begun where the bar does.
+                model.goToTime((bar.get().timestampFrom() + bar.get().timestampTo()) / 2, bar);
+            }
             model.showWithSelection(explorer.marksOnNodes(diagnosis.orElseThrow()));
-            showWholeAxis();
+            zoomToSelection();
         } else if (story.incident().isPresent() && diagnosis.equals(story.diagnosis())) {
             show(story.incident().get());
         } else if (diagnosis.isPresent()) {
@@ -227,7 +231,7 @@ final class Landmarks {
                 .or(() -> logged)
                 .or(() -> diagnosis.get().findings().stream().flatMap(finding -> markOf(finding).stream()).findFirst())
                 .ifPresentOrElse(model::show, () -> showTimeOf(diagnosis.get()));
-            showWholeAxis();
+            zoomToSelection();
         }
     }
 
@@ -237,9 +241,25 @@ final class Landmarks {
             .forEach(time -> model.goToTime(time, Optional.empty()));
     }
 
-    void showWholeAxis() {
+    /** Zooms to the selected item, or else to the selected moment. The overview strip keeps the whole axis. */
+    private void zoomToSelection() {
+        Axis axis = model.viewport().get().axis();
+        Optional<Item> item = model.selected().get().filter(Item::isPlaced);
+        Optional<Lane> lane = item.flatMap(model::lane);
+        if (lane.isPresent()) {
+            zoomTo(lane.get().from(item.get(), axis), lane.get().to(item.get(), axis));
+        } else if (model.moment().get().equals(SelectedMoment.END)) {
+            model.viewport().set(Viewport.all(model.whole(), axis, model.viewport().get().width()));
+        } else {
+            zoomTo(model.cursorPlace(), model.cursorPlace());
+        }
+    }
+
+    /** Leaves a margin on both sides, for what led to it and what followed. */
+    private void zoomTo(double from, double to) {
         Viewport now = model.viewport().get();
-        model.viewport().set(Viewport.all(model.whole(), now.axis(), now.width()));
+        double margin = Math.max((to - from) / 4, now.axis() == Axis.TIME ? MARGIN_MS : MARGIN_RECORDS);
+        model.viewport().set(now.between(now.x(from - margin), now.x(to + margin), model.limits()));
     }
 
     void show(Focus focus) {
@@ -296,12 +316,12 @@ final class Landmarks {
             incident.until().offset() + 1).filter(bar -> bar.kind() == Kind.FENCED && bar.planned() == incident.planned())
             .toList());
         Origin first = incident.before().stream().limit(1).map(Change::at).findFirst().orElse(incident.from());
-        Viewport now = model.viewport().get();
-        boolean byTime = now.axis() == Axis.TIME;
-        double from = byTime ? Math.min(first.timestamp(), incident.began()) : first.offset();
-        double to = byTime ? incident.until().timestamp() : incident.until().offset();
-        double margin = Math.max((to - from) / 4, byTime ? MARGIN_MS : MARGIN_RECORDS);
-        model.viewport().set(now.between(now.x(from - margin), now.x(to + margin), model.limits()));
+        if (model.viewport().get().axis() == Axis.TIME) {
+            zoomTo(Math.min(first.timestamp(), incident.began()),
+                incident.lasts() ? model.whole().timeTo() : incident.until().timestamp());
+        } else {
+            zoomTo(first.offset(), incident.until().offset());
+        }
     }
 
     private SelectedMoment middle(Incident incident, Item bar) {

@@ -19,7 +19,7 @@ final class LanesInView {
     private static final double FAIR_CHART = 80;
     private static final double HIGH_CHART = 150;
     /** For room that no other line needs. */
-    private static final double HIGHEST_CHART = 480;
+    private static final double HIGHEST_CHART = 240;
     private static final double ROW = Symbol.BAR + 4;
     /** A chart only grows beyond a fair height if the other lines have this much room, as for an incident. */
     private static final double AMPLE = 134;

@@ -10,6 +10,7 @@ import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.print.Zone;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.Explorer;
+import org.kordamp.ikonli.feather.Feather;
 
 /** Asks for the period of the verdict, the tables and the case folders. */
 final class PeriodSheet {
@@ -30,7 +31,7 @@ final class PeriodSheet {
     void show() {
         FlowPane presets = new FlowPane(8, 8);
         ChosenPeriod.presets(exploration.model().whole(), Zone.current())
-            .forEach((name, period) -> presets.getChildren().add(Controls.button(name, () -> choose(period))));
+            .forEach((name, period) -> presets.getChildren().add(preset(name, period)));
         presets.getChildren().add(Controls.button("Range on screen",
             () -> choose(ChosenPeriod.of(exploration.model().viewport().get(), Zone.current()))));
         presets.setId("presets");
@@ -52,6 +53,16 @@ final class PeriodSheet {
         VBox content = new VBox(12, presets, typed, hint, problem);
         content.setPrefWidth(620);
         sheets.show("period-sheet", "Period of the verdict, the tables and the reports", content, presets.getChildren().get(0));
+    }
+
+    /** The one that is in use is marked. */
+    private Button preset(String name, ChosenPeriod period) {
+        Button button = Controls.button(name, () -> choose(period));
+        ComplianceRequest request = exploration.verdicts().shown().get().request();
+        if (request.equals(period.in(request, Zone.current(), Explorer.latestDate(exploration.model().whole())))) {
+            Icons.button(button, Feather.CHECK, name + ", the chosen period").getStyleClass().add("accent");
+        }
+        return button;
     }
 
     private void choose(ChosenPeriod period) {

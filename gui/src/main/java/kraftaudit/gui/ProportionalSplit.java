@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.util.function.DoubleUnaryOperator;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
@@ -7,6 +8,7 @@ import javafx.scene.control.SplitPane;
 /** Two panes that keep their shares when the window is resized. JavaFX would take the same number of pixels from each. */
 final class ProportionalSplit extends SplitPane {
     private double laidOutLength;
+    private DoubleUnaryOperator mostOfFirst = length -> length;
 
     /** @param share of the first pane, from 0 to 1 */
     ProportionalSplit(Orientation orientation, double share, Node first, Node second) {
@@ -16,6 +18,11 @@ final class ProportionalSplit extends SplitPane {
         setMinSize(0, 0);
     }
 
+    /** Limits the pixels that the first pane gets when the size changes, given those of both. The user can still give it more. */
+    void limitFirst(DoubleUnaryOperator pixels) {
+        mostOfFirst = pixels;
+    }
+
     @Override
     protected void layoutChildren() {
         double[] shares = getDividerPositions();
@@ -23,7 +30,7 @@ final class ProportionalSplit extends SplitPane {
         double length = getOrientation() == Orientation.HORIZONTAL ? getWidth() : getHeight();
         if (length != laidOutLength) {
             laidOutLength = length;
-            setDividerPositions(shares);
+            setDividerPositions(length > 0 ? Math.min(shares[0], mostOfFirst.applyAsDouble(length) / length) : shares[0]);
         }
     }
 }

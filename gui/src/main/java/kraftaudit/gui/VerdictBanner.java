@@ -21,7 +21,9 @@ import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.WithNotice;
+import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.rules.start.MemberRows;
 import kraftaudit.audit.verdict.answers.Answer;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
@@ -36,6 +38,7 @@ import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
 
@@ -58,7 +61,7 @@ final class VerdictBanner extends HBox {
         headline.setAlignment(Pos.BASELINE_LEFT);
         answers.triage().diagnoses().stream().findFirst()
             .ifPresent(first -> headline.getChildren().add(0, Paragraphs.badge(first, analysis)));
-        FlowPane facts = new FlowPane(20, 2);
+        FlowPane facts = new FlowPane(20, 1, state(analysis));
         if (answers.isOfRedactedCopy()) {
             facts.getChildren().add(fact("Files", "a redacted copy", WithNotice.NOTICE));
         }
@@ -92,11 +95,28 @@ final class VerdictBanner extends HBox {
             .map(row -> row.get(0) + ": " + row.get(1) + ".");
         Region rest = Paragraphs.coded(examined.collect(Collectors.joining(" ")), "plain");
         facts.getChildren().add(more(rest));
-        VBox answer = new VBox(3, headline, rest, facts);
+        VBox answer = new VBox(2, headline, rest, facts);
         answer.setMinWidth(0);
         setHgrow(answer, Priority.ALWAYS);
         setAlignment(Pos.CENTER_LEFT);
         getChildren().addAll(answer, check);
+    }
+
+    /** One line with the leader, the voters that are up, and how many of them may fail. */
+    private static Region state(Analysis analysis) {
+        List<String> clauses = new ArrayList<>();
+        Members.of(analysis).quorum().filter(quorum -> quorum.phase() != Quorum.Phase.SPLIT).ifPresent(quorum -> {
+            quorum.leader().filter(any -> quorum.phase() == Quorum.Phase.LED)
+                .ifPresent(leader -> clauses.add("controller " + leader + " leads"));
+            List<Integer> up = quorum.shownToWork();
+            clauses.add(up.isEmpty() ? "no voter is shown to be up"
+                : Names.nodes("voter", up) + Names.verb(up.size(), "is", "are") + " up");
+        });
+        MemberRows.table(analysis).quorum().ifPresent(words -> clauses.add("quorum: " + words));
+        HBox line = fact("At the end", clauses.isEmpty() ? "unknown" : String.join("  ·  ", clauses),
+            "This is the state when the files end. They need not show what has happened since.");
+        line.setId("end-state");
+        return line;
     }
 
     /** A link that shows or hides the other sentences. */
@@ -126,7 +146,7 @@ final class VerdictBanner extends HBox {
             if (!undecided.rules().isEmpty()) {
                 String titles = undecided.rules().stream().flatMap(id -> Rules.find(id).stream())
                     .map(rule -> rule.id() + ": " + rule.title() + ".").collect(Collectors.joining(" "));
-                facts.add(fact("Too little evidence for", Names.count(undecided.rules().size(), "rule"), titles));
+                facts.add(fact("These files cannot decide", Names.count(undecided.rules().size(), "check"), titles));
             }
             return facts;
         }
@@ -137,6 +157,7 @@ final class VerdictBanner extends HBox {
 
     private static HBox fact(String question, String answer, String reason) {
         Label name = Controls.label(question, "small");
+        name.setMinWidth(USE_PREF_SIZE);
         Label words = Controls.label(CanvasPen.printable(answer), "answer");
         HBox both = new HBox(7, name, words);
         Tooltip.install(both, new Tooltip(CanvasPen.printable(FactGrid.unmarked(reason))));

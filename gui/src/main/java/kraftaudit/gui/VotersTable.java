@@ -66,6 +66,7 @@ final class VotersTable {
             .or(() -> exploration.answer().get().on(model.branchAtCursor()).flatMap(answer -> lineOf(answer, shown.get()))));
         exploration.answer().addListener((of, old, now) -> follow.run());
         model.selected().addListener((of, old, now) -> follow.run());
+        follow.run();
         return table;
     }
 

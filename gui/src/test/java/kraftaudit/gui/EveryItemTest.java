@@ -62,11 +62,14 @@ class EveryItemTest {
     private static final Pattern MOMENT = Pattern.compile(
         "high watermark ([0-9,]*[0-9])|(?:([0-9-]{10}) )?([0-9]{2}:[0-9:.]+Z)|(the end)");
     private static final Pattern PRINTED = Pattern.compile("Committed voters[^:]*: ([^(]+) \\(([^;)]*)");
-    private static final Pattern IN_SENTENCE = Pattern.compile("committed voters.*? were ([^(]+) \\(([^;)]*)");
+    private static final Pattern IN_SENTENCE = Pattern.compile(
+        "(?:committed voters.*? were|\n(?:On|In) the [^:\n]*:) ([^(\n]+) \\(([^;)]*)");
     private static final Pattern IN_FIELD = Pattern.compile("Committed voters:?\\s+([^(\\n]+) \\(([^;)]*)");
     private static final Pattern RANGE = Pattern.compile(
         "(?:the high watermark was|High watermark:?)\\s+((?:between [0-9,]+ and |at most )?[0-9,]*[0-9])");
     private static final Pattern SPAN = Pattern.compile("high watermarks [0-9,]+ to ([0-9,]*[0-9])");
+
+    private static final List<Double> ENDS_AND_MIDDLE = List.of(0.02, 0.5, 0.98);
 
     @TempDir
     Path folder;
@@ -106,7 +109,10 @@ class EveryItemTest {
                 // The other lanes select the same high watermarks as those of the voters.
                 if (axis == Axis.TIME || lane.group() == Group.VOTERS) {
                     for (Item item : lane.items()) {
-                        visit(lane, item);
+                        // The answer changes at the ends of a bar of voters.
+                        for (double share : lane.subject().is(Subject.Type.VOTER_SETS) ? ENDS_AND_MIDDLE : List.of(0.5)) {
+                            visit(lane, item, share);
+                        }
                     }
                 }
             }
@@ -116,8 +122,8 @@ class EveryItemTest {
         System.out.println(capture.getFileName() + ": " + compared);
     }
 
-    private void visit(Lane lane, Item item) throws Exception {
-        Optional<Point2D> place = opened.get(() -> placeOf(lane, item));
+    private void visit(Lane lane, Item item, double share) throws Exception {
+        Optional<Point2D> place = opened.get(() -> placeOf(lane, item, share));
         if (place.isEmpty()) {
             return;
         }
@@ -147,7 +153,7 @@ class EveryItemTest {
     }
 
     /** Brings an item into view, with room of its own. It is empty if the item is not drawn. */
-    private Optional<Point2D> placeOf(Lane lane, Item item) {
+    private Optional<Point2D> placeOf(Lane lane, Item item, double share) {
         ClusterViewModel model = view.model();
         model.fit();
         model.show(item);
@@ -157,7 +163,7 @@ class EveryItemTest {
         Viewport shown = picture.viewport();
         return picture.layout().lines().stream().filter(line -> line.row().filter(row -> row.lanes().contains(lane)).isPresent())
             .map(line -> {
-                double middle = (lane.from(item, shown.axis()) + lane.to(item, shown.axis())) / 2;
+                double middle = lane.from(item, shown.axis()) * (1 - share) + lane.to(item, shown.axis()) * share;
                 double x = picture.ending().place(line.row().get(), item).filter(any -> !item.isPlaced())
                     .map(end -> shown.width() + end[0] + end[1] / 2)
                             .orElse(Math.max(0, Math.min(shown.width(), shown.x(middle))));

@@ -58,7 +58,9 @@ class FirstViewTest {
         Lane lane = model.lane(selected).orElseThrow();
         assertTrue(inView.contains(lane.group() + "/" + lane.row()), lane.row() + " in " + inView);
         Viewport viewport = model.viewport().get();
-        assertEquals(Viewport.all(model.whole(), viewport.axis(), viewport.width()), viewport);
+        double width = viewport.x(lane.to(selected, viewport.axis())) - viewport.x(lane.from(selected, viewport.axis()));
+        assertTrue(!selected.isPlaced() || width > viewport.width() / 3 || viewport.to() - viewport.from() <= 180_000,
+            selected + " in " + viewport);
     }
 
     @Test

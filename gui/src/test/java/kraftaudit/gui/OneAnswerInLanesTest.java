@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.facts.CaptureInput;
@@ -118,5 +119,18 @@ class OneAnswerInLanesTest {
         assertEquals(List.of("Controller 2: stopped (observer)"), labelsAt(explorer, "controller 2", "2027-01-02T21:17:10Z"));
         assertFalse(explorer.checksClusterId());
         assertEquals(List.of(), labelsAt(explorer, "cluster id check", "2027-01-02T21:17:10Z"));
+    }
+
+    /** Controller 4 replaced controller 1 at 19:46:16, and ACLs were added. The restore at 19:46:32 undid all of that. */
+    @Test
+    void theTimeBeforeARestoreHasItsVotersAndItsUndoneChanges() throws Exception {
+        Explorer explorer = explorer("../audit/src/test/histories/restore-old-side-current");
+        assertEquals(List.of("{2, 3, 4}, then undone"), labelsAt(explorer, "committed voters", "2027-01-01T19:46:25Z"));
+        MomentAnswer before = MomentAnswer.of(new SelectedMoment.Time(Instant.parse("2027-01-01T19:46:25Z").toEpochMilli()),
+            explorer.analysis());
+        assertEquals(Optional.of(List.of(2, 3, 4)), before.answers().get(0).committed().voters());
+        assertTrue(before.undoneBy().isPresent());
+        List<String> found = Search.of(explorer.timeline(), "t32742005").stream().map(Search.Result::text).toList();
+        assertTrue(found.size() == 1 && found.get(0).startsWith("undone changes: ACL added"), found::toString);
     }
 }

@@ -8,11 +8,10 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
-import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Cell;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
@@ -55,7 +54,7 @@ class SmallDisplayTest {
     void theSwitchAuditsOneTabAsStoppedAndItsWholePlanCanBeRead() {
         opened.open("emergencies/power-loss.tar.xz");
         assertFalse(auditedAsStopped());
-        opened.run(((ButtonBase) opened.node("stopped"))::fire);
+        opened.run(((MenuButton) opened.node("nodes")).getItems().get(1)::fire);
         opened.until(() -> opened.window().view().isPresent());
         assertTrue(auditedAsStopped());
         assertTrue(opened.get(opened.view().timeline()::plotWidth) > 0.45 * WIDTH);
@@ -77,12 +76,12 @@ class SmallDisplayTest {
     @Test
     void theSwitchSaysRunningOnlyWhileTheAuditAssumesIt() {
         opened.open("lost-voter-change");
-        ToggleButton running = (ToggleButton) opened.node("running");
-        assertFalse(opened.get(running::isSelected));
+        MenuButton nodes = (MenuButton) opened.node("nodes");
+        assertEquals("Nodes stopped?", opened.get(nodes::getText));
         for (boolean expected : List.of(true, false)) {
-            opened.run(running::fire);
+            opened.run(nodes.getItems().get(expected ? 0 : 2)::fire);
             opened.until(() -> opened.window().view().isPresent());
-            assertEquals(expected, opened.get(running::isSelected));
+            assertEquals(expected, opened.get(nodes::getText).equals("Nodes running"));
             assertEquals(expected, opened.model().report().cluster().options().running());
         }
     }

@@ -167,7 +167,8 @@ public final class NodeTable {
         };
     }
 
-    private Optional<String> quorum() {
+    /** How the quorum is at the end, such as how many voters it can lose. Empty if no voter is known. */
+    public Optional<String> quorum() {
         List<NodeEnd> voters = end.voters();
         if (voters.isEmpty()) {
             return Optional.empty();

@@ -127,7 +127,7 @@ final class ChartBrush {
             ink.stroke(Symbol.LEADER.colour(ink), 15, y - 3, 25, y - 3);
             ink.stroke(Symbol.COMMITTED.colour(ink), 15, y + KEY_LINE - 3, 25, y + KEY_LINE - 3);
             ink.fill(14, y + 2 * KEY_LINE - 7, 12, 8, committedColour(ink));
-            for (String words : List.of("leader's log end", "high watermark, at least", "committed by the end")) {
+            for (String words : List.of("leader's log end", "high watermark, at least", "committed then or later")) {
                 pen.text(30, y, words, Pen.Type.DETAIL, Pen.Align.LEFT);
                 y += KEY_LINE;
             }
@@ -153,6 +153,7 @@ final class ChartBrush {
             sides.forEach((side, trace) -> side(ink, side, trace.map(this::y)));
             drops.forEach(drop -> drop(ink, drop));
             line(ink, logEnd.map(this::y), Symbol.LEADER);
+            chart.spells().forEach(spell -> spell(ink, spell));
         } else {
             List<double[]> areas = bound.areas(logEnd.map(this::y), left);
             List<double[]> lines = bound.lines(left);
@@ -187,6 +188,22 @@ final class ChartBrush {
         // A long caption could be taken for that of a neighbour.
         List<String> texts = stalls.size() == 1 ? List.of(words, "stalled") : List.of("stalled");
         captions.add(new Caption(texts, new Box(from, to, floor - LEAST, floor), Symbol.STALL));
+    }
+
+    /** A strip along an edge of the chart: the upper one for the quorum, and the lower one for clients. */
+    private void spell(Ink ink, Spell spell) {
+        Clock clock = chart.log().clock();
+        LogChart.Place from = new LogChart.Place(spell.from(), clock.offsetAt(spell.from()));
+        LogChart.Place until = new LogChart.Place(spell.until(), clock.offsetAt(spell.until()) + 1);
+        if (isInView(from, until)) {
+            double right = Math.max(x(until), LEAST);
+            double y = spell.symbol() == Symbol.STALL ? top - ABOVE + 1 : bottom;
+            Box strip = new Box(Math.min(x(from), right - LEAST), right, y, y + LEAST);
+            ink.titled(spell.field()::value,
+                () -> spell.symbol().draw(ink, left + strip.left(), y, strip.right() - strip.left(), LEAST));
+            taken.add(strip);
+            captions.add(new Caption(spell.captions(), strip, spell.symbol()));
+        }
     }
 
     private void side(Ink ink, LogChart.Side side, Trace line) {

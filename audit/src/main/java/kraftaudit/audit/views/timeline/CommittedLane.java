@@ -28,8 +28,27 @@ final class CommittedLane {
     private CommittedLane() {
     }
 
+    /** The same lanes, with the committed voters in place of the written ones. */
+    static List<Lane> among(List<Lane> lanes, QuorumTable table) {
+        Optional<Lane> main = lanes.stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS)).findFirst()
+            .map(sets -> of(table, sets));
+        return lanes.stream().map(lane -> !lane.subject().is(Subject.Type.VOTER_SETS) || main.isEmpty() ? lane
+            : lane.subject().onlyOn().isEmpty() ? main.get() : lane.mapped(bar -> afterChange(bar, main.get()))).toList();
+    }
+
+    /** The other side of a split can begin while a change of their common past is still taking effect. */
+    private static Item afterChange(Item bar, Lane main) {
+        double from = Clock.isUsable(bar.timestampFrom()) ? bar.timestampFrom() : Double.NEGATIVE_INFINITY;
+        return main.items().stream().filter(change -> change.fact() instanceof Fact.Changing changing
+                && bar.fact() instanceof Fact.Voters voters && voters.ids().equals(changing.to())
+                && change.offsetFrom() < bar.offsetFrom() && from < change.timestampTo()
+                && main.clock().timeAt(bar.offsetFrom() - 1) < change.timestampTo())
+            .findFirst().map(change -> during(bar, bar.offsetTo(), change.timestampTo(),
+                Math.max(change.timestampTo(), bar.timestampTo()))).orElse(bar);
+    }
+
     /** @param sets the sets of voters on the main branch, which give each bar its label, its colour and its record */
-    static Lane of(QuorumTable table, Lane sets) {
+    private static Lane of(QuorumTable table, Lane sets) {
         Set<OptionalLong> printed = QuorumLines.ofVoters(table).stream().flatMap(line -> line.row().stream())
             .map(QuorumRow::first).collect(Collectors.toSet());
         List<Item> bars = new ArrayList<>();

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.replay.lineage.Break;
@@ -82,7 +84,24 @@ public final class EarlierLogs {
             long fork = kept > 0 ? (long) clock.offsetAt(kept) + 1 : present.offsetFrom();
             all = new EarlierLogs(all, earlier, new Interval(left, until), fork, true).merged();
         }
-        return all;
+        return kept > 0 || until >= clock.first() ? all : bridged(all, end, until);
+    }
+
+    /** Neither log has the time between the end of one and the beginning of the next. The bar of their break covers it. */
+    private static Timeline bridged(Timeline timeline, Break end, long from) {
+        long until = Math.min(end.time(), timeline.clock().first());
+        long offset = timeline.offsetFrom();
+        Item unknown = new Item(Kind.UNKNOWN, offset, offset, from, Math.max(from, until), Optional.empty(), "unknown",
+            Locator.offset("", -1));
+        return timeline.withLanes(timeline.lanes().stream().map(lane -> {
+            if (lane.subject().isMain(Subject.Type.VOTER_SETS)) {
+                return lane.plus(ClusterLanes.lane(lane.name(), lane.clock(), List.of(unknown)));
+            }
+            return !lane.shows(BreakFigure.class) ? lane : lane.replacing(bar -> Stream.of(
+                breakOf(lane, bar).equals(Optional.of(end)) && bar.timestampFrom() > from
+                    ? bar.over(bar.offsetFrom(), bar.offsetTo(), from, bar.timestampTo()) : bar),
+                UnaryOperator.identity(), lane.clock());
+        }).toList());
     }
 
     private Timeline merged() {
@@ -113,19 +132,27 @@ public final class EarlierLogs {
     /** Whether the lane goes on in the other log. */
     private static boolean continues(Lane lane) {
         return lane.subject().isMain(Subject.Type.VOTER_SETS) || lane.subject().onlyOn().isEmpty()
-            && (lane.shows(LeaderFigure.class) || lane.shows(StateFigure.class) || lane.shows(ChangeFigure.class));
+            && (lane.shows(LeaderFigure.class) || lane.shows(StateFigure.class) || lane.shows(ChangeFigure.class)
+                || lane.shows(BreakFigure.class));
     }
 
-    /** A text log can show a voter change in both. */
+    /** Both can have a break, and a text log can show a voter change in both. */
     private static Lane joined(Lane own, Lane more) {
         Set<Long> changes = own.items().stream().filter(item -> item.kind() == Kind.VOTER_CHANGE).map(Item::timestampFrom)
             .collect(Collectors.toSet());
-        return own.plus(more.filtered(item -> !changes.contains(item.timestampFrom())));
+        Set<Break> breaks = own.items().stream().flatMap(item -> breakOf(own, item).stream()).collect(Collectors.toSet());
+        return own.plus(more.filtered(item -> !changes.contains(item.timestampFrom())
+            && breakOf(more, item).filter(breaks::contains).isEmpty()));
+    }
+
+    private static Optional<Break> breakOf(Lane lane, Item item) {
+        return lane.figure(item).filter(BreakFigure.class::isInstance).map(figure -> ((BreakFigure) figure).event());
     }
 
     private Lane withoutTheTime(Lane lane) {
         return lane.replacing(bar -> {
-            if (bar.kind().isMark() || !Clock.isUsable(bar.timestampFrom()) || bar.timestampTo() <= time.first()
+            if (bar.kind().isMark() || bar.kind() == Kind.BREAK || !Clock.isUsable(bar.timestampFrom())
+                    || bar.timestampTo() <= time.first()
                 || bar.timestampFrom() >= time.last()) {
                 return Stream.of(bar);
             }

@@ -38,9 +38,10 @@ import kraftaudit.replay.quorum.watermark.Stall;
  * @param behind       by how much a leader's clock may have been behind
  * @param committedEnd the records below it are committed by now, even if no file says since when
  * @param sides        records that are not in the present log
+ * @param spells       the times in which commits were late, or clients could not write
  */
 record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List<Stalled> stalls, List<Side> sides,
-    List<Drop> drops) {
+    List<Drop> drops, List<Spell> spells) {
     /** A place on both axes. */
     record Place(double time, double offset) {
         double on(Axis axis) {
@@ -99,7 +100,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
         Bounds proven = new Bounds(DatedProofs.bounds(history, main), List.of());
         return new LogChart(log, proven, 0, verdicts.present().atLeast(),
             verdicts.ongoingStall().stream().map(stall -> stalled(stall, log)).toList(),
-            sides(history, clocks, List.of(), new Troubles(List.of(Interval.ALWAYS))), List.of());
+            sides(history, clocks, List.of(), new Troubles(List.of(Interval.ALWAYS))), List.of(), List.of());
     }
 
     /** The same, with what only text logs or earlier generations show. */
@@ -120,7 +121,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
         List<Stalled> stalls = Stalls.of(analysis.quorum()).all().stream().map(stall -> stalled(stall, copied.log)).toList();
         CommitTimes times = CommitTimes.of(analysis.quorum(), analysis.cluster().main().orElseThrow());
         return new LogChart(copied.log, times.bounds(), times.widestSkew().behind(), times.present().atLeast(), stalls, sides,
-            drops);
+            drops, Spell.all(analysis));
     }
 
     /** The end of the present log at a place; NaN if the files do not show it. */

@@ -55,7 +55,8 @@ public final class QuorumView {
             .map(Figure::symbol);
         Stream<Symbol> ofOthers = used(layout, Planned.of(timeline, timeline.mainEnd())).flatMap(look -> Signs.of(look).stream());
         Stream<Symbol> ofStalls = StallBars.of(timeline).stream().map(stall -> Symbol.STALL);
-        return Stream.of(ofFigures, ofOthers, ofStalls).flatMap(Function.identity()).distinct()
+        Stream<Symbol> ofChart = Spell.between(timeline, 0, Double.MAX_VALUE).stream().map(Spell::symbol);
+        return Stream.of(ofFigures, ofOthers, ofStalls, ofChart).flatMap(Function.identity()).distinct()
             .filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
     }
 

@@ -64,14 +64,10 @@ final class TimelineBuilder {
         List<Reconfiguration> changes = Reconfigurations.of(report.analysis()).all();
         return axis.withLanes(joined(
             findings(findings.stream().map(finding -> FindingItems.atLostChange(finding, changes)).toList()),
-            ofLog.stream().map(lane -> isOfMainVoters(lane) ? CommittedLane.of(table, lane) : lane).toList(),
+            CommittedLane.among(ofLog, table),
             ofCluster,
             figures,
             List.of(CheckLane.of(table, clocks.main()))));
-    }
-
-    private static boolean isOfMainVoters(Lane lane) {
-        return lane.subject().isMain(Subject.Type.VOTER_SETS);
     }
 
     private List<Lane> logLanes(Supplier<LogChart> chart) {

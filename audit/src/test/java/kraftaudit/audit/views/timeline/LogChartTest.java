@@ -221,7 +221,7 @@ class LogChartTest {
             List.of("10 records lost"), false);
         LogChart week = new LogChart(new LogChart.Stretch(clock, offset -> true, new LogChart.Place(start, 0),
             new LogChart.Place(end, 10_000_000)), new Bounds(List.of(), List.of()), 0, 10_000_000, List.of(), List.of(lost),
-            List.of());
+            List.of(), List.of());
         StringBuilder svg = new StringBuilder();
         SvgPen pen = new SvgPen(svg, Palette.LIGHT, "");
         ChartBrush brush = new ChartBrush(week, new Viewport(Axis.TIME, start, end, 800), 200, 0, ChartBrush.HEIGHT);
