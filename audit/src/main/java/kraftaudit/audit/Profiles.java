@@ -64,7 +64,7 @@ public final class Profiles {
             }
         }
         if (nameOrFile.equalsIgnoreCase("none")) {
-            return numbered("none", BUILT_IN.get(0).apiKey(), ClusterIdRequirement.NO_LEVEL).byChoice();
+            return none();
         }
         Matcher numbers = NUMBERS.matcher(nameOrFile);
         if (numbers.matches()) {
@@ -196,5 +196,10 @@ public final class Profiles {
             throw new BadProfile(source + ": " + key + ": expected a whole number from " + least + " to " + Short.MAX_VALUE);
         }
         return value.asInt();
+    }
+
+    /** States that this Kafka does not implement KIP-1262. */
+    public static Profile none() {
+        return numbered("none", BUILT_IN.get(0).apiKey(), ClusterIdRequirement.NO_LEVEL).byChoice();
     }
 }

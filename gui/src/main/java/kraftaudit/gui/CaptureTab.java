@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -31,6 +33,7 @@ import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.answers.PartitionLeaders;
+import kraftaudit.audit.verdict.compliance.LostChanges;
 import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.Explorer;
@@ -38,12 +41,13 @@ import kraftaudit.gui.model.Session;
 
 /** The tab of one capture. It shows the progress of loading, then one of the clusters or why loading failed. */
 final class CaptureTab extends Tab {
-    private final List<Path> paths;
     private final Consumer<Action> run;
     private final BorderPane content = new BorderPane();
     private final ReadOnlyObjectWrapper<Optional<CaptureView>> view = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ComboBox<String> clusters = new ComboBox<>();
+    private List<Path> paths;
     private WindowServices services;
+    private Runnable whenShown = () -> { };
     private Palette palette = Palette.LIGHT;
     private double textScale = 1;
     private Optional<Loading> loading = Optional.empty();
@@ -57,7 +61,6 @@ final class CaptureTab extends Tab {
         this.paths = paths;
         this.services = services;
         this.run = run;
-        setText(paths.stream().map(CaptureTab::name).collect(Collectors.joining(", ")));
         setContent(content);
         clusters.setId("clusters");
         clusters.setAccessibleText("Cluster");
@@ -90,13 +93,14 @@ final class CaptureTab extends Tab {
 
     /** Loads the capture, then shows a place or restores a session. */
     void load(Optional<Locator> place, Optional<Session> with) {
+        setText(paths.stream().map(CaptureTab::name).collect(Collectors.joining(", ")));
         at = place;
         session = with;
         loading.ifPresent(Loading::giveUp);
         forget();
         view.set(Optional.empty());
         with.ifPresent(saved -> services = services.asking(asked(saved.question(), services.verdict())));
-        Loading next = new Loading(paths, services);
+        Loading next = new Loading(paths, services, with.isEmpty());
         VBox box = next.shown("Loading " + getText(), this::cancel);
         box.setId("loading");
         content.setTop(null);
@@ -109,7 +113,8 @@ final class CaptureTab extends Tab {
 
     /** The command line counts before a session. */
     private ComplianceRequest asked(Session.Question saved, ComplianceRequest given) {
-        ComplianceRequest request = given.expectedVoters().isEmpty() ? given.withExpectedVoters(saved.expectedVoters()) : given;
+        ComplianceRequest request = given.withAccepted(given.accepted().isEmpty() ? saved.accepted() : given.accepted())
+            .withExpectedVoters(given.expectedVoters().isEmpty() ? saved.expectedVoters() : given.expectedVoters());
         if (given.since().isPresent() || given.until().isPresent()) {
             return request;
         }
@@ -146,6 +151,14 @@ final class CaptureTab extends Tab {
         reload();
     }
 
+    /** Audits other files, or reads them in another way. The period and the statements stay. */
+    void reload(List<Path> others, WindowServices reading, Runnable then) {
+        paths = List.copyOf(others);
+        services = reading;
+        whenShown = then;
+        reload();
+    }
+
     void cancel() {
         if (loading.isPresent()) {
             loading.get().giveUp();
@@ -175,7 +188,10 @@ final class CaptureTab extends Tab {
 
     private void show(Loading.Loaded result) {
         loaded = Optional.of(result);
-        services = services.of(result.answers());
+        Map<String, String> needed = new HashMap<>(services.verdict().accepted());
+        needed.keySet().removeIf(id -> LostChanges.unknownId(ComplianceRequest.DEFAULT.withAccepted(Map.of(id, "")),
+            result.acceptable().stream()).isPresent());
+        services = services.of(result.answers()).asking(services.verdict().withAccepted(needed));
         if (result.clusters().isEmpty() && !result.capture().textLogs().files().isEmpty()) {
             content.setCenter(new TextLogsView(result.capture(), services));
             return;
@@ -251,11 +267,15 @@ final class CaptureTab extends Tab {
         });
     }
 
-    /** The period and the expected voters stay when the user reloads the capture or chooses another cluster. */
+    /** The period, the expected voters and the statements stay when the user reloads the capture or chooses another cluster. */
     private void keepQuestion(Verdicts verdicts) {
         verdicts.shown().addListener((of, old, now) -> services = services.asking(now.request()));
-        if (!verdicts.shown().get().request().equals(services.verdict())) {
-            verdicts.ask(services.verdict(), () -> { }, services.status());
+        Runnable then = whenShown;
+        whenShown = () -> { };
+        if (verdicts.shown().get().request().equals(services.verdict())) {
+            Platform.runLater(then);
+        } else {
+            verdicts.ask(services.verdict(), then, services.status());
         }
     }
 

@@ -471,7 +471,8 @@ final class CaptureView extends BorderPane implements Links {
         String tab = drawer().section() == Drawer.Section.VOTERS ? "" : drawer().section().name();
         PeriodVerdict verdict = exploration.verdicts().shown().get();
         ChosenPeriod period = ChosenPeriod.of(verdict.period(), ZoneOffset.UTC);
-        Session.Question question = new Session.Question(period.since(), period.until(), verdict.request().expectedVoters());
+        Session.Question question = new Session.Question(period.since(), period.until(), verdict.request().expectedVoters(),
+            verdict.request().accepted());
         OptionalLong time = model.moment().get() instanceof SelectedMoment.Time selected ? OptionalLong.of(selected.millis())
             : OptionalLong.empty();
         return model.session(paths, cluster).with(question).with(new Session.Reading(time, tab,

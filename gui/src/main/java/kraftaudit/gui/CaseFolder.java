@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
@@ -40,8 +41,8 @@ final class CaseFolder extends Reading<String> {
     /** Which command's folder it is. */
     enum Content { CHECK, AUDIT }
 
-    /** What the user has chosen. */
-    record Order(Content content, Path folder, Optional<String> caseName, Optional<String> examiner) {
+    /** @param replaces whether the folder may have files already */
+    record Order(Content content, Path folder, Optional<String> caseName, Optional<String> examiner, boolean replaces) {
     }
 
     private final Order order;
@@ -70,7 +71,7 @@ final class CaseFolder extends Reading<String> {
         // What is stored stays in UTC.
         Zone.enter(ZoneOffset.UTC);
         updateMessage("Looking for log directories");
-        try (OutputFolder writing = OutputFolder.open(order.folder(), false, paths);
+        try (OutputFolder writing = OutputFolder.open(order.folder(), order.replaces(), paths);
              Archives archives = new Archives(services.limits())) {
             RunFacts facts = facts();
             boolean isCheck = order.content() == Content.CHECK;
@@ -90,6 +91,8 @@ final class CaseFolder extends Reading<String> {
         if (!shown.request().expectedVoters().isEmpty()) {
             commandLine.addAll(List.of("--expect-voters", ComplianceSheet.text(shown.request().expectedVoters())));
         }
+        new TreeMap<>(shown.request().accepted())
+            .forEach((id, reason) -> commandLine.addAll(List.of("--accept", id + "=" + reason)));
         paths.forEach(path -> commandLine.add(path.toString()));
         Set<Path> packed = paths.stream().filter(Archives::isArchive).collect(Collectors.toSet());
         return RunFacts.begin(commandLine, Instant.now(), paths, order.caseName(), order.examiner(), packed)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
@@ -15,6 +16,8 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.DirectoryChooser;
 import kraftaudit.audit.print.Zone;
+import kraftaudit.gui.launch.KraftAuditWindow;
+import kraftaudit.gui.model.Remembered;
 
 /** Asks for the name and the place of a case folder, shows the progress of writing it, and then what was written. */
 final class CaseSheet {
@@ -31,9 +34,15 @@ final class CaseSheet {
     }
 
     void show(CaseFolder.Content content) {
-        TextField name = new TextField();
-        TextField examiner = new TextField();
-        TextField folder = new TextField(unused(Path.of(System.getProperty("user.home", "."))).toString());
+        Remembered last = window.remembered();
+        show(content, last.caseName(), last.examiner(), unused(Path.of(System.getProperty("user.home", "."))).toString(), "");
+    }
+
+    /** @param problem why the last attempt wrote nothing; empty if there was none */
+    private void show(CaseFolder.Content content, String caseName, String by, String path, String problem) {
+        TextField name = new TextField(caseName);
+        TextField examiner = new TextField(by);
+        TextField folder = new TextField(path);
         List.of(name, examiner).forEach(field -> field.setPromptText("optional, for the first page"));
         folder.setPrefColumnCount(32);
         Button choose = Controls.button("Choose …", () -> {
@@ -50,19 +59,35 @@ final class CaseSheet {
         form.addRow(2, Controls.naming("Examiner", "examiner", examiner), examiner);
         form.addRow(3, Controls.naming("New folder", "case-folder", folder), folder, choose);
 
+        Label refusal = FactGrid.text(problem, "check-fail");
+        refusal.setId("case-problem");
+        refusal.setMaxWidth(640);
+        CheckBox replace = new CheckBox("This folder is not empty. Replace its files that have the same names");
+        replace.setId("replace-case");
+        replace.visibleProperty().bind(folder.textProperty().map(CaseSheet::hasFiles));
+        folder.textProperty().addListener((of, old, now) -> replace.setSelected(false));
+        form.add(replace, 1, 4, 2, 1);
+        form.add(refusal, 0, 5, 3, 1);
         Button write = Controls.button("Export", () -> {
+            window.remember(window.remembered().signing(name.getText().strip(), examiner.getText().strip()));
             try {
                 write(new CaseFolder.Order(content, FolderSheet.typed(folder.getText().strip()).toPath(), given(name),
-                    given(examiner)));
+                    given(examiner), replace.isSelected()));
             } catch (InvalidPathException invalid) {
-                refuse(invalid.getMessage());
+                refusal.setText(CanvasPen.printable(invalid.getMessage()));
             }
         });
         write.setId("write-case");
         write.setDefaultButton(true);
-        write.disableProperty().bind(folder.textProperty().isEmpty().or(verdicts.isDeciding()));
+        write.disableProperty().bind(folder.textProperty().isEmpty().or(verdicts.isDeciding())
+            .or(replace.visibleProperty().and(replace.selectedProperty().not())));
         sheets.show("case-sheet", content == CaseFolder.Content.CHECK ? "Export the compliance report" : "Export the whole audit",
             form, name, write);
+    }
+
+    private static boolean hasFiles(String path) {
+        String[] files = FolderSheet.typed(path.strip()).list();
+        return !path.isBlank() && files != null && files.length > 0;
     }
 
     private static Optional<String> given(TextField field) {
@@ -95,7 +120,8 @@ final class CaseSheet {
             if (work.getException() instanceof RuntimeException || work.getException() instanceof Error) {
                 window.tell(Problem.fault(work.getException()));
             } else {
-                refuse(work.getException().getMessage());
+                show(order.content(), order.caseName().orElse(""), order.examiner().orElse(""), order.folder().toString(),
+                    "Nothing was written. " + work.getException().getMessage() + ".");
             }
         });
         work.setOnSucceeded(e -> {
@@ -103,7 +129,9 @@ final class CaseSheet {
             TextArea text = Sheets.text("written", "Report: " + order.folder().resolve("report.html")
                 + "\n\nSHA-256 of manifest.json, to keep apart from the folder:\n" + work.getValue());
             text.setPrefHeight(120);
-            sheets.show("case-written", "The case folder was written", text, null);
+            Button open = Controls.button("Open the report", () -> KraftAuditWindow.show(order.folder().resolve("report.html")));
+            open.setId("open-report");
+            sheets.show("case-written", "The case folder was written", text, open, open);
         });
         sheets.show(progress, progress.lookup("#cancel"));
         // Escape, or a click beside the sheet, takes the only way to cancel off the screen.
@@ -113,9 +141,5 @@ final class CaseSheet {
             }
         });
         work.start();
-    }
-
-    private void refuse(String reason) {
-        window.tell(new Problem("Nothing was written", reason + ".\nChoose a new folder.", ""));
     }
 }

@@ -3,6 +3,7 @@ package kraftaudit.gui;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.control.Button;
@@ -10,10 +11,12 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.verdict.compliance.ComplianceWords;
 import kraftaudit.audit.verdict.compliance.Decision;
+import kraftaudit.audit.verdict.compliance.NextStep;
 import kraftaudit.gui.explore.PeriodVerdict;
 
 /** The verdict of {@code check} with its controls, and the ways to change the question and to export the answer. */
@@ -21,11 +24,14 @@ final class ComplianceSheet {
     private final Exploration exploration;
     private final Sheets sheets;
     private final Runnable export;
+    private final Label problem = Controls.label("", "check-fail");
+    private final StepButtons steps;
 
-    ComplianceSheet(Exploration exploration, Sheets sheets, Runnable export) {
-        this.exploration = exploration;
-        this.sheets = sheets;
-        this.export = export;
+    ComplianceSheet(MainWindow window, CaptureTab tab, CaptureView view) {
+        exploration = view.exploration();
+        sheets = window.sheets();
+        export = () -> window.exportCase(CaseFolder.Content.CHECK);
+        steps = new StepButtons(window, tab, view, problem);
     }
 
     static String title(Decision decision) {
@@ -45,15 +51,15 @@ final class ComplianceSheet {
         TextField voters = new TextField(text(verdict.request().expectedVoters()));
         voters.setPromptText("such as 1,2,3");
         voters.setPrefColumnCount(8);
-        Label problem = Controls.label("", "check-fail");
+        problem.setText("");
         problem.setId("voters-problem");
-        Button check = Controls.button("Check", () -> expect(voters.getText(), problem, this::show));
+        Button check = Controls.button("Check", () -> expect(voters.getText(), this::show));
         voters.setOnAction(e -> check.fire());
         // Voters that were typed count, also if nobody pressed Check.
         Button period = Controls.button("Period: " + exploration.verdicts().period().words() + " …",
-            () -> expect(voters.getText(), problem, new PeriodSheet(exploration, sheets, this::show)::show));
+            () -> expect(voters.getText(), new PeriodSheet(exploration, sheets, this::show)::show));
         period.setId("choose-period");
-        Button write = Controls.button("Export the report …", () -> expect(voters.getText(), problem, export));
+        Button write = Controls.button("Export the report …", () -> expect(voters.getText(), export));
         write.setId("export-report");
         write.getStyleClass().add("accent");
 
@@ -61,13 +67,13 @@ final class ComplianceSheet {
         out.setSpacing(12);
         out.add(Controls.row(8, period, Controls.naming("Expected voters at its end", "expected-voters", voters), voters, check,
             problem));
-        describe(verdict.decision(), out);
+        describe(verdict, out);
         ScrollPane page = Sheets.page("controls-page", out);
         sheets.fit(page);
         sheets.show("controls", title(verdict.decision()), page, period, write);
     }
 
-    private void expect(String typed, Label problem, Runnable next) {
+    private void expect(String typed, Runnable next) {
         List<String> words = Stream.of(typed.split("[\\s,;]+")).filter(word -> !word.isEmpty()).toList();
         if (!words.stream().allMatch(word -> word.matches("[0-9]{1,9}")) || Set.copyOf(words).size() < words.size()) {
             problem.setText("Give each node id once, such as 1,2,3.");
@@ -86,11 +92,16 @@ final class ComplianceSheet {
         }, problem::setText);
     }
 
-    private static void describe(Decision decision, Paragraphs out) {
+    private void describe(PeriodVerdict verdict, Paragraphs out) {
+        Decision decision = verdict.decision();
         Compliance compliance = decision.compliance();
         out.text(compliance.summary(), "strong");
         out.text("Period: " + decision.period() + ". Only these controls decide the verdict.", "small");
-        compliance.nextSteps().forEach(step -> out.text("Next: " + FactGrid.unmarked(step)));
+        for (NextStep step : decision.allSteps()) {
+            out.add(new VBox(4, Paragraphs.coded("Next: " + step.text(), "plain"), steps.of(step)));
+        }
+        new TreeMap<>(verdict.request().accepted()).forEach((id, reason) -> out.add(
+            Controls.row(8, steps.withdrawal(id), Paragraphs.whole("You accepted " + id + ": " + reason, "plain"))));
         compliance.notes().forEach(note -> out.text(note, "small"));
         for (Compliance.Control control : compliance.controls()) {
             Paragraphs text = new Paragraphs();

@@ -33,6 +33,11 @@ final class Loading extends Reading<Loading.Loaded> {
      */
     record Loaded(CaptureInput capture, AuditReport report, Answers answers, List<Explorer> clusters, Archives archives,
         List<Loaded> earlier) {
+        /** The ids of the lost changes and of the moments without a witness. */
+        List<String> acceptable() {
+            return clusters.stream().flatMap(cluster -> cluster.verdict().ids().stream()).toList();
+        }
+
         /** The present of each cluster, and then the generations that have ended. */
         List<Explorer> choices() {
             return Stream.concat(clusters.stream(), earlier.stream().map(one -> one.clusters.get(0))).toList();
@@ -43,9 +48,12 @@ final class Loading extends Reading<Loading.Loaded> {
     private final WindowServices services;
     private final ZoneId zone = Zone.current();
     private final Archives archives;
+    private final boolean isFirst;
     private boolean ended;
 
-    Loading(List<Path> paths, WindowServices services) {
+    /** @param isFirst whether the statements are those of the command line. Later files can have made one needless */
+    Loading(List<Path> paths, WindowServices services, boolean isFirst) {
+        this.isFirst = isFirst;
         this.paths = paths;
         this.services = services;
         this.archives = new Archives(services.limits());
@@ -76,13 +84,12 @@ final class Loading extends Reading<Loading.Loaded> {
                 .map(cluster -> new Explorer(capture, report, cluster, answers.triage(), services.verdict())).toList(), archives,
                 Generations.all(capture).analyses().stream().filter(one -> Generations.of(one).endedBy().isPresent())
                     .map(one -> earlier(one, report)).toList());
-            Optional<String> unknown = LostChanges.unknownId(services.verdict(), loaded.clusters().stream()
-                .flatMap(cluster -> cluster.history().stream()).flatMap(LostChanges::of).map(LostChanges::id));
-            if (unknown.isPresent()) {
-                throw new WrongUsage("--accept: " + unknown.get());
-            }
             if (loaded.clusters().stream().anyMatch(cluster -> cluster.verdict().period().isReversed())) {
                 throw new WrongUsage("the period ends before it begins");
+            }
+            Optional<String> unknown = LostChanges.unknownId(services.verdict(), loaded.acceptable().stream());
+            if (unknown.isPresent() && isFirst) {
+                throw new WrongUsage("--accept: " + unknown.get());
             }
             whole = true;
             return loaded;

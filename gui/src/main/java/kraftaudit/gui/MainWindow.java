@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.application.Application;
 import javafx.application.Platform;
 import javafx.collections.ListChangeListener;
@@ -161,24 +163,31 @@ final class MainWindow extends StackPane {
     }
 
     void openFolder() {
+        chooseFolder(folder -> open(List.of(folder), Optional.empty(), Optional.empty()));
+    }
+
+    void chooseFolder(Consumer<Path> chosen) {
         if (System.getProperty("os.name").equals("Linux")) {
-            new FolderSheet(sheets, folder -> open(List.of(folder), Optional.empty(), Optional.empty()))
-                .show(lastFolder().map(File::toPath).orElse(Path.of("")));
+            new FolderSheet(sheets, chosen).show(lastFolder().map(File::toPath).orElse(Path.of("")));
             return;
         }
         DirectoryChooser chooser = new DirectoryChooser();
         chooser.setTitle("Open captured log directories");
         lastFolder().ifPresent(chooser::setInitialDirectory);
-        Optional.ofNullable(chooser.showDialog(window()))
-            .ifPresent(folder -> open(List.of(folder.toPath()), Optional.empty(), Optional.empty()));
+        Optional.ofNullable(chooser.showDialog(window())).map(File::toPath).ifPresent(chosen);
     }
 
     void openFiles() {
+        Optional.of(chooseFiles()).filter(files -> !files.isEmpty())
+            .ifPresent(files -> open(files, Optional.empty(), Optional.empty()));
+    }
+
+    /** Empty if the user cancels. */
+    List<Path> chooseFiles() {
         FileChooser chooser = new FileChooser();
-        chooser.setTitle("Open segments, checkpoints or archives");
+        chooser.setTitle("Open segments, checkpoints, text logs or archives");
         lastFolder().ifPresent(chooser::setInitialDirectory);
-        Optional.ofNullable(chooser.showOpenMultipleDialog(window()))
-            .ifPresent(files -> open(files.stream().map(File::toPath).toList(), Optional.empty(), Optional.empty()));
+        return Stream.ofNullable(chooser.showOpenMultipleDialog(window())).flatMap(List::stream).map(File::toPath).toList();
     }
 
     void openSession() {
@@ -226,7 +235,7 @@ final class MainWindow extends StackPane {
         return remembered;
     }
 
-    private void remember(Remembered now) {
+    void remember(Remembered now) {
         remembered = now;
         remembered.write(memory);
         tools.recent(now.recent());
@@ -262,8 +271,7 @@ final class MainWindow extends StackPane {
     }
 
     void showVerdict() {
-        view().ifPresent(view -> new ComplianceSheet(view.exploration(), sheets, () -> exportCase(CaseFolder.Content.CHECK))
-            .show());
+        tab().ifPresent(tab -> view().ifPresent(view -> new ComplianceSheet(this, tab, view).show()));
     }
 
     /** Asks for a name and writes the session there. */
@@ -278,7 +286,7 @@ final class MainWindow extends StackPane {
             tab.clusterIndex()).toJson())));
     }
 
-    private void save(String name, java.util.function.Consumer<Path> write) {
+    private void save(String name, Consumer<Path> write) {
         FileChooser chooser = new FileChooser();
         chooser.setTitle("Save");
         chooser.setInitialFileName(name);
@@ -330,7 +338,7 @@ final class MainWindow extends StackPane {
     void theme(Palette next) {
         palette = next;
         applyTheme();
-        remember(new Remembered(remembered.recent(), next == Palette.DARK, remembered.textScale()));
+        remember(remembered.looking(next == Palette.DARK, remembered.textScale()));
     }
 
     private void applyTheme() {
@@ -343,7 +351,7 @@ final class MainWindow extends StackPane {
 
     /** Scales text and everything around it; 1 is the usual size. */
     void textScale(double scale) {
-        remember(new Remembered(remembered.recent(), remembered.dark(), scale));
+        remember(remembered.looking(remembered.dark(), scale));
         applyTextScale();
     }
 

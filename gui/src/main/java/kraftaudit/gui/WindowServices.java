@@ -1,11 +1,14 @@
 package kraftaudit.gui;
 
-import java.util.ArrayList;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.facts.CaptureInput;
@@ -14,7 +17,9 @@ import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.gui.model.KeptNotes;
 import kraftaudit.reader.archive.ArchiveLimits;
+import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.cluster.LogZones;
 
 /**
  * What a tab needs. It shares all of it with the others, until the user says whether its nodes were stopped.
@@ -37,12 +42,34 @@ record WindowServices(Pipe.Settings settings, List<String> options, ArchiveLimit
     /** The same with {@link #STOPPED}, with {@link #RUNNING}, or with neither. */
     WindowServices nodes(List<String> flags) {
         ReplayOptions old = settings.options();
-        Pipe.Settings next = new Pipe.Settings(settings.profile(), settings.schemas(),
-            new ReplayOptions(flags.contains(STOPPED), old.highWatermark(), old.staticVoters(), List.of(),
-                flags.contains(RUNNING), List.of()), settings.threads(), settings.logZones(), settings.readsTextLogs());
-        List<String> words = new ArrayList<>(options);
-        words.removeIf(word -> word.startsWith(STOPPED) || word.startsWith(RUNNING));
-        words.addAll(flags);
+        return reading(settings.profile(), new ReplayOptions(flags.contains(STOPPED), old.highWatermark(), old.staticVoters(),
+            List.of(), flags.contains(RUNNING), List.of()), settings.logZones(), List.of(STOPPED, RUNNING), flags);
+    }
+
+    WindowServices withProfile(Profile profile) {
+        return reading(profile, settings.options(), settings.logZones(), List.of("--profile"),
+            List.of("--profile=" + profile.name()));
+    }
+
+    /** For all text logs that show no zone. */
+    WindowServices withLogZone(ZoneId zone) {
+        return reading(settings.profile(), settings.options(), new LogZones(Optional.of(zone), Map.of()), List.of("--log-zone"),
+            List.of("--log-zone=" + zone.getId()));
+    }
+
+    WindowServices withoutStaticVoters() {
+        ReplayOptions old = settings.options();
+        return reading(settings.profile(), new ReplayOptions(old.stopped(), old.highWatermark(), List.of(), old.stoppedNodes(),
+            old.running(), old.runningNodes()), settings.logZones(), List.of("--static-voters"), List.of());
+    }
+
+    /** @param dropped the names of the options that the added ones replace */
+    private WindowServices reading(Profile profile, ReplayOptions known, LogZones zones, List<String> dropped,
+        List<String> added) {
+        Pipe.Settings next = new Pipe.Settings(profile, settings.schemas(), known, settings.threads(), zones,
+            settings.readsTextLogs());
+        List<String> words = Stream.concat(options.stream().filter(word -> dropped.stream().noneMatch(word::startsWith)),
+            added.stream()).toList();
         return new WindowServices(next, words, limits, audit, notes, sheets, status, saver, background, queries, verdict,
             isOfRedactedCopy);
     }

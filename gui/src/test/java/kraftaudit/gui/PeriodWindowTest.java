@@ -17,6 +17,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.control.Button;
@@ -140,7 +141,7 @@ class PeriodWindowTest {
 
         Path file = folder.resolve("session.json");
         opened.run(() -> opened.window().saveSession(file));
-        assertEquals(new Session.Question("10", "30", List.of()), Session.read(file).question());
+        assertEquals(new Session.Question("10", "30", List.of(), Map.of()), Session.read(file).question());
         opened.run(opened.window()::closeTab);
         opened.run(() -> opened.window().openSession(file));
         opened.shows("period", "Period: offset 10 to offset 30");
@@ -201,7 +202,7 @@ class PeriodWindowTest {
         opened.shows("period", "offset 10");
         Path written = folder.resolve("case");
         opened.run(() -> opened.window().caseSheet().orElseThrow()
-            .write(new CaseFolder.Order(CaseFolder.Content.AUDIT, written, Optional.empty(), Optional.empty())));
+            .write(new CaseFolder.Order(CaseFolder.Content.AUDIT, written, Optional.empty(), Optional.empty(), false)));
         opened.shows("status", "Saved ");
 
         assertSameAsCommand(written, List.of("controls.csv", "quorum.csv", "findings.csv", "report.html"), "audit",
@@ -223,7 +224,8 @@ class PeriodWindowTest {
         }
         opened.open(SAMPLE);
         Path written = folder.resolve("case");
-        CaseFolder.Order order = new CaseFolder.Order(CaseFolder.Content.CHECK, written, Optional.empty(), Optional.empty());
+        CaseFolder.Order order = new CaseFolder.Order(CaseFolder.Content.CHECK, written, Optional.empty(), Optional.empty(),
+                false);
 
         opened.get(() -> new CaseFolder(order, List.of(emptied), opened.window().tab().orElseThrow().services(),
             opened.view().exploration().verdicts().shown().get())).run();
@@ -235,7 +237,7 @@ class PeriodWindowTest {
     void aCancelledExportLeavesNothing() throws Exception {
         opened.open(SAMPLE);
         CaseFolder.Order order = new CaseFolder.Order(CaseFolder.Content.CHECK, folder.resolve("case"), Optional.empty(),
-            Optional.empty());
+            Optional.empty(), false);
         CaseFolder work = opened.get(() -> new CaseFolder(order, List.of(Samples.folder(SAMPLE)),
             opened.window().tab().orElseThrow().services(), opened.window().view().orElseThrow().exploration().verdicts().shown()
                 .get()));
@@ -260,7 +262,8 @@ class PeriodWindowTest {
         CaptureView view = opened.open(SAMPLE).view();
         opened.run(() -> {
             new CaseSheet(opened.window(), opened.window().tab().orElseThrow(), view).write(
-                new CaseFolder.Order(CaseFolder.Content.CHECK, folder.resolve("case"), Optional.empty(), Optional.empty()));
+                new CaseFolder.Order(CaseFolder.Content.CHECK, folder.resolve("case"), Optional.empty(), Optional.empty(),
+                        false));
             opened.window().sheets().close();
         });
         opened.until(() -> Opened.words(opened.window()).contains("The export was cancelled"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -33,7 +34,7 @@ class ReleasedWindowStateTest {
 
     @Test
     void thePeriodAndTheExpectedVotersOpen() throws Exception {
-        assertEquals(new Session.Question("2026-12-30T09:44:20Z", "2026-12-30T09:44:26Z", List.of(1, 2, 4)),
+        assertEquals(new Session.Question("2026-12-30T09:44:20Z", "2026-12-30T09:44:26Z", List.of(1, 2, 4), Map.of()),
             Session.read(RELEASED.resolve("window-b4ed937b.json")).question());
     }
 

@@ -139,7 +139,8 @@ class SavingTest {
     void theWholeAuditIsWhatTheCommandWrites() throws Exception {
         opened.open("lost-voter-change");
         Path written = folder.resolve("case");
-        CaseFolder.Order order = new CaseFolder.Order(CaseFolder.Content.AUDIT, written, Optional.empty(), Optional.empty());
+        CaseFolder.Order order = new CaseFolder.Order(CaseFolder.Content.AUDIT, written, Optional.empty(), Optional.empty(),
+                false);
         opened.run(() -> opened.window().caseSheet().orElseThrow().write(order));
         opened.until(() -> opened.words("status").startsWith("Saved "));
         Path expected = folder.resolve("expected");

@@ -161,13 +161,15 @@ public final class Explorer {
         try {
             period = AskedPeriod.of(request, report.cluster());
             if (period.isReversed()) {
-                return new PeriodVerdict(request, period, Decision.unreadable("the period ends before it begins."), history);
+                return new PeriodVerdict(request, period, Decision.unreadable("the period ends before it begins."), history,
+                    List.of());
             }
             ClusterVerdict decided = ComplianceCheck.of(whole, table.orElseThrow(IOException::new), request);
             return new PeriodVerdict(request, period, decided.decision(),
-                period.equals(AskedPeriod.UNBOUNDED) ? history : Optional.of(decided.history()));
+                period.equals(AskedPeriod.UNBOUNDED) ? history : Optional.of(decided.history()), decided.lostIds());
         } catch (IOException gone) {
-            return new PeriodVerdict(request, period, Decision.unreadable("a file could not be read a second time."), history);
+            return new PeriodVerdict(request, period, Decision.unreadable("a file could not be read a second time."), history,
+                List.of());
         }
     }
 

@@ -1,5 +1,6 @@
 package kraftaudit.gui.explore;
 
+import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.verdict.compliance.Decision;
@@ -11,8 +12,10 @@ import kraftaudit.audit.verdict.table.QuorumTable;
  *
  * @param period  the bounds of the request in this cluster's log
  * @param history of the quorum in that period; empty if a file could no longer be read
+ * @param ids     of all that the operator can accept
  */
-public record PeriodVerdict(ComplianceRequest request, AskedPeriod period, Decision decision, Optional<QuorumTable> history) {
+public record PeriodVerdict(ComplianceRequest request, AskedPeriod period, Decision decision, Optional<QuorumTable> history,
+                            List<String> ids) {
     /** Whether no period was chosen. */
     public boolean isOfEverything() {
         return period.equals(AskedPeriod.UNBOUNDED);

@@ -1,5 +1,6 @@
 package kraftaudit.gui.launch;
 
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.application.Application;
 import javafx.stage.Stage;
@@ -21,6 +22,11 @@ public final class KraftAuditWindow extends Application {
         Thread launcher = new Thread(() -> launch(KraftAuditWindow.class), "window launcher");
         launcher.setDaemon(true);
         launcher.start();
+    }
+
+    /** Opens a file in the user's browser. */
+    public static void show(Path page) {
+        new KraftAuditWindow().getHostServices().showDocument(page.toUri().toString());
     }
 
     @Override

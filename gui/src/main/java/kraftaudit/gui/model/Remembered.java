@@ -19,10 +19,12 @@ import kraftaudit.reader.text.Jackson;
  * @param recent    PATHs that were open together, the latest first
  * @param dark      whether the dark theme was chosen
  * @param textScale size of the text; 1 is the usual size
+ * @param caseName  that of the last export
+ * @param examiner  that of the last export
  */
-public record Remembered(List<List<Path>> recent, boolean dark, double textScale) {
+public record Remembered(List<List<Path>> recent, boolean dark, double textScale, String caseName, String examiner) {
     /** The settings of the first start. */
-    public static final Remembered NOTHING = new Remembered(List.of(), false, 1);
+    public static final Remembered NOTHING = new Remembered(List.of(), false, 1, "", "");
     private static final int MOST = 12;
 
     public Remembered {
@@ -35,7 +37,15 @@ public record Remembered(List<List<Path>> recent, boolean dark, double textScale
         List<Path> absolute = paths.stream().map(p -> p.toAbsolutePath().normalize()).toList();
         List<List<Path>> all = new ArrayList<>(List.of(absolute));
         recent.stream().filter(r -> !r.equals(absolute)).forEach(all::add);
-        return new Remembered(all, dark, textScale);
+        return new Remembered(all, dark, textScale, caseName, examiner);
+    }
+
+    public Remembered looking(boolean isDark, double scale) {
+        return new Remembered(recent, isDark, scale, caseName, examiner);
+    }
+
+    public Remembered signing(String name, String by) {
+        return new Remembered(recent, dark, textScale, name, by);
     }
 
     /** The file in the user's folder for settings. */
@@ -56,7 +66,8 @@ public record Remembered(List<List<Path>> recent, boolean dark, double textScale
                 }
                 recent.add(paths);
             }
-            return new Remembered(recent, json.path("dark").asBoolean(), json.path("textScale").asDouble(1));
+            return new Remembered(recent, json.path("dark").asBoolean(), json.path("textScale").asDouble(1),
+                json.path("case").asText(), json.path("examiner").asText());
         } catch (IOException | RuntimeException gone) {
             return NOTHING;
         }
@@ -70,7 +81,7 @@ public record Remembered(List<List<Path>> recent, boolean dark, double textScale
             ArrayNode paths = all.addArray();
             together.forEach(path -> paths.add(path.toString()));
         });
-        json.put("dark", dark).put("textScale", textScale);
+        json.put("dark", dark).put("textScale", textScale).put("case", caseName).put("examiner", examiner);
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             Output.write(file, (json + "\n").getBytes(StandardCharsets.UTF_8), List.of());

@@ -14,8 +14,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Layout;
@@ -64,12 +67,14 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
     /**
      * @param since as for {@code check --since}, in UTC; empty for the beginning
      * @param until the same for the end
+     * @param accepted the operator's reasons, as for {@code check --accept}
      */
-    public record Question(String since, String until, List<Integer> expectedVoters) {
-        public static final Question NONE = new Question("", "", List.of());
+    public record Question(String since, String until, List<Integer> expectedVoters, Map<String, String> accepted) {
+        public static final Question NONE = new Question("", "", List.of(), Map.of());
 
         public Question {
             expectedVoters = List.copyOf(expectedVoters);
+            accepted = Map.copyOf(accepted);
         }
     }
 
@@ -120,6 +125,7 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
             json.put("since", question.since()).put("until", question.until());
         }
         question.expectedVoters().forEach(voter -> json.withArray("expectedVoters").add(voter));
+        new TreeMap<>(question.accepted()).forEach((id, reason) -> json.withObject("/accepted").put(id, reason));
         ArrayNode written = json.putArray("notes");
         notes.forEach(note -> written.addObject().put("offset", note.offset()).put("text", note.text()));
         return (json.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
@@ -179,7 +185,8 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
 
     private static Question question(JsonNode json) {
         return new Question(json.path("since").asText(), json.path("until").asText(),
-            texts(json, "expectedVoters").stream().map(Integer::valueOf).toList());
+            texts(json, "expectedVoters").stream().map(Integer::valueOf).toList(), json.path("accepted").properties().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, reason -> reason.getValue().asText())));
     }
 
     private static Filter filter(JsonNode json) {

@@ -11,6 +11,7 @@ import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.rules.Control;
+import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.Extents;
 import kraftaudit.replay.lineage.Break;
@@ -99,15 +100,18 @@ final class BreakRulings {
 
     private static NextStep step(Break event) {
         if (event.time() < 0) {
-            return NextStep.of("Give the time zone of the text logs with --log-zone.");
+            return NextStep.of("Give the time zone of the text logs with --log-zone.")
+                .by(Way.GIVE_LOG_ZONE);
         }
         if (event.basis() == Break.Basis.CURRENT_COPIES || event.basis() == Break.Basis.UNORDERED_COPIES
             || !event.during().hasEnd()) {
-            return NextStep.of("Run `kraft-audit audit` on current copies of all nodes, with their server.log.");
+            return NextStep.of("Run `kraft-audit audit` on current copies of all nodes, with their server.log.")
+                .by(Way.CHANGE_FILES, Way.FOLLOW_PLAN);
         }
         String first = event.isCertain() ? "`kraft-audit audit` shows what is known about the loss."
             : "Add the server.log of every controller from that time.";
         return NextStep.of(first + " To check the time after it, begin with --since "
-            + Instant.ofEpochMilli(event.firstSecondAfter()) + ".");
+            + Instant.ofEpochMilli(event.firstSecondAfter()) + ".")
+            .by(event.isCertain() ? Way.FOLLOW_PLAN : Way.CHANGE_FILES, Way.BEGIN_AFTER_BREAK);
     }
 }

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.cluster.LogLine;
@@ -23,7 +24,8 @@ import kraftaudit.replay.traces.RaftMessage;
  * @param answer the voters of the last stretch
  */
 record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
-    private static final NextStep END_LATER = NextStep.of("End the period after that change, or leave out --until.");
+    private static final NextStep END_LATER = NextStep.of("End the period after that change, or leave out --until.")
+        .by(Way.CHOOSE_PERIOD);
 
     /** Text logs can be newer than the copies. Without --until, the question is about the latest voters. */
     Optional<Judgement> afterLog() {
@@ -49,7 +51,8 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
         OptionalLong until = end.table().period().lastTime();
         if (until.isPresent() && answer.span().source() == VoterSource.VOTERS_RECORD && !wasCommittedBy(until.getAsLong())) {
             return Optional.of(unproven(NextStep.of("End the period later and add the controllers' server.log, which shows "
-                + "when the change took effect, or give --until as a high watermark.")));
+                + "when the change took effect, or give --until as a high watermark.")
+                .by(Way.CHOOSE_PERIOD, Way.CHANGE_FILES)));
         }
         return changes().filter(change -> change.timestamp().orElse(-1) <= end.time() && isInProgress(change)).findFirst()
             .map(change -> Judgement.incomplete("At the end, the committed voters were " + QuorumWords.voters(answer.span())
@@ -84,7 +87,8 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
         if (answer.span().source() != VoterSource.STATIC) {
             return Optional.empty();
         }
-        NextStep step = end.isEndOfLog() ? NextStep.of("Finish the change, and copy all controllers again.") : END_LATER;
+        NextStep step = end.isEndOfLog() ? NextStep.of("Finish the change, and copy all controllers again.")
+            .by(Way.FOLLOW_PLAN, Way.CHANGE_FILES) : END_LATER;
         List<Integer> voters = answer.ids().orElseThrow();
         return voters.stream().map(node -> new NodeList(end.analysis(), node))
             .filter(list -> list.followedWithOtherThan(voters, end) || list.seenWithOtherThan(voters)

@@ -5,6 +5,7 @@ import java.util.Optional;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.RuleId;
+import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.ClusterIdSentences;
 import kraftaudit.audit.verdict.table.ClusterIdWords;
 import kraftaudit.audit.verdict.table.Extent;
@@ -51,7 +52,7 @@ final class ClusterIdRecorded implements PeriodControl {
         return switch (problem.kind()) {
             case UNSETTLED -> Judgement.incomplete(sentence, NextStep.of(step, "--profile", "none"));
             case NOT_COMPARED, UNCONFIRMED -> Judgement.incomplete(sentence, NextStep.of(step));
-            default -> Judgement.fail(sentence, NextStep.of(step));
+            default -> Judgement.fail(sentence, NextStep.of(step).by(Way.FOLLOW_PLAN));
         };
     }
 
@@ -83,7 +84,8 @@ final class ClusterIdRecorded implements PeriodControl {
         if (ClusterIdRequirement.isRecordedIn(cluster)) {
             return MissingEvidence.ADD_OLDER_COPY;
         }
-        return NextStep.of("If this Kafka does not implement KIP-1262, state that with --profile none.", "--profile", "none");
+        return NextStep.of("If this Kafka does not implement KIP-1262, state that with --profile none.", "--profile", "none")
+            .by();
     }
 
     private Optional<Judgement> withoutRecords(QuorumRow stretch) {

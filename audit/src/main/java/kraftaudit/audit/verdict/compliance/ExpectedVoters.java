@@ -11,6 +11,7 @@ import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.compliance.Majorities.Majority;
+import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.Extents;
 import kraftaudit.audit.verdict.table.QuorumRow;
@@ -72,7 +73,8 @@ final class ExpectedVoters {
         if (!answer.ids().equals(Optional.of(expected))) {
             String list = expected.stream().map(String::valueOf).collect(Collectors.joining(","));
             return Judgement.fail(committed + ", but " + English.list(expected) + " were expected.",
-                NextStep.of("For the steps to those voters, run `kraft-audit plan --voters " + list + "` on current copies."))
+                NextStep.of("For the steps to those voters, run `kraft-audit plan --voters " + list + "` on current copies.")
+                    .by(Way.FOLLOW_PLAN))
                 .shownBy(known.evidence().get(0));
         }
         long recent = recent(answer);

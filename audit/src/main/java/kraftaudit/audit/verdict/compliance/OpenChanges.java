@@ -22,6 +22,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
+import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.Extents;
 import kraftaudit.audit.verdict.table.QuorumRow;
@@ -115,7 +116,8 @@ final class OpenChanges {
 
     static Judgement stalled(Stall stall) {
         return Judgement.incomplete(StallWords.sentences(stall), NextStep.of("Bring the quorum back with the steps of "
-            + "`kraft-audit audit`, and then copy all controllers again."));
+            + "`kraft-audit audit`, and then copy all controllers again.")
+            .by(Way.FOLLOW_PLAN, Way.CHANGE_FILES));
     }
 
     static Judgement undecided(Reconfiguration change, Analysis analysis) {
@@ -170,7 +172,8 @@ final class OpenChanges {
             : Names.nodes("node", nodes) + Names.verb(nodes.size(), "has", "have") + " another list than the one in force";
         // If the logs differ, the other list may be the mistake that caused that.
         NextStep step = cluster.branches().size() > 1 ? RuleControls.AUDIT
-            : NextStep.of("Finish the change, and copy the controllers again. `kraft-audit audit` prints the safe steps.");
+            : NextStep.of("Finish the change, and copy the controllers again. `kraft-audit audit` prints the safe steps.")
+                .by(Way.FOLLOW_PLAN, Way.CHANGE_FILES);
         return Optional.of(Judgement.incomplete("A change of " + VOTERS + " is not finished: " + who + ".", step)
             .shownBy(evidence.toArray(String[]::new)).during(sinceLastAgreement(nodes)));
     }

@@ -79,6 +79,6 @@ record PassingPeriods(ComplianceCheck check, Extents log, ComplianceRequest requ
         List<String> options = new ArrayList<>();
         since.ifPresent(bound -> options.addAll(List.of("--since", bound)));
         until.ifPresent(bound -> options.addAll(List.of("--until", bound)));
-        return Optional.of(new NextStep("A shorter period passes: " + String.join(" ", options), options));
+        return Optional.of(new NextStep("A shorter period passes: " + String.join(" ", options), options, List.of()));
     }
 }

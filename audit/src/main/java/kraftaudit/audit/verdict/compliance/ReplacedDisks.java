@@ -10,6 +10,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.members.Members;
+import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
@@ -39,13 +40,15 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
             .filter(voter -> !hadListedDisk(voter)).findFirst()
             .map(voter -> Judgement.incomplete("Controller " + voter.id() + " may have been unable to vote at the end. It got a "
                 + "new disk, and nothing shows that this happened after the period.", NextStep.of("If it did, add the server.log "
-                + "of that time or a copy of the old disk. Otherwise, end the period after the voter has been replaced.")));
+                + "of that time or a copy of the old disk. Otherwise, end the period after the voter has been replaced.")
+                .by(Way.CHANGE_FILES, Way.CHOOSE_PERIOD)));
     }
 
     private static Judgement cannotVote(Voter voter) {
         return Judgement.fail("Controller " + voter.id() + " can no longer vote, because its disk has another directory id than "
             + "the committed voter.", NextStep.of("Replace the voter with remove-controller and add-controller. `kraft-audit "
-            + "audit` prints the safe steps.")).shownBy("the voter has the directory id " + voter.directoryId());
+            + "audit` prints the safe steps.")
+            .by(Way.FOLLOW_PLAN)).shownBy("the voter has the directory id " + voter.directoryId());
     }
 
     private boolean isAddedWithOtherDisk(Voter voter) {

@@ -7,6 +7,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.print.Names;
+import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.HeldOffsets;
@@ -36,6 +37,8 @@ final class StaticJumps {
         String nodes = Names.controllers(unseen);
         return Optional.of(Judgement.incomplete("The static voters changed so much at once that " + nodes + " may have gone on "
             + "as a second quorum.", NextStep.of("Copy " + nodes + " again. If they no longer exist, begin the period after that "
-            + "change.")).shownBy(OpenChanges.describe(change)).during(Extent.of(offset + 1, offset + 1)));
+            + "change.")
+            .by(Way.CHANGE_FILES, Way.CHOOSE_PERIOD)).shownBy(OpenChanges.describe(change))
+                    .during(Extent.of(offset + 1, offset + 1)));
     }
 }

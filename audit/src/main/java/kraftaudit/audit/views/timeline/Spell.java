@@ -1,11 +1,17 @@
 package kraftaudit.audit.views.timeline;
 
 import java.util.List;
+import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.ClientOutage;
+import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.words.ClientWords;
 import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.print.Times;
+import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.quorum.timing.LateCommits;
 import kraftaudit.replay.quorum.timing.LateSpell;
+import kraftaudit.replay.state.Origin;
 
 /**
  * A time that the chart of the metadata log marks, because somebody had to wait. Times are in milliseconds since 1970.
@@ -15,7 +21,8 @@ import kraftaudit.replay.quorum.timing.LateSpell;
  */
 public record Spell(long from, long until, Symbol symbol, List<String> captions, Figure.Field field) {
     static List<Spell> all(Analysis analysis) {
-        return LateCommits.of(analysis.quorum()).all().stream().map(Spell::of).toList();
+        return Stream.concat(LateCommits.of(analysis.quorum()).all().stream().map(Spell::of),
+            ClientOutages.of(analysis).all().stream().map(outage -> of(outage, analysis.last()))).toList();
     }
 
     private static Spell of(LateSpell late) {
@@ -23,6 +30,17 @@ public record Spell(long from, long until, Symbol symbol, List<String> captions,
             : List.of("commits up to " + Times.lasted(late.longest()) + " late", "late commits");
         return new Spell(late.time().from(), late.time().until(), Symbol.STALL, captions,
             new Figure.Field("Late commits", LateWords.outage(late)));
+    }
+
+    private static Spell of(ClientOutage outage, Origin end) {
+        long from = outage.episodes().stream().mapToLong(episode -> episode.from().timestamp()).min().orElseThrow();
+        long until = outage.episodes().stream().mapToLong(episode -> episode.from().timestamp() + episode.milliseconds(end)).max()
+            .orElseThrow();
+        String words = outage.isCertain() ? "clients waited" : "clients may have waited";
+        boolean isOngoing = outage.episodes().stream().anyMatch(Episode::lasts);
+        List<String> captions = isOngoing ? List.of(words) : List.of(words + " " + Times.lasted(until - from), words);
+        return new Spell(from, until, outage.isCertain() ? Symbol.DOWN : Symbol.UNKNOWN, captions,
+            new Figure.Field("Clients", ClientWords.sentence(List.of(outage), end).orElseThrow()));
     }
 
     /** Those of a timeline that overlap a time. */

@@ -1,0 +1,159 @@
+package kraftaudit.gui;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.event.ActionEvent;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.TextField;
+import javafx.stage.Stage;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.gui.explore.ChosenPeriod;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.framework.junit5.Start;
+
+/** An auditor follows the next steps of the verdict with its buttons, and gets the report of {@code check}. */
+@Slow
+@ExtendWith(ApplicationExtension.class)
+class SignOffTest {
+    @TempDir
+    Path folder;
+    @TempDir
+    static Path memory;
+    private Opened opened;
+
+    @Start
+    void start(Stage stage) throws IOException {
+        opened = Opened.empty(stage, Files.createTempDirectory(memory, "window").resolve("window.json"), Rules::check, 1280, 720);
+    }
+
+    private void press(String sheet, String words) {
+        opened.shows(sheet, words);
+        opened.run(() -> opened.window().lookup("#" + sheet).lookupAll(".button").stream().map(Button.class::cast)
+            .filter(button -> words.equals(button.getText())).findFirst().orElseThrow().fire());
+    }
+
+    private void type(String id, String text) {
+        opened.until(() -> opened.window().lookup("#" + id) != null, () -> id + " in " + Opened.words(opened.window()));
+        opened.run(() -> ((TextField) opened.window().lookup("#" + id)).setText(text));
+    }
+
+    private void accept(String id, String reason) {
+        type("reason-" + id, reason);
+        opened.run(() -> opened.window().lookup("#reason-" + id).fireEvent(new ActionEvent()));
+        opened.shows("controls", "You accepted " + id + ": " + reason);
+    }
+
+    private void chooseQuarter(String quarter, String verdict) {
+        opened.run(opened.window()::choosePeriod);
+        press("period-sheet", quarter);
+        opened.until(() -> !opened.window().sheets().isShown());
+        opened.run(opened.window()::showVerdict);
+        opened.shows("controls", "Quorum history: " + verdict);
+    }
+
+    private void assertExportIsThatOfCheck(String... words) throws IOException {
+        ChosenPeriod period = opened.get(() -> opened.window().view().orElseThrow().exploration().verdicts().period());
+        press("controls", "Export the report …");
+        Path written = folder.resolve("case");
+        type("case-name", "A-17");
+        type("examiner", "internal audit");
+        type("case-folder", written.toString());
+        press("case-sheet", "Export");
+        opened.shows("case-written", "Open the report");
+
+        Path expected = folder.resolve("expected");
+        List<String> arguments = new ArrayList<>(List.of("check", "--output", expected.toString(), "--case", "A-17",
+            "--examiner", "internal audit"));
+        arguments.addAll(period.options());
+        arguments.addAll(List.of(words));
+        Ran check = Ran.run(arguments.toArray(String[]::new));
+        assertEquals(0, check.code(), check.out() + check.err());
+        try (Stream<Path> files = Files.list(expected)) {
+            List<Path> tables = files.filter(file -> file.toString().endsWith(".csv")).toList();
+            assertTrue(tables.size() >= 3, tables::toString);
+            for (Path table : tables) {
+                assertEquals(Files.readString(table), Files.readString(written.resolve(table.getFileName())), table.toString());
+            }
+        }
+        assertTrue(Files.readString(written.resolve("report.html")).contains("internal audit"));
+    }
+
+    /** The addition of controller 4 was lost, and the sample has no text logs. */
+    @Test
+    void aQuarterGoesFromFailToPassWithTwoStatements() throws IOException {
+        opened.open("lost-voter-change");
+        chooseQuarter("Q4 2026", "FAIL");
+        accept("add-4-at-54", "ticket 812");
+        accept("unwitnessed", "nothing else was changed");
+        press("controls", "Use this period");
+        opened.shows("controls", "Quorum history: PASS");
+        assertExportIsThatOfCheck("--accept", "add-4-at-54=ticket 812", "--accept", "unwitnessed=nothing else was changed",
+            Samples.folder("lost-voter-change").toString());
+
+        Path session = folder.resolve("session.json");
+        opened.run(() -> opened.window().saveSession(session));
+        opened.run(opened.window()::closeTab);
+        opened.run(() -> opened.window().openSession(session));
+        opened.shows("check", "Quorum history: PASS");
+        opened.run(opened.window()::showVerdict);
+        press("controls", "Withdraw");
+        opened.shows("controls", "Quorum history: FAIL");
+    }
+
+    /** Only the text log of controller 3, the old leader, shows that the addition of controller 4 was lost. */
+    @Test
+    void aMissingTextLogIsAddedAndWhatItShowsIsAccepted() throws IOException {
+        Path copies = folder.resolve("copies");
+        Samples.copy(Captures.unpacked(Path.of("../audit/src/test/verdicts/lost-change-given-up.tar.xz")), copies);
+        Path logs = folder.resolve("late-logs");
+        try (Stream<Path> all = Files.walk(copies)) {
+            Files.move(all.filter(path -> path.endsWith("node3/logs")).findFirst().orElseThrow(), logs);
+        }
+        opened.open(List.of(copies));
+        chooseQuarter("Q1 2027", "INCOMPLETE");
+        press("controls", "Add or replace files …");
+        type("added-path", logs.toString());
+        press("files-sheet", "Audit again");
+        opened.shows("controls", "Quorum history: FAIL");
+        accept("add-4-at-56", "controller 5 took its place");
+        press("controls", "Use this period");
+        opened.shows("controls", "Quorum history: PASS");
+        assertExportIsThatOfCheck("--accept", "add-4-at-56=controller 5 took its place", copies.toString(), logs.toString());
+    }
+
+    @Test
+    void theFormOutlastsAnErrorAndTheNextExport() throws IOException {
+        opened.open("lost-voter-change").run(() -> opened.window().exportCase(CaseFolder.Content.CHECK));
+        type("case-name", "A-17");
+        type("examiner", "internal audit");
+        type("case-folder", Files.createFile(folder.resolve("a-file")).toString());
+        press("case-sheet", "Export");
+        opened.shows("case-problem", "is not a folder");
+        assertEquals("A-17", ((TextField) opened.node("case-name")).getText());
+
+        type("case-folder", folder.toString());
+        assertTrue(opened.node("write-case").isDisabled(), "the folder is not empty");
+        opened.run(((CheckBox) opened.node("replace-case"))::fire);
+        press("case-sheet", "Export");
+        opened.shows("case-written", "Open the report");
+        assertTrue(Files.exists(folder.resolve("report.html")) && Files.exists(folder.resolve("a-file")));
+
+        opened.run(() -> opened.window().exportCase(CaseFolder.Content.CHECK));
+        assertEquals("internal audit", ((TextField) opened.node("examiner")).getText());
+    }
+}
