@@ -2,6 +2,7 @@ package kraftaudit.gui;
 
 import java.util.List;
 import java.util.Locale;
+import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
@@ -79,5 +80,10 @@ record EntryWords(String what, String when) {
     /** The word for a commit status everywhere in the window. */
     static String word(Status status) {
         return status == Status.UNPROVEN ? "not proven" : status.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The word for an urgency everywhere in the window. */
+    static String word(Urgency urgency) {
+        return urgency == Urgency.OVER ? "RESOLVED" : urgency.label();
     }
 }

@@ -48,6 +48,11 @@ final class HoverCard extends VBox {
         setVisible(false);
     }
 
+    void show(String words, double x, double y) {
+        reader.cancel();
+        show(words, List.of(), x, y);
+    }
+
     /** Shows an item beside a point. */
     void show(Picture.Hit hit, double x, double y) {
         reader.cancel();

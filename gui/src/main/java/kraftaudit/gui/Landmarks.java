@@ -1,6 +1,7 @@
 package kraftaudit.gui;
 
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.answers.ClusterIdSpan;
@@ -247,7 +249,15 @@ final class Landmarks {
         Optional<Item> item = model.selected().get().filter(Item::isPlaced);
         Optional<Lane> lane = item.flatMap(model::lane);
         if (lane.isPresent()) {
-            zoomTo(lane.get().from(item.get(), axis), lane.get().to(item.get(), axis));
+            double from = lane.get().from(item.get(), axis);
+            double to = lane.get().to(item.get(), axis);
+            DoubleSummaryStatistics all = DoubleStream.of(from, to).summaryStatistics();
+            // The incident that it is part of belongs in the picture.
+            for (Lane bands : model.whole().lanes().stream().filter(Lane::hasFigures).toList()) {
+                bands.between(axis, from, to).stream().filter(band -> band.kind() == Kind.INCIDENT)
+                    .forEach(band -> DoubleStream.of(bands.from(band, axis), bands.to(band, axis)).forEach(all));
+            }
+            zoomTo(all.getMin(), all.getMax());
         } else if (model.moment().get().equals(SelectedMoment.END)) {
             model.viewport().set(Viewport.all(model.whole(), axis, model.viewport().get().width()));
         } else {

@@ -168,7 +168,7 @@ final class LineTable extends TableView<MaskedLine> {
         for (int i = 0; i < cells.size(); i++) {
             if (i != TEXT_COLUMN) {
                 int letters = getItems().stream().map(cells.get(i)).mapToInt(String::length).max().orElse(0);
-                double width = Math.ceil(Math.min((letters + 2) * letter, getWidth() / 5));
+                double width = Math.ceil(Math.min((letters + 2) * letter, getWidth() / 4));
                 getColumns().get(i).setPrefWidth(width);
                 room -= width;
             }

@@ -142,7 +142,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         List<Diagnosis> others = excerpt.diagnoses().stream().filter(diagnosis -> diagnosis.incident().isEmpty()).toList();
         if (!others.isEmpty()) {
             out.text(others.size() == 1 ? "A diagnosis names it." : others.size() + " diagnoses name it.", "strong");
-            out.list(others, (list, diagnosis) -> list.link(diagnosis.urgency().label() + "  " + diagnosis.summary(),
+            out.list(others, (list, diagnosis) -> list.link(EntryWords.word(diagnosis.urgency()) + "  " + diagnosis.summary(),
                 () -> exploration.tell(Story.of(diagnosis))));
         }
         Map<Boolean, List<Excerpt.Impact>> byPlanned = excerpt.impacts().stream()

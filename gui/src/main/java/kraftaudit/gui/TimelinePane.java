@@ -278,6 +278,12 @@ final class TimelinePane extends Region {
     // ---- what is under the pointer ----
 
     void showCard(double x, double y) {
+        Optional<Row> named = lineAt(x, y).flatMap(Layout.Line::row).filter(row -> x < GUTTER && !row.detail().isEmpty());
+        if (named.filter(row -> !row.hasCurve()).isPresent()) {
+            // The names of many copies do not fit beside a lane.
+            card.show(named.get().title() + ", " + named.get().detail(), x * textScale, y * textScale);
+            return;
+        }
         Optional<Picture.Hit> hit = hit(x, y);
         boolean isOnChart = x >= GUTTER && x <= GUTTER + plotWidth()
             && lineAt(x, y).flatMap(Layout.Line::row).filter(Row::hasCurve).isPresent();

@@ -20,6 +20,7 @@ import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.print.WithNotice;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.catalogue.Rules;
@@ -88,7 +89,7 @@ final class VerdictBanner extends HBox {
         Optional<HistoryCoverage> covered = table.map(QuorumTable::coverage).filter(any -> !any.examined().isEmpty());
         covered.ifPresent(coverage -> facts.getChildren().add(fact(
             coverage.isComplete() ? "Covers" : "Covers " + CoverageSentences.share(coverage) + " of",
-            CoverageSentences.times(coverage.from(), coverage.until()),
+            Times.period(coverage.from(), coverage.until()),
             CoverageWords.sentence(cluster.overview().coverage()).orElse(cluster.overview().examined()))));
         Stream<String> examined = Sources.rows(answers.triage().examined().stream()
             .filter(one -> one.clusterId().equals(cluster.clusterId())).toList()).stream()

@@ -58,14 +58,17 @@ class FirstViewTest {
         Lane lane = model.lane(selected).orElseThrow();
         assertTrue(inView.contains(lane.group() + "/" + lane.row()), lane.row() + " in " + inView);
         Viewport viewport = model.viewport().get();
-        double width = viewport.x(lane.to(selected, viewport.axis())) - viewport.x(lane.from(selected, viewport.axis()));
-        assertTrue(!selected.isPlaced() || width > viewport.width() / 3 || viewport.to() - viewport.from() <= 180_000,
-            selected + " in " + viewport);
+        assertTrue(!selected.isPlaced() || viewport.from() <= lane.from(selected, viewport.axis())
+            && lane.to(selected, viewport.axis()) <= viewport.to(), selected + " in " + viewport);
     }
 
     @Test
     void anOutageOfBrokersDoesNotHideTheQuorum() {
         assertShowsTheWholeStory("night-of-trouble", "21 partitions");
+        Viewport shown = opened.model().viewport().get();
+        assertTrue(shown.to() - shown.from() < (opened.model().whole().timeTo() - opened.model().whole().timeFrom()) / 2.0,
+            "it opens on the outage");
+        opened.shows("end-state", "controller 3 leads");
     }
 
     @Slow

@@ -19,6 +19,8 @@ import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Row;
+import kraftaudit.audit.views.timeline.Spell;
+import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.MomentAnswer;
 import kraftaudit.gui.explore.SelectedMoment;
@@ -132,5 +134,14 @@ class OneAnswerInLanesTest {
         assertTrue(before.undoneBy().isPresent());
         List<String> found = Search.of(explorer.timeline(), "t32742005").stream().map(Search.Result::text).toList();
         assertTrue(found.size() == 1 && found.get(0).startsWith("undone changes: ACL added"), found::toString);
+    }
+
+    /** The followers were behind, while the leader went on writing. */
+    @Test
+    void theChartHasTheTimeInWhichCommitsWereLate() throws Exception {
+        Timeline timeline = explorer("../audit/src/test/watermarks/slow-default-timeouts").timeline();
+        long time = Instant.parse("2027-01-05T03:07:21Z").toEpochMilli();
+        assertEquals(List.of("Late commits"), Spell.between(timeline, time, time).stream().map(spell -> spell.field().name())
+            .toList());
     }
 }

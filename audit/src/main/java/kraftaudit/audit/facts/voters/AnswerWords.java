@@ -158,7 +158,7 @@ public final class AnswerWords {
             return origin.isEmpty() ? word : word + ", " + origin;
         }
         return answer.committed().timeBasis().map(basis -> switch (basis) {
-            case LATER_RECORD -> "proven by the records until then";
+            case LATER_RECORD -> "proven by the metadata log";
             case TEXT_LOGS -> "as the text logs show";
             case ACKNOWLEDGEMENTS -> "acknowledged by a majority by then";
             case FETCH_TIMEOUT -> "likely by then, judging by the leader's fetch timeout";

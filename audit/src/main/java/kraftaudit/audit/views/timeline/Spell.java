@@ -38,7 +38,9 @@ public record Spell(long from, long until, Symbol symbol, List<String> captions,
             .orElseThrow();
         String words = outage.isCertain() ? "clients waited" : "clients may have waited";
         boolean isOngoing = outage.episodes().stream().anyMatch(Episode::lasts);
-        List<String> captions = isOngoing ? List.of(words) : List.of(words + " " + Times.lasted(until - from), words);
+        String whom = " for broker " + outage.absence().node();
+        String length = isOngoing ? "" : " at least " + Times.lasted(until - from);
+        List<String> captions = List.of(words + length + whom, words + whom, words);
         return new Spell(from, until, outage.isCertain() ? Symbol.DOWN : Symbol.UNKNOWN, captions,
             new Figure.Field("Clients", ClientWords.sentence(List.of(outage), end).orElseThrow()));
     }
