@@ -29,7 +29,8 @@ final class ZoneMenu extends MenuButton {
 
     /** Offers UTC, the zone of this computer, and those of the text logs in view. */
     void follow(Optional<CaptureView> view) {
-        setText(name(Zone.current()));
+        // The city is enough to tell which zone was chosen, and leaves room for the other controls.
+        setText(name(Zone.current()).replaceFirst(".*/", "").replace('_', ' '));
         Map<ZoneId, String> offered = new LinkedHashMap<>();
         offered.put(ZoneOffset.UTC, "UTC");
         offered.putIfAbsent(ZoneId.systemDefault().normalized(), name(ZoneId.systemDefault()) + ", as on this computer");

@@ -18,7 +18,6 @@ import javafx.stage.Stage;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.table.QuorumLine;
 import kraftaudit.audit.views.timeline.Item;
-import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.audit.views.timeline.Look;
@@ -54,7 +53,7 @@ class AnswersTest {
 
     private List<String> redBars() {
         return rowsInView().stream().flatMap(row -> row.lanes().stream().flatMap(lane -> lane.items().stream())
-            .filter(item -> item.kind() == Kind.CHECK_FAILED).map(item -> row.title() + ": " + item.label())).toList();
+            .filter(item -> item.kind().isFailure()).map(item -> row.title() + ": " + item.label())).toList();
     }
 
     private List<String> spans(String name) {
@@ -114,16 +113,14 @@ class AnswersTest {
         assertEquals(List.of(Look.VOTERS),
             opened.lane("voters, only on node1 and node2").items().stream().map(item -> Look.of(item, 0)).toList());
         assertTrue(spans("silences").toString().contains("no records for 31 s"), spans("silences").toString());
-        opened.shows("findings", "The quorum has split");
-        assertFalse(opened.words("summary").contains("The quorum has split"), "the banner and the list have it already");
+        opened.shows("verdict", "The quorum has split");
+        assertFalse((opened.words("summary") + opened.words("findings")).contains("The quorum has split"), "it stands once");
     }
 
     @Slow
     @Test
     void aPowerLossIsDrawnOnItsNodes() {
-        TimelinePane pane = opened.open("emergencies/power-loss.tar.xz").view().timeline();
-        opened.until(() -> pane.picture().layout().lines().stream().flatMap(line -> line.row().stream())
-            .anyMatch(row -> row.title().equals("broker 3")));
+        opened.open("emergencies/power-loss.tar.xz");
         assertEquals(List.of("broker 1", "broker 2", "broker 3"), redBars().stream().map(bar -> bar.split(":")[0]).toList());
         assertTrue(spans("voters").contains("up to 220: {1, 3}"), spans("voters").toString());
         assertEquals(List.of(), opened.model().whole().lanes().stream().map(Lane::row)

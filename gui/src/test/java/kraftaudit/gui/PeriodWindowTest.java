@@ -179,7 +179,7 @@ class PeriodWindowTest {
         opened.shows("controls", "Expected voters");
         robot.push(KeyCode.TAB).write("1, 2").push(KeyCode.ENTER);
         opened.shows("controls", "Quorum history: FAIL");
-        for (int i = 0; i < 6 && !opened.get(() -> opened.window().lookup("#export-report").isFocused()); i++) {
+        for (int i = 0; i < 12 && !opened.get(() -> opened.window().lookup("#export-report").isFocused()); i++) {
             robot.push(KeyCode.TAB);
         }
         robot.push(KeyCode.SPACE);

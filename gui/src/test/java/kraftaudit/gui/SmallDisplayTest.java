@@ -140,7 +140,9 @@ class SmallDisplayTest {
         try {
             opened.run(() -> opened.window().zone(ZoneId.of("America/Argentina/Buenos_Aires")));
             opened.until(() -> opened.window().view().filter(view -> view.timeline().getHeight() > 0).isPresent());
-            assertTrue(opened.get(tools::getHeight) > oneRow);
+            assertEquals(oneRow, opened.get(tools::getHeight), "a long zone fits");
+            opened.run(() -> opened.window().textScale(1.2));
+            opened.until(() -> tools.getHeight() > 1.6 * oneRow);
         } finally {
             opened.run(() -> Zone.enter(ZoneOffset.UTC));
         }

@@ -132,6 +132,7 @@ class WindowTest extends LostVoterChange {
 
     @Test
     void theWheelOverTheNamesScrollsTheLanes() {
+        opened.run(model()::fit);
         TimelinePane pane = opened.view().timeline();
         opened.run(() -> model().choice().set(new Layout.Choice(List.of(), List.of(), Set.of(), Set.of())));
         List<Layout.Line> before = opened.get(() -> pane.picture().layout().lines());
@@ -156,6 +157,7 @@ class WindowTest extends LostVoterChange {
 
     @Test
     void draggingOnTheRulerMeasuresARange(FxRobot robot) {
+        opened.run(model()::fit);
         robot.drag(screen(30, "no lane: the ruler"), MouseButton.PRIMARY).dropTo(screen(50, "no lane: the ruler"));
         opened.settle();
         assertEquals(20, opened.get(opened.view().timeline()::measure).orElseThrow().length());

@@ -433,7 +433,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         }
         Optional<Hit> best = ending.at(row.get(), x - gutter - viewport.width())
             .map(last -> new Hit(row.get(), last.lane(), last.item()));
-        if (best.isPresent()) {
+        if (best.isPresent() || x - gutter > viewport.width() + Symbol.MARK / 2) {
             return best;
         }
         for (Lane lane : row.get().lanes()) {
