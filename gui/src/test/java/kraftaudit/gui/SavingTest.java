@@ -152,8 +152,7 @@ class SavingTest {
             }
         }
         opened.run(() -> opened.window().caseSheet().orElseThrow().write(order));
-        opened.until(() -> opened.window().lookup("#told") != null);
-        assertTrue(opened.words("told").contains("Nothing was written"), "it is not written over");
+        opened.shows("case-problem", "Nothing was written");
     }
 
     @Slow
