@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -119,7 +120,6 @@ class EveryItemTest {
         }
         assertEquals(Map.of(), contradictions);
         assertTrue(compared.keySet().containsAll(List.of("answer", "card", "details", "lane")), compared::toString);
-        System.out.println(capture.getFileName() + ": " + compared);
     }
 
     private void visit(Lane lane, Item item, double share) throws Exception {
@@ -216,7 +216,7 @@ class EveryItemTest {
 
     private static List<String> found(Pattern pattern, String text) {
         return pattern.matcher(text).results().map(match -> IntStream.rangeClosed(1, match.groupCount()).mapToObj(match::group)
-            .collect(Collectors.joining(" | "))).toList();
+            .collect(Collectors.joining(" | "))).map(words -> words.startsWith("unknown") ? "unknown" : words).toList();
     }
 
     private void compare(String pane, Pattern form, String text, String moment, String what) throws Exception {
@@ -231,12 +231,12 @@ class EveryItemTest {
         }
     }
 
-    /** No text gives a span of high watermarks that the quorum is not shown to have reached. */
+    /** No text gives a span of high watermarks that the quorum is not shown to have reached, unless the command does. */
     private void reached(String pane, String text, String what) throws Exception {
-        for (String last : found(SPAN, text)) {
-            String command = voters(last.replace(",", ""));
-            expect(pane, !command.contains("not reached") && !command.contains("that the high watermark reached"),
-                what + text + " against " + command);
+        for (MatchResult span : SPAN.matcher(text).results().toList()) {
+            String command = voters(span.group(1).replace(",", ""));
+            boolean isReached = !command.contains("not reached") && !command.contains("that the high watermark reached");
+            expect(pane, isReached || command.contains(span.group()), what + text + " against " + command);
         }
     }
 

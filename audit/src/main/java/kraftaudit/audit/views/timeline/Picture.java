@@ -459,7 +459,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         for (int i = order.nextReaching(0, place - slack); i < order.count() && order.from(i) <= place + slack && tries > 0;
              i = order.nextReaching(i + 1, place - slack)) {
             Item item = order.item(i);
-            boolean hidden = Look.of(item, i).form() == Look.Form.HIDDEN;
+            // A bar of voters without any length holds at no moment of this axis.
+            boolean hidden = Look.of(item, i).form() == Look.Form.HIDDEN
+                || lane.subject().is(Subject.Type.VOTER_SETS) && order.from(i) == order.to(i);
             double near = item.kind().isMark() ? slack : Math.min(slack, (CountChart.draws(lane) ? 4 : 2) * viewport.grain());
             if (!hidden && order.from(i) - near <= place && order.to(i) + near >= place
                 && (best == null || item.weight() > best.weight())) {
