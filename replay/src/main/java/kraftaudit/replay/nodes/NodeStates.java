@@ -193,7 +193,9 @@ public final class NodeStates {
             return Liveness.UNKNOWN;
         }
         if (node.ranOn(marked || said)) {
-            return node.isFenced() || said && !marked || othersCrashed(node) ? Liveness.OLDER_DISK : Liveness.RUNNING;
+            // A copy from a clean stop is usually just old, unless collect has found these files after the metadata log ended.
+            boolean isPresent = said && (!marked || node.lastNote() > endTime);
+            return node.isFenced() || isPresent || othersCrashed(node) ? Liveness.OLDER_DISK : Liveness.RUNNING;
         }
         if (marked) {
             return node.has(Sign.ALL_DISKS_CLOSED) ? Liveness.STOPPED_CLEANLY : Liveness.STOPPED;

@@ -29,6 +29,7 @@ import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairPlanner;
 import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
@@ -251,8 +252,15 @@ public final class RepairActions {
                 + "size does not show where the valid data ends.")
                 .run(Action.COLLECT));
         }
-        if (!listed.get(false).isEmpty()) {
-            actions.add(Action.collect(listed.get(false)));
+        List<Integer> outdated = Ids.those(listed.get(false), id -> analysis.replicas().states().signs(id)
+            .filter(signs -> signs.has(NodeSigns.Sign.HAS_PARTITIONS) && signs.has(NodeSigns.Sign.REGISTERED_LATER)).isPresent());
+        if (!outdated.isEmpty()) {
+            actions.add(Action.of(Type.CHECK, outdated,
+                    "The copy is older than the broker's last start, or the disk was restored. "
+                + "With Kafka stopped, run this command, and use its archive in place of that copy.").run(Action.COLLECT));
+        }
+        if (!outdated.containsAll(listed.get(false))) {
+            actions.add(Action.collect(Ids.minus(listed.get(false), outdated)));
             actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then use `kraft-audit collect` "
                 + "on that broker, with its server.properties, because a manual copy does not show that a disk is empty. The "
                 + "audit will then plan a restart without the lost disk's data."));

@@ -3,6 +3,7 @@ package kraftaudit.audit.output.recover;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.cli.Ran;
@@ -12,7 +13,7 @@ import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Controllers were formatted with a new cluster id, and only the nodes that they refuse have the topics. */
+/** The controllers were formatted with a new cluster id or restored, and only other nodes have the topics. */
 @Slow
 class OtherClusterTest {
     private static Ran recover(Path copies, String voters) {
@@ -47,6 +48,17 @@ class OtherClusterTest {
     void theTopicsAreOnlyGivenUpOnRequest() {
         Audits.assertInOrder(Ran.run("plan", PackedCaptures.ofScreens("broker-of-other-cluster").toString(), "--voters", "1")
             .flat(), "(orders-0) > move everything > --cluster-id AAAA", "fix.sh");
+    }
+
+    /** Broker 2 was backed up later, so its log has a start of broker 1 that the backup of broker 1 lacks. */
+    @Test
+    void aBrokerFromAnEarlierBackupOnlyHasToBeCollected() {
+        Path copies = PackedCaptures.ofScreens("rolling-backup-of-five");
+        Function<String, String> planWith = broker -> Ran.run("recover", copies.resolve("others").toString(),
+            copies.resolve(broker).toString(), "--voters", "7,8,9", "--plan").flat();
+        Audits.assertInOrder(planWith.apply("by-hand"), "On broker 1: The copy is older > in place of that copy",
+                "Start controllers");
+        Audits.assertInOrder(planWith.apply("collected"), "log of node2 > Start controllers 7, 8 and 9", "Leave Kafka stopped");
     }
 
     @Test
