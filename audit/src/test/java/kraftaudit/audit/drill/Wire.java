@@ -18,8 +18,12 @@ final class Wire implements AutoCloseable {
     private final Socket socket;
 
     Wire(int port) throws IOException {
+        this(port, 60_000);
+    }
+
+    Wire(int port, int timeoutMs) throws IOException {
         socket = new Socket(InetAddress.getByName("127.0.0.1"), port);
-        socket.setSoTimeout(60_000);
+        socket.setSoTimeout(timeoutMs);
         socket.setTcpNoDelay(true);
     }
 

@@ -12,9 +12,10 @@ import kraftaudit.replay.state.Origin;
  * @param cut   whether that is only the last record before a gap in the log: nobody knows how long the problem lasted
  * @param begun what began it, in words; empty if the log does not show it, or it was before the period
  * @param ended what ended it, in words
+ * @param earlier by how many milliseconds it can have begun before {@code from}
  */
 public record Outage(String partition, Problem problem, Origin from, Optional<Origin> to, boolean cut, String begun,
-                     String ended) {
+                     String ended, long earlier) {
     /** What was wrong. */
     public enum Problem {
         NO_LEADER("no leader"),

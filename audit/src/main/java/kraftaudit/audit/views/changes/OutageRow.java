@@ -15,9 +15,11 @@ import kraftaudit.replay.state.Origin;
  * @param until        null if it lasted to the end of the period
  * @param milliseconds null if it did not end
  * @param began        what began it; empty if that was before the period
+ * @param earliestFrom before {@code from} if no text log dates the failure of its broker
  */
 public record OutageRow(int schemaVersion, String clusterId, String partition, Outage.Problem problem, Optional<String> from,
-    long fromOffset, Optional<String> until, OptionalLong untilOffset, OptionalLong milliseconds, String began, String ended) {
+    long fromOffset, Optional<String> until, OptionalLong untilOffset, OptionalLong milliseconds, String began, String ended,
+    Optional<String> earliestFrom) {
     public static final Table<OutageRow> TABLE = Table.of(OutageRow.class);
 
     /** The row of an outage. */
@@ -26,6 +28,6 @@ public record OutageRow(int schemaVersion, String clusterId, String partition, O
             outage.problem(), Times.iso(outage.from().timestamp()), outage.from().offset(),
             outage.to().flatMap(to -> Times.iso(to.timestamp())),
             outage.to().map(Origin::offset).map(OptionalLong::of).orElse(OptionalLong.empty()), outage.milliseconds(),
-            outage.begun(), outage.ended());
+            outage.begun(), outage.ended(), Times.iso(outage.from().timestamp() - outage.earlier()));
     }
 }

@@ -82,7 +82,7 @@ final class OutageView {
         String earlier = episode.amount() < 1000 ? "" : ", then or up to " + Times.lasted(episode.amount()) + " earlier";
         String began = "broker " + episode.node() + (outage.isCertain() ? " went down" : " stopped sending heartbeats") + earlier;
         return new Outage(episode.partition().orElseThrow().name(), problem(episode), episode.from(), end(episode).map(Cause::at),
-            false, began, end(episode).map(OutageView::words).orElse(""));
+            false, began, end(episode).map(OutageView::words).orElse(""), episode.amount());
     }
 
     private Outage outage(Episode episode) {
@@ -93,7 +93,7 @@ final class OutageView {
                 case FENCED, CONTROLLED_SHUTDOWN, RESTARTED, DIRECTORY_FAILED, UNREGISTERED -> "the leader was lost too ("
                     + words(cause) + ")";
                 default -> words(cause);
-            }).orElse(""));
+            }).orElse(""), 0);
     }
 
     /** As {@code changes} names the record. */
