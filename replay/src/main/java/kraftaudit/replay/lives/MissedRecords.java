@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.TextLogs.MissedRecord;
 import kraftaudit.replay.traces.RaftMessage;
@@ -29,13 +30,13 @@ final class MissedRecords {
     private static final long FIRST_VOTERS = 2;
 
     private final List<Participation> participations;
-    private final List<Span> spans = new ArrayList<>();
+    private final Map<String, List<Span>> spans = new HashMap<>();
     private final Map<Integer, Understood> byNode = new HashMap<>();
     /** By file: what the node's other lines show to be missing. */
     private final Map<String, MissedRecord.Kind> holes = new HashMap<>();
 
     /** The time in UTC that one file covers for one node. The node is unknown if no line names it. */
-    private record Span(String file, Run firstRun, long from, long until, long highWatermark) {
+    private record Span(Run firstRun, long from, long until, long highWatermark) {
         boolean covers(Participation part) {
             boolean isOfNode = firstRun.node == part.node() || firstRun.node == Context.NO_NODE;
             // A follower logs a record only when it has fetched it, which can be much later.
@@ -79,7 +80,7 @@ final class MissedRecords {
     }
 
     MissedRecords(List<Participation> participations) {
-        this.participations = participations;
+        this.participations = participations.stream().sorted(Comparator.comparingLong(Participation::time)).toList();
     }
 
     /** @param runs those of one node, or of one writer whose node is unknown */
@@ -148,12 +149,13 @@ final class MissedRecords {
             .mapToLong(message -> message instanceof RaftMessage.Committed commit ? commit.endOffset() : 0).max().orElse(0);
         boolean isOpaque = isOpaque(runs);
         boolean hasZone = from.utc().isPresent() && until.utc().isPresent();
+        List<Span> own = spans.computeIfAbsent(file, any -> new ArrayList<>(1));
         if (hasZone && (isOpaque || first.node != Context.NO_NODE)) {
-            spans.add(new Span(file, first, from.millis() + SLACK_MS, until.millis() - SLACK_MS, highWatermark));
+            own.add(new Span(first, from.millis() + SLACK_MS, until.millis() - SLACK_MS, highWatermark));
         } else if (isOpaque && first.first.isKnown()) {
-            spans.add(new Span(file, first, from.written() - FARTHEST_ZONE_MS, until.written() + FARTHEST_ZONE_MS, 0));
+            own.add(new Span(first, from.written() - FARTHEST_ZONE_MS, until.written() + FARTHEST_ZONE_MS, 0));
         } else if (isOpaque) {
-            spans.add(new Span(file, first, Long.MIN_VALUE, Long.MAX_VALUE, 0));
+            own.add(new Span(first, Long.MIN_VALUE, Long.MAX_VALUE, 0));
         }
     }
 
@@ -170,8 +172,8 @@ final class MissedRecords {
 
     /** The first record that a file should show, and that none of its node's files does. */
     Optional<MissedRecord> firstIn(String file) {
-        return spans.stream().filter(span -> span.file().equals(file))
-            .flatMap(span -> participations.stream().filter(span::covers).filter(part -> isMissed(part, span)))
+        return spans.getOrDefault(file, List.of()).stream()
+            .flatMap(span -> during(span).stream().filter(span::covers).filter(part -> isMissed(part, span)))
             .min(Comparator.comparingLong(Participation::time)).map(Participation::missed)
             .or(() -> Optional.ofNullable(holes.get(file)).map(kind -> new MissedRecord(kind, OptionalLong.empty())));
     }
@@ -180,5 +182,11 @@ final class MissedRecords {
     private boolean isMissed(Participation part, Span span) {
         Understood found = byNode.get(part.node());
         return found == null || span.firstRun().node != Context.NO_NODE && !found.shows(part);
+    }
+
+    private List<Participation> during(Span span) {
+        int first = Sorted.first(participations.size(), i -> participations.get(i).time() >= span.from());
+        return participations.subList(first,
+            Math.max(first, Sorted.first(participations.size(), i -> participations.get(i).time() > span.until())));
     }
 }

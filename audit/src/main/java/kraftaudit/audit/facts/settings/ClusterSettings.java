@@ -14,14 +14,16 @@ import kraftaudit.audit.facts.Analysis;
  *
  * @param byId also has the nodes of which nothing else was copied
  */
-public record ClusterSettings(SortedMap<Integer, NodeSettings> byId) {
+public record ClusterSettings(SortedMap<Integer, NodeSettings> byId, List<NodeSettings> brokers, List<NodeSettings> controllers) {
     /** Worked out once for each analysis. */
     public static ClusterSettings of(Analysis analysis) {
         return analysis.derived(ClusterSettings.class, self -> {
             SortedMap<Integer, NodeSettings> byId = new TreeMap<>();
             self.settings().forEach((id, settings) -> byId.put(id,
                 new NodeSettings(id, settings, Releases.of(self, id), aboutFile(self, id))));
-            return new ClusterSettings(Collections.unmodifiableSortedMap(byId));
+            return new ClusterSettings(Collections.unmodifiableSortedMap(byId),
+                byId.values().stream().filter(node -> node.given().isBroker()).toList(),
+                byId.values().stream().filter(node -> node.given().isController()).toList());
         });
     }
 
@@ -44,13 +46,5 @@ public record ClusterSettings(SortedMap<Integer, NodeSettings> byId) {
         byId.forEach((id, node) -> node.acceptance().doubts().stream().limit(1)
             .forEach(doubt -> nodes.computeIfAbsent(doubt.words(), words -> new ArrayList<>()).add(id)));
         return nodes;
-    }
-
-    public List<NodeSettings> brokers() {
-        return byId.values().stream().filter(node -> node.given().isBroker()).toList();
-    }
-
-    public List<NodeSettings> controllers() {
-        return byId.values().stream().filter(node -> node.given().isController()).toList();
     }
 }

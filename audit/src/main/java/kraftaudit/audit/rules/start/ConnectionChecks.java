@@ -2,7 +2,9 @@ package kraftaudit.audit.rules.start;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -59,6 +61,8 @@ final class ConnectionChecks {
     private final Analysis analysis;
     private final ClusterSettings settings;
     private final QuorumAtEnd quorum;
+    private final Map<String, Peers> peers = new HashMap<>();
+    private final Map<NodeSettings, Long> mismatches = new HashMap<>();
     private final List<Problem> found = new ArrayList<>();
 
     private ConnectionChecks(Analysis analysis) {
@@ -173,7 +177,8 @@ final class ConnectionChecks {
         }
         String name = listener.get();
         Optional<String> mechanism = node.text(BROKER_MECHANISM).filter(any -> usesSasl(node.protocol(name)));
-        for (NodeSettings other : settings.brokers()) {
+        for (NodeSettings other : peers.computeIfAbsent(name, any -> Peers.of(settings.brokers(), name))
+            .suspects(node, some -> mismatch(node, some).isPresent())) {
             Optional<Mismatch> mismatch = mismatch(node, other);
             if (mismatch.isEmpty() || !other.acceptance().refusals().isEmpty()) {
                 continue;
@@ -229,8 +234,9 @@ final class ConnectionChecks {
 
     /** Otherwise the one that fits more brokers is. */
     private long mismatches(NodeSettings node) {
-        return settings.brokers().stream().filter(other -> mismatch(node, other).or(() -> mismatch(other, node)).isPresent())
-            .count();
+        return mismatches.computeIfAbsent(node, any -> settings.brokers().stream()
+            .filter(other -> mismatch(node, other).or(() -> mismatch(other, node)).isPresent())
+            .count());
     }
 
     /** Delegation tokens log in with SCRAM too, and need no user. */
