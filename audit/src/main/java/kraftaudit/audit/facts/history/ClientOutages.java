@@ -60,12 +60,11 @@ public final class ClientOutages {
         return absences.stream().map(absence -> byNotice.get(absence.notice())).filter(Objects::nonNull).distinct().toList();
     }
 
-    /** A broker that only lost the controller goes on serving, and so does one whose controller stood still. */
+    /** A broker goes on serving while its controller stands still. */
     private boolean mayStopClients(Absence absence) {
-        boolean isNetwork = absence.cause() == CauseKind.CUT_OFF || absence.cause() == CauseKind.SLOW_NETWORK;
-        return absence.cause() != CauseKind.STOPPED && !absence.isCausedByLeader() && (!isNetwork || stoppedReplication(absence))
+        return absence.cause() != CauseKind.STOPPED && !absence.isCausedByLeader()
             && absence.notice().type() != Notice.Type.DIRECTORY_FAILED
-                    && absence.notice().type() != Notice.Type.CONTROLLED_SHUTDOWN;
+            && absence.notice().type() != Notice.Type.CONTROLLED_SHUTDOWN;
     }
 
     private boolean stoppedReplication(Absence absence) {
@@ -90,7 +89,9 @@ public final class ClientOutages {
             }
         }
         boolean wasReplaced = absence.notice().type() == Notice.Type.FAILURE && !absence.lasts();
-        return new ClientOutage(absence, absence.isFault() || wasReplaced, episodes);
+        // A broker that only lost the controller goes on serving, and a fetch between brokers times out only after 30 s.
+        boolean isNetwork = absence.cause() == CauseKind.CUT_OFF || absence.cause() == CauseKind.SLOW_NETWORK;
+        return new ClientOutage(absence, isNetwork ? stoppedReplication(absence) : absence.isFault() || wasReplaced, episodes);
     }
 
     private List<Departures.Share> sharesOf(Absence absence) {

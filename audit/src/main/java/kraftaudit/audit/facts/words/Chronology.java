@@ -84,13 +84,16 @@ public final class Chronology {
                 logged.accept(process.first(), " began to start");
             }
             process.ending().filter(ending -> ending.kind() != Ending.Kind.VANISHED)
-                    .ifPresent(ending -> logged.accept(ending.at(),
-                switch (ending.kind()) {
-                    case FAILED_START -> " failed to start";
-                    case HALTED -> " halted";
-                    case STOPPED -> " had shut down";
-                    default -> " logged its last line during a shutdown";
-                }));
+                .ifPresent(ending -> logged.accept(ending.at(), words(ending)));
         }
+    }
+
+    private static String words(Ending ending) {
+        return switch (ending.kind()) {
+            case FAILED_START -> " failed to start";
+            case HALTED -> " halted";
+            case STOPPED -> " had shut down";
+            default -> " logged its last line during a shutdown";
+        };
     }
 }
