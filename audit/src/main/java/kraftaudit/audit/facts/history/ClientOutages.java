@@ -106,12 +106,15 @@ public final class ClientOutages {
         long latest = absence.from();
         long earliest = Math.min(absence.workedUntil(), latest);
         Notice notice = absence.notice();
-        if (absence.isMissedLate() && notice.at().offset() >= 0 && notice.isOfFencing()) {
+        // An earlier loss of the lead can have had another cause than the fencing.
+        boolean isUndated = absence.isMissedLate() || absence.cause() == CauseKind.CUT_OFF;
+        if (isUndated && notice.at().offset() >= 0 && notice.isOfFencing()) {
             long fenced = notice.at().timestamp();
             LongSummaryStatistics session = setting(SESSION, DEFAULT_SESSION_MS, ServerSettings::isController);
             long heartbeat = setting(HEARTBEAT, DEFAULT_HEARTBEAT_MS, any -> true).getMax();
             long bySession = analysis.absences().silentSince(fenced, session.getMax() + session.getMax() / CHECKS_PER_SESSION);
-            latest = Math.max(absence.onset().alive(), Math.min(latest, fenced - Math.max(0, session.getMin() - heartbeat)));
+            latest = Math.max(Math.max(absence.onset().alive(), absence.isMissedLate() ? 0 : bySession),
+                    Math.min(latest, fenced - Math.max(0, session.getMin() - heartbeat)));
             earliest = Math.min(latest, Math.max(absence.onset().alive(), bySession));
         }
         return new Interval(earliest, latest);
