@@ -42,7 +42,7 @@ class DocumentationTest {
         StringBuilder table = new StringBuilder(HEAD);
         for (Family family : Family.values()) {
             List<String> ids = Rules.ALL.stream().filter(rule -> rule.family() == family).map(Rule::id).sorted().toList();
-            table.append("| " + ids.get(0) + " to " + ids.get(ids.size() - 1) + " | " + family.title() + " |\n");
+            table.append("| " + ids.get(0).charAt(0) + " (" + ids.size() + " rules) | " + family.title() + " |\n");
         }
         return table.toString();
     }

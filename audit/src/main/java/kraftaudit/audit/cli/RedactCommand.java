@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(addMethodSubcommands = false, name = "redact", header = "a copy without credentials, for an auditor or a ticket",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit redact --output DIR [options] PATH...",
     description = {"", "Copies the PATHs without credentials and without the messages of topics, and lists what it removed.",
-        "The copy gives the same answers, but is no backup. Redact all nodes in one run.", ""},
+        "The copy cannot count lost messages, and is no backup. Redact all nodes in one run.", ""},
     footer = {"", "Examples:", "  kraft-audit redact /captures/incident-42 --output ticket.tar.gz",
         "  kraft-audit redact --without-text-logs --output for-the-auditor /srv/evidence"})
 final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
