@@ -26,7 +26,7 @@ public final class AbsenceWords {
     }
 
     /** Whether there is more to say about it than the records of the metadata log do. */
-    static boolean isExplained(Absence absence) {
+    public static boolean isExplained(Absence absence) {
         return predicate(absence, Naming.BY_ROLE).isPresent();
     }
 

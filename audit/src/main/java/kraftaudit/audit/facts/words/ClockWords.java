@@ -17,7 +17,7 @@ public final class ClockWords {
             + "differed by about " + Times.lasted(widest) + ". Each time is on the clock of the node that recorded it.");
     }
 
-    static Skew skewAt(Analysis analysis, long time) {
+    public static Skew skewAt(Analysis analysis, long time) {
         return analysis.cluster().main().map(main -> CommitTimes.of(analysis.quorum(), main).skewAt(time)).orElse(Skew.NONE);
     }
 }

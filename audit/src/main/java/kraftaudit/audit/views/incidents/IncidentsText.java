@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.trouble.StatedCause;
-import kraftaudit.audit.facts.words.Chronology;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.DiscardWords;
 import kraftaudit.audit.facts.words.IncidentFactSheet;

@@ -61,8 +61,8 @@ class DecidingFactTest {
         newer-bootstrap-2 | Move bootstrap.checkpoint aside > Start broker 2 | Run a release
         started-twice-2 | Two Kafka processes wrote > Stop every Kafka process | another port
         leader-frozen-briefly | controller 2, froze or was cut off | kept running
-        broker-port-mistyped | DOWN Broker 3 looks > Restart broker 3 > On broker 2: Restart > Let broker 3 | Controller 1 is
-        broker-jaas-mistyped | DOWN Broker 3 failed to start > On broker 3: Give all > Let broker 3 | Broker 2's listener
+        broker-port-mistyped | DOWN Broker 3 looks > Restart broker 3 > Separately, set > are up and in sync | Controller 1 is
+        broker-jaas-mistyped | DOWN Broker 3 failed to start > On broker 3: Give all > are up and in sync | Broker 2's listener
         broker-unit-added | 1. On broker 3: Correct log.retention.hours | has no leader
         broker-address-copied | Node 3 changed: advertised.listeners > 1. On broker 3: Give each broker | 2 and 3: Give
         broker-password-wrong | Node 3 differs: listener.name.internal.plain.sasl.jaas.config is not the same | LoginModule
@@ -177,7 +177,8 @@ class DecidingFactTest {
                 StandardOpenOption.APPEND);
         }
         Audits.assertInOrder(Ran.run("audit", folder.toString()).flat(),
-            "replication.factor=3 > Start controller 1 > Wait until controller 1 > Restart Kafka", "no leader meanwhile");
+            "Start controller 1 > Wait until controller 1 > replication.factor=3 > all nodes are up and in sync",
+                    "no leader meanwhile");
     }
 
     /** Broker 4 is stuck in its start, because its list of voters has wrong ports. Node 1 of the other capture is paused. */

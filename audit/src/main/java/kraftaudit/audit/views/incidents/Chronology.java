@@ -1,4 +1,4 @@
-package kraftaudit.audit.facts.words;
+package kraftaudit.audit.views.incidents;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +11,9 @@ import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.facts.nodes.Nodes;
+import kraftaudit.audit.facts.words.AbsenceWords;
+import kraftaudit.audit.facts.words.ClockWords;
+import kraftaudit.audit.facts.words.CourseWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -23,7 +26,7 @@ import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.timing.Skew;
 
 /** What happened during an incident, in the order of time: its records, and what its nodes logged. */
-public final class Chronology {
+final class Chronology {
     /** A start or an end this close to an incident belongs to it. */
     private static final long NEAR_MS = 2000;
 
