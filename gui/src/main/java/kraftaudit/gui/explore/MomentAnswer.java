@@ -10,7 +10,6 @@ import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
 
@@ -61,6 +60,7 @@ public record MomentAnswer(SelectedMoment moment, Analysis generation, List<Quor
     /** The restore or wipe that has undone this moment since. */
     public Optional<Break> undoneBy() {
         return generation.lineage().breaks().stream().filter(event -> moment instanceof SelectedMoment.Time time
-            && event.kind().isSuccession() && event.undoneTime().overlaps(Interval.at(time.millis()))).findFirst();
+            && event.kind().isSuccession() && event.undoneTime().first() < time.millis() && time.millis() < event.time())
+            .findFirst();
     }
 }

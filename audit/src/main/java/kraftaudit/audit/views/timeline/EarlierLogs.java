@@ -69,7 +69,8 @@ public final class EarlierLogs {
             return present;
         }
         Clock clock = present.clock();
-        long from = Math.max(part.time().first(), earlier.clock().first());
+        // A part begins one millisecond after the last record of the part before it.
+        long from = Math.max(part.time().first(), earlier.clock().first() + 1) - 1;
         long until = Math.min(part.time().last(), earlier.clock().last());
         long kept = clock.lastBefore(until + 1.0);
         Break end = part.generation().endedBy().orElseThrow();
