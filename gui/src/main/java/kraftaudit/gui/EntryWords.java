@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -13,8 +14,10 @@ import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.timeline.ClusterLanes;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Takeover;
+import kraftaudit.gui.explore.ChangeEntry;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.QuorumAnswer;
 
 /**
  * The two lines of an entry in the list.
@@ -85,5 +88,15 @@ record EntryWords(String what, String when) {
     /** The word for an urgency everywhere in the window. */
     static String word(Urgency urgency) {
         return urgency == Urgency.OVER ? "RESOLVED" : urgency.label();
+    }
+
+    /** The status of a change. Where no proof decides it, the high watermark at the end still can. */
+    static String status(ChangeEntry change, QuorumAnswer present) {
+        long offset = change.at().offset();
+        if (!change.aside() && present.stall().filter(stall -> offset >= stall.record().offset()).isPresent()) {
+            return Standing.STALLED.word();
+        }
+        boolean isPassed = !change.aside() && offset < present.highWatermark().atLeast();
+        return isPassed && change.status() == Status.UNPROVEN ? "committed" : word(change.status());
     }
 }

@@ -251,7 +251,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
     private void change(Paragraphs out, ChangeEntry change) {
         out.add(Paragraphs.whole(change.words(), "strong"));
         out.fact("Time", Times.second(change.at().timestamp()));
-        out.fact("Commit status", EntryWords.word(change.status()));
+        out.fact("Commit status", EntryWords.status(change, exploration.explorer().present()));
         if (change.at().checkpoint()) {
             out.text("Only a checkpoint shows this change. No copy holds its record.", "small");
         } else {

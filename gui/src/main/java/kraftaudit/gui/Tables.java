@@ -10,7 +10,6 @@ import javafx.scene.control.Hyperlink;
 import javafx.util.Duration;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Locator;
-import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.timeline.Axis;
@@ -24,7 +23,6 @@ import kraftaudit.gui.explore.Story;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.quorum.QuorumHistory;
 import kraftaudit.replay.state.Origin;
 
 /** The tables of partitions, changes and log events. They follow the scope, the selection and the range in view. */
@@ -162,13 +160,10 @@ final class Tables {
     }
 
     private static List<Column<ChangeEntry>> changeColumns(Exploration exploration) {
-        long stalledAt = QuorumHistory.of(exploration.explorer().analysis().quorum()).present().stall()
-            .map(stall -> stall.record().offset()).orElse(Long.MAX_VALUE);
         return List.of(
             Column.time("Time", row -> row.at().timestamp()),
             Column.number("Offset", row -> row.at().offset()),
-            Column.text("Status", row -> !row.aside() && row.at().offset() >= stalledAt ? Standing.STALLED.word()
-                : EntryWords.word(row.status())),
+            Column.text("Status", row -> EntryWords.status(row, exploration.explorer().present())),
             Column.text("Change", ChangeEntry::words));
     }
 

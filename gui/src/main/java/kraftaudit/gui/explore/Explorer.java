@@ -56,6 +56,7 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.QuorumHistory;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
@@ -83,6 +84,7 @@ public final class Explorer {
     private final Optional<QuorumTable> history;
     private final boolean checksClusterId;
     private final PeriodVerdict verdict;
+    private final QuorumAnswer present;
     private final List<Emergencies.Mark> emergencies;
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage, ComplianceRequest request) {
@@ -111,6 +113,7 @@ public final class Explorer {
         table = table(report);
         history = history(whole);
         verdict = verdict(request);
+        present = QuorumHistory.of(analysis().quorum()).present();
         emergencies = Emergencies.of(report, diagnoses);
         Map<String, Item> onNodes = new LinkedHashMap<>();
         emergencies.forEach(mark -> onNodes.put(names.row(mark.node()), mark.item()));
@@ -279,6 +282,11 @@ public final class Explorer {
     public Optional<QuorumRow> rowOf(QuorumAnswer answer) {
         return history.stream().flatMap(all -> all.parts().stream()).flatMap(part -> part.allRows().stream())
             .filter(row -> row.has(answer)).findFirst();
+    }
+
+    /** The answer for the end of the files. */
+    public QuorumAnswer present() {
+        return present;
     }
 
     /** The report on any generation of this cluster. */

@@ -153,7 +153,10 @@ final class ChartBrush {
             sides.forEach((side, trace) -> side(ink, side, trace.map(this::y)));
             drops.forEach(drop -> drop(ink, drop));
             line(ink, logEnd.map(this::y), Symbol.LEADER);
-            chart.spells().forEach(spell -> spell(ink, spell));
+            boolean isAlone = chart.spells().stream()
+                .filter(spell -> axis != Axis.TIME || spell.until() >= viewport.from() && spell.from() <= viewport.to())
+                .count() == 1;
+            chart.spells().forEach(spell -> spell(ink, spell, isAlone));
         } else {
             List<double[]> areas = bound.areas(logEnd.map(this::y), left);
             List<double[]> lines = bound.lines(left);
@@ -191,7 +194,7 @@ final class ChartBrush {
     }
 
     /** A strip along an edge of the chart: the upper one for the quorum, and the lower one for clients. */
-    private void spell(Ink ink, Spell spell) {
+    private void spell(Ink ink, Spell spell, boolean isAlone) {
         Clock clock = chart.log().clock();
         LogChart.Place from = new LogChart.Place(spell.from(), clock.offsetAt(spell.from()));
         LogChart.Place until = new LogChart.Place(spell.until(), clock.offsetAt(spell.until()) + 1);
@@ -202,7 +205,9 @@ final class ChartBrush {
             ink.titled(spell.field()::value,
                 () -> spell.symbol().draw(ink, left + strip.left(), y, strip.right() - strip.left(), LEAST));
             taken.add(strip);
-            captions.add(new Caption(spell.captions(), strip, spell.symbol()));
+            // A long caption could be taken for that of a neighbour.
+            List<String> texts = spell.captions();
+            captions.add(new Caption(isAlone ? texts : texts.subList(texts.size() - 1, texts.size()), strip, spell.symbol()));
         }
     }
 

@@ -178,9 +178,12 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             }
             row.lanes().forEach(lane -> lane(pen, words, lane, line, y));
         }
-        if (pen instanceof Ink ink && row.has(Subject.Type.BROKER) && viewport.axis() == Axis.TIME) {
-            // Only the metadata log shows the state of a broker, and it has no records of a time without a leader.
-            double from = Math.max(0, viewport.x(timeline.clock().last()));
+        boolean isOfVoters = row.isOfMain() && row.has(Subject.Type.VOTER_SETS);
+        if (pen instanceof Ink ink && (row.has(Subject.Type.BROKER) || isOfVoters) && viewport.axis() == Axis.TIME) {
+            // The text logs can go on after the metadata log, which alone shows the brokers' states and the voters.
+            double known = !isOfVoters ? timeline.clock().last() : row.lanes().stream().flatMap(lane -> lane.items().stream())
+                .mapToLong(Item::timestampTo).reduce(timeline.clock().last(), Math::max);
+            double from = Math.max(0, viewport.x(known));
             double to = Math.min(viewport.width(), viewport.x(timeline.timeTo()));
             if (to - from > MARK) {
                 Symbol.UNKNOWN.draw(ink, gutter + from, y + GRAIN, to - from, line.height() - 2 * GRAIN);
@@ -189,7 +192,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         if (row.isOfMain() && !row.has(Subject.Type.VOTER_SETS)) {
             doubt(pen, y, line.height());
         }
-        if (pen instanceof Ink ink && row.isOfMain() && row.has(Subject.Type.VOTER_SETS)) {
+        if (pen instanceof Ink ink && isOfVoters) {
             StallBars.draw(ink, timeline, viewport, gutter, y, line.height());
         }
         words.forEach(its -> pen.text(its.x(), its.y(), its.text(), its.type(), its.align()));
