@@ -14,6 +14,8 @@ public final class LogEnds {
     private final CaptureHistory cluster;
     private final Branch branch;
     private final Map<Long, OptionalLong> searched = new ConcurrentHashMap<>();
+    /** Made when it is first needed. That takes as long as the log has epochs, so it is not done for each search. */
+    private volatile LogClock clock;
 
     public LogEnds(CaptureHistory cluster, Branch branch) {
         this.cluster = cluster;
@@ -36,13 +38,12 @@ public final class LogEnds {
 
     /** Empty if the branch has the records of a time. */
     public Optional<Outside> outside(long time) throws IOException {
-        LogClock clock = new LogClock(cluster, branch);
-        if (clock.start().isEmpty()) {
+        if (clock().start().isEmpty()) {
             return Optional.of(Outside.GAP);
         }
         OptionalLong next = firstAfter(time);
         if (next.isEmpty()) {
-            return time > clock.end().orElse(time) ? Optional.of(Outside.AFTER) : Optional.empty();
+            return time > clock().end().orElse(time) ? Optional.of(Outside.AFTER) : Optional.empty();
         }
         if (branch.held().epochAt(next.getAsLong() - 1).isPresent()) {
             return Optional.empty();
@@ -53,8 +54,15 @@ public final class LogEnds {
     /** One answer for a time asks this several times, and each search reads the log. */
     private OptionalLong firstAfter(long time) throws IOException {
         if (!searched.containsKey(time)) {
-            searched.put(time, new LogClock(cluster, branch).firstAfter(time));
+            searched.put(time, clock().firstAfter(time));
         }
         return searched.get(time);
+    }
+
+    private LogClock clock() {
+        if (clock == null) {
+            clock = new LogClock(cluster, branch);
+        }
+        return clock;
     }
 }
