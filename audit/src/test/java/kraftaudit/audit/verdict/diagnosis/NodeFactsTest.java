@@ -32,7 +32,7 @@ class NodeFactsTest {
         [2027-01-01 19:34:38,500] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)
         java.lang.RuntimeException: outer
         \tat kafka.Kafka.main(Kafka.scala)
-        Caused by: java.lang.ArithmeticException: the deepest cause
+        Caused by: java.lang.ArithmeticException: the root cause
         \tat kafka.Kafka.main(Kafka.scala)
         """;
 
@@ -69,7 +69,7 @@ class NodeFactsTest {
         append("node2/logs/server.log", EARLY_FAILURE);
         append("node2/server.properties", line);
         assertEquals(expected, String.join(";", facts("CHANGED")));
-        assertEquals(List.of("[2] ArithmeticException: the deepest cause"), facts("FATAL_ERROR"));
+        assertEquals(List.of("[2] ArithmeticException: the root cause"), facts("FATAL_ERROR"));
     }
 
     @Test
