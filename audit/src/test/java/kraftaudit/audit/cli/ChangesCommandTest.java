@@ -128,7 +128,8 @@ class ChangesCommandTest {
         assertTrue(lines.contains("2026-12-01 00:03:00Z to 2026-12-01 00:08:00Z (5 min): 1 partition with no leader: orders-0"),
             lines::toString);
         assertTrue(lines.contains("ended: got a leader, 2"), lines::toString);
-        assertEquals("\"\",orders-0,NO_LEADER,2026-12-01T00:03:00.000Z,7,2026-12-01T00:08:00.000Z,10,300000,,\"got a leader, 2\"",
+        assertEquals("\"\",orders-0,NO_LEADER,2026-12-01T00:03:00.000Z,7,2026-12-01T00:08:00.000Z,10,300000,,\"got a leader, 2\","
+            + "2026-12-01T00:03:00.000Z",
             changes("--outages", "--format", "csv").get(1));
     }
 

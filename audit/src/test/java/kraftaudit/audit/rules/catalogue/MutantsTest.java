@@ -51,7 +51,7 @@ class MutantsTest {
     private static final String EXAMPLE = "## Example\n```\n";
 
     @TempDir
-    Path folder;
+    static Path folder;
 
     private final Map<Mutant, AuditReport> reports = new LinkedHashMap<>();
 

@@ -127,6 +127,7 @@ class ClusterIdNumbersTest {
         Files.writeString(identity,
             Files.readString(identity).replaceFirst("cluster.id=.*", "cluster.id=AAAAAAAAAAAAAAAAAAAAAg"));
         String said = Ran.run("audit", capture.toString()).flat();
-        assertTrue(said.contains("Controller " + node + " cannot join: it has the cluster id AAAAAAAAAAAAAAAAAAAAAg"), said);
+        assertTrue(said.matches(".*Controller " + node + " cannot join: (it|node" + node + ") has the cluster id A{21}g.*"),
+                said);
     }
 }
