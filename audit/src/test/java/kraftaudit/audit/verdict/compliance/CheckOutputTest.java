@@ -61,7 +61,8 @@ class CheckOutputTest {
     @ValueSource(strings = {"check", "audit"})
     void everyFileShowsAnAcceptedChangeWithItsReason(String command) throws Exception {
         Ran ran = write(command, "--accept", "add-4-at-54=" + REASON, "--accept", "unwitnessed=a planned restart");
-        assertEquals(0, ran.code());
+        // The exit code of audit follows its headline, which is the lost change.
+        assertEquals(command.equals("audit") ? 1 : 0, ran.code());
         assertTrue(ran.flat().contains("PASS") && ran.flat().contains("2 statements by the operator"), ran.out());
         assertTrue(read("controls.csv").contains(REASON) && read("quorum-history.csv").contains(REASON));
         assertTrue(read("report.html").split("</header>")[0].contains("=&lt;b&gt;ticket 812&lt;/b&gt;"));

@@ -54,7 +54,7 @@ class PeriodEndCasesTest {
         dynamic | 5*/node[234],5*/*1/l* | 1,2,3,4                  | PASS       | no change in progress
         dynamic | 5*                    | 1,2,3,4 --until 11:57:05 | PASS       | no change in progress
         dynamic | 5*                    | 1,2,3,4 --until 11:55:17 | INCOMPLETE | by the end of the period
-        dynamic | 5*/*/data             | 1,2,3,4 --until 11:57:05 | INCOMPLETE | give --until as a high watermark
+        dynamic | 5*/*/data             | 1,2,3,4 --until 11:57:05 | PASS       | no change in progress
         dynamic | 1*/*/data,3*/*/logs   | 1,2,3                    | INCOMPLETE | changed after the last copied record
         dynamic | 1*/*/data,3*/*/logs   | 1,2,3 --until 11:54:00   | PASS       | no change in progress
         static  | 1*/*/data,3*/*/logs   | 1,2,3                    | INCOMPLETE | changed after the last copied record
