@@ -75,7 +75,7 @@ final class Arrivals {
     /**
      * The commit by the next fetches of that majority, which must exist. A fetch gets as long as the record took.
      *
-     * @param notBefore the end of the waits that the leader logged for earlier writes
+     * @param notBefore the end of the waits that the leader logged
      */
     Commit nextFetches(long notBefore) {
         long complete = majorityLoggedBy().orElseThrow();

@@ -65,8 +65,13 @@ final class ChangeBounds {
     private Optional<Commit> byMajority() {
         OptionalLong logged = arrivals.majorityLoggedBy();
         boolean isAcknowledged = logged.isPresent() && (arrivals.majorityFetchedAgain() || stillLedAfter(logged.getAsLong()));
-        long waited = new Waits(evidence.waits().asLogged(epoch)).endFor(written);
-        return isAcknowledged && waited <= leadersLastRecord ? Optional.of(arrivals.nextFetches(waited)) : Optional.empty();
+        if (!isAcknowledged) {
+            return Optional.empty();
+        }
+        // If any write was waiting when those fetches were due, they may not have come.
+        long due = arrivals.nextFetches(written).time();
+        long waited = new Waits(evidence.waits().asLogged(epoch)).endFor(due);
+        return waited > Math.max(due, leadersLastRecord) ? Optional.empty() : Optional.of(arrivals.nextFetches(waited));
     }
 
     /** A follower can fail between its line and its next fetch, and the leader then goes on for one more timeout. */

@@ -308,15 +308,14 @@ public final class CommitTimes {
     /** A node that had got a new disk also logs the record, but the leader does not count it for the voter with its id. */
     private List<Witness> ofVoters(WrittenChange change) {
         Step<VoterSet> step = branch.state().voters().at(change.offset());
-        List<Integer> replaced = step.value().filter(set -> step.offset() == change.offset()).stream()
-            .flatMap(set -> set.voters().stream()).filter(voter -> hadNewDisk(voter, change.time().orElseThrow()))
-            .map(Voter::id).toList();
-        return witnesses.stream().filter(witness -> !replaced.contains(witness.node())).toList();
+        List<Voter> voters = step.value().filter(set -> step.offset() == change.offset()).map(VoterSet::voters).orElse(List.of());
+        return witnesses.stream().filter(witness -> witness.arrivalOf(change).stream().noneMatch(arrival -> voters.stream()
+            .anyMatch(voter -> voter.id() == witness.node() && hadNewDisk(voter, arrival.latest())))).toList();
     }
 
     private boolean hadNewDisk(Voter voter, long time) {
         Series series = quorum.cluster().series();
         return series.of(voter.id()).stream().filter(copy -> series.isCurrent(copy.id().name()))
-            .anyMatch(copy -> !VoterDisks.isOf(voter, copy.id()) && EmptiedVoters.formatted(copy) < time);
+            .anyMatch(copy -> !VoterDisks.isOf(voter, copy.id()) && EmptiedVoters.formatted(copy) <= time);
     }
 }
