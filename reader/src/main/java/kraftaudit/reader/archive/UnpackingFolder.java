@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -19,14 +19,17 @@ import java.util.concurrent.ConcurrentHashMap;
 record UnpackingFolder(TemporaryFolder folder, FileChannel lock) implements AutoCloseable {
     private static final String PREFIX = "kraft-audit-";
     private static final String LOCK = "in-use.lock";
-    /** The names of this process's folders. It must not try their locks, because closing any channel to a file releases them. */
-    private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
+    /**
+     * This process's locks, by the names of their folders. It must not try them, because closing any channel to a file releases
+     * its lock. The garbage collector would close a channel that nothing refers to.
+     */
+    private static final Map<Path, FileChannel> OWN = new ConcurrentHashMap<>();
 
     static UnpackingFolder createIn(Path parent) throws IOException {
         TemporaryFolder folder = TemporaryFolder.ofOwner(parent, PREFIX);
-        OWN.add(folder.path().getFileName());
         FileChannel lock = folder.make(() -> FileChannel.open(folder.path().resolve(LOCK), StandardOpenOption.CREATE_NEW,
             StandardOpenOption.WRITE));
+        OWN.put(folder.path().getFileName(), lock);
         try {
             lock.lock();
             lock.write(ByteBuffer.allocate(1));
@@ -40,7 +43,7 @@ record UnpackingFolder(TemporaryFolder folder, FileChannel lock) implements Auto
     static void removeAbandoned(Path parent) {
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, PREFIX + "[0-9]*")) {
             for (Path folder : folders) {
-                if (!OWN.contains(folder.getFileName()) && isAbandoned(folder)) {
+                if (!OWN.containsKey(folder.getFileName()) && isAbandoned(folder)) {
                     TemporaryFolder.deleteTree(folder);
                 }
             }
@@ -77,5 +80,6 @@ record UnpackingFolder(TemporaryFolder folder, FileChannel lock) implements Auto
             // It ends with the process.
         }
         folder.close();
+        OWN.values().remove(lock);
     }
 }
