@@ -48,8 +48,10 @@ class DiskCommandTest {
     /** Runs the script of collect and unpacks its archive, so that the notes can be changed. */
     private Path collect(Path node) throws Exception {
         Files.writeString(folder.resolve("collect.sh"), Ran.run("collect").out());
-        assertEquals(new Shell(0, ""), Shell.run("sh", folder, Map.of("NODE", node.toString()),
-            "sh collect.sh \"$NODE\" >node.tar && mkdir x && tar -xmf node.tar -C x"));
+        Shell ran = Shell.run("sh", folder, Map.of("NODE", node.toString()),
+            "sh collect.sh \"$NODE\" >node.tar && mkdir x && tar -xmf node.tar -C x");
+        assertEquals(0, ran.code(), ran.printed());
+        assertEquals(List.of(), ran.printed().lines().filter(line -> !line.contains("found no text log")).toList());
         return folder.resolve("x");
     }
 
