@@ -56,8 +56,9 @@ public final class ClientOutages {
     }
 
     /** Those of some absences, such as the ones of an incident. */
-    public List<ClientOutage> during(List<Absence> absences) {
-        return absences.stream().map(absence -> byNotice.get(absence.notice())).filter(Objects::nonNull).distinct().toList();
+    public ClientImpact during(List<Absence> absences) {
+        return new ClientImpact(absences.stream().map(absence -> byNotice.get(absence.notice())).filter(Objects::nonNull)
+            .distinct().toList());
     }
 
     /** A broker goes on serving while its controller stands still. */
@@ -136,9 +137,9 @@ public final class ClientOutages {
                 new Origin(left.at().offset(), left.at().epoch(), time, false))).findFirst());
     }
 
-    /** Those that overlap a period. */
-    public List<ClientOutage> within(Interval period) {
-        return byNotice.values().stream().filter(outage -> outage.episodes().stream().anyMatch(one -> period.overlaps(
-            new Interval(one.began().time() - one.amount(), one.ended().map(Cause::time).orElse(Long.MAX_VALUE))))).toList();
+    /** The episodes that overlap a period. */
+    public ClientImpact within(Interval period) {
+        return new ClientImpact(all()).only(one -> period.overlaps(
+            new Interval(one.began().time() - one.amount(), one.ended().map(Cause::time).orElse(Long.MAX_VALUE))));
     }
 }

@@ -2,16 +2,15 @@ package kraftaudit.audit.facts.words;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.history.ClientImpact;
 import kraftaudit.audit.facts.history.ClientOutage;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Reach;
-import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
 
 /** Turns {@link ClientOutage}s into words. Every view takes them from here. */
@@ -20,67 +19,54 @@ public final class ClientWords {
     }
 
     /** A sentence on who was affected for how long; empty if nobody was. */
-    public static Optional<String> sentence(List<ClientOutage> outages, Origin end) {
-        return clause(outages.stream().flatMap(outage -> outage.episodes().stream()).toList(), end)
-            .map(clause -> IncidentWords.sentence(condition(outages) + clause));
+    public static Optional<String> sentence(ClientImpact impact, Origin end) {
+        return clause(impact, end).map(IncidentWords::sentence);
     }
 
-    /** The beginning of a sentence, if the files leave open whether clients felt anything. */
-    public static String condition(List<ClientOutage> outages) {
-        return outages.stream().anyMatch(ClientOutage::isCertain) ? "" : "unless clients could still reach "
-            + Names.nodes("broker", outages.stream().map(outage -> outage.absence().node()).distinct().sorted().toList()) + ", ";
-    }
-
-    /** The same as a clause, for some episodes. */
-    public static Optional<String> clause(List<Episode> episodes, Origin end) {
+    /** The same as a clause. */
+    public static Optional<String> clause(ClientImpact impact, Origin end) {
         List<String> clauses = new ArrayList<>();
-        List<Episode> led = Episode.only(Episode.Type.LEADER_DOWN, episodes);
-        List<Episode> waiting = waitingOnly(episodes);
+        ClientImpact led = impact.leadersDown();
+        ClientImpact waiting = impact.waiting();
         if (!led.isEmpty()) {
             clauses.add("the leader of " + partitions(led, end) + (isOngoing(led) ? " has been down " : " was down ")
                 + length(led, end));
         }
         if (!waiting.isEmpty()) {
-            clauses.add("writes with acks=all to " + partitions(waiting, end) + (isOngoing(waiting) ? " have waited "
-                    : " waited ")
-                + length(waiting, end));
+            clauses.add("writes with acks=all to " + partitions(waiting, end)
+                + (isOngoing(waiting) ? " have waited " : " waited ") + length(waiting, end));
         }
-        return clauses.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", clauses));
-    }
-
-    /** A partition whose leader was down does not also count as waiting. */
-    public static List<Episode> waitingOnly(List<Episode> episodes) {
-        Set<Entity> led = Episode.only(Episode.Type.LEADER_DOWN, episodes).stream().flatMap(one -> one.partition().stream())
-            .collect(Collectors.toSet());
-        return Episode.only(Episode.Type.REPLICA_DOWN, episodes).stream()
-            .filter(one -> !led.contains(one.partition().orElseThrow())).toList();
+        return impact.isEmpty() ? Optional.empty() : Optional.of(condition(impact) + String.join(", and ", clauses));
     }
 
     /** Names and values for the facts of an incident. */
-    static List<List<String>> facts(List<ClientOutage> outages, Origin end, int most) {
-        List<Episode> all = outages.stream().flatMap(outage -> outage.episodes().stream()).toList();
-        List<List<String>> facts = new ArrayList<>();
-        BiConsumer<String, List<Episode>> add = (name, episodes) -> Optional.of(Reach.of(episodes, end))
-            .filter(reach -> !reach.isEmpty()).ifPresent(reach -> facts.add(List.of(name, condition(outages)
-                + Names.count(reach.partitions(), "partition") + " " + length(episodes, end) + ": " + Names.byTopic(reach,
-                        most))));
-        add.accept("Leader down", Episode.only(Episode.Type.LEADER_DOWN, all));
-        add.accept("acks=all waited", waitingOnly(all));
-        return facts;
+    static List<List<String>> facts(ClientImpact impact, Origin end, int most) {
+        return Stream.of(Map.entry("Leader down", impact.leadersDown()), Map.entry("acks=all waited", impact.waiting()))
+            .filter(part -> !part.getValue().isEmpty()).map(part -> {
+                Reach reach = Reach.of(part.getValue().episodes(), end);
+                return List.of(part.getKey(), condition(part.getValue()) + Names.count(reach.partitions(), "partition") + " "
+                    + length(part.getValue(), end) + ": " + Names.byTopic(reach, most));
+            }).toList();
     }
 
-    private static boolean isOngoing(List<Episode> episodes) {
-        return episodes.stream().allMatch(Episode::lasts);
+    private static String condition(ClientImpact impact) {
+        return impact.isCertain() ? "" : "unless clients could still reach " + Names.nodes("broker",
+            impact.outages().stream().map(outage -> outage.absence().node()).distinct().sorted().toList()) + ", ";
     }
 
-    private static String partitions(List<Episode> episodes, Origin end) {
-        Reach reach = Reach.of(episodes, end);
-        return reach.partitions() == 1 ? "partition " + episodes.get(0).partition().orElseThrow().name()
+    private static boolean isOngoing(ClientImpact impact) {
+        return impact.episodes().stream().allMatch(Episode::lasts);
+    }
+
+    private static String partitions(ClientImpact impact, Origin end) {
+        Reach reach = Reach.of(impact.episodes(), end);
+        return reach.partitions() == 1 ? "partition " + impact.episodes().get(0).partition().orElseThrow().name()
             : IncidentWords.partitions(reach, "");
     }
 
     /** Such as {@code for 54 s}, or {@code for 7 s to 10 s} if only the session timeout dates the beginning. */
-    private static String length(List<Episode> episodes, Origin end) {
+    private static String length(ClientImpact impact, Origin end) {
+        List<Episode> episodes = impact.episodes();
         long longest = episodes.stream().mapToLong(one -> one.milliseconds(end)).max().orElseThrow();
         long atMost = episodes.stream().mapToLong(one -> one.milliseconds(end) + one.amount()).max().orElseThrow();
         if (episodes.stream().anyMatch(Episode::lasts)) {

@@ -3,9 +3,9 @@ package kraftaudit.audit.verdict.answers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.ClientImpact;
 import kraftaudit.audit.facts.history.ClientOutage;
 import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.words.ClientWords;
@@ -70,18 +70,15 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
         if (!routine.isEmpty()) {
             clauses.add("during routine operations, " + IncidentWords.ended(routine, analysis.last(), " offline"));
         }
-        List<ClientOutage> felt = ClientOutages.of(analysis).within(analysis.times());
-        List<Episode> down = leadersDown(felt.stream().filter(ClientOutage::isCertain));
-        ClientWords.clause(down, analysis.last()).filter(any -> clauses.isEmpty()).ifPresent(clauses::add);
-        Optional<String> perhaps = ClientWords.clause(leadersDown(felt.stream()), analysis.last());
+        ClientImpact down = ClientOutages.of(analysis).within(analysis.times()).leadersDown();
+        ClientImpact certain = new ClientImpact(down.outages().stream().filter(ClientOutage::isCertain).toList());
+        ClientWords.clause(certain, analysis.last()).filter(any -> clauses.isEmpty()).ifPresent(clauses::add);
         Coverage coverage = analysis.coverage();
         if (!clauses.isEmpty()) {
             return new PartitionLeaders(State.MISSING, String.join("; ", clauses),
-                lasting.isEmpty() && down.stream().noneMatch(Episode::lasts));
-        } else if (perhaps.isPresent()) {
-            return new PartitionLeaders(State.UNKNOWN, ClientWords.condition(felt.stream().filter(one -> !one.isCertain())
-                    .toList())
-                + perhaps.get(), false);
+                lasting.isEmpty() && certain.episodes().stream().noneMatch(Episode::lasts));
+        } else if (!down.isEmpty()) {
+            return new PartitionLeaders(State.UNKNOWN, ClientWords.clause(down, analysis.last()).orElseThrow(), false);
         } else if (!coverage.isComplete()) {
             return new PartitionLeaders(State.UNKNOWN, coverage.from().isEmpty() ? "no log could be examined"
                 : "no partition lost its leader in the records that could be examined" + shutdown, false);
@@ -105,9 +102,5 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
     @Override
     public String answer() {
         return over ? "outage over" : state.word;
-    }
-
-    private static List<Episode> leadersDown(Stream<ClientOutage> outages) {
-        return Episode.only(Episode.Type.LEADER_DOWN, outages.flatMap(one -> one.episodes().stream()).toList());
     }
 }

@@ -21,7 +21,7 @@ import kraftaudit.replay.health.Incident;
  * @param causeKind  such as {@code KILLED}, {@code DISK_FULL} or {@code NOT_SHOWN}; later releases can add kinds
  * @param causeNodes the nodes at which the cause lies; empty if it lies with the whole cluster, or that is unknown
  * @param shortWhy   the cause alone, in at most three sentences
- * @param related    a sentence for each other trouble that has the same cause
+ * @param related    a sentence for each further effect, and for each other trouble that has the same cause
  * @param isLook     whether it is only worth a look: nothing shows that it does harm
  */
 public record Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time,

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.Urgency;
@@ -42,6 +41,8 @@ final class Group {
     private final List<Member> members = new ArrayList<>();
     /** Findings that follow from the root cause and add nothing to it. */
     private final List<Finding> explained = new ArrayList<>();
+    /** Null until it is needed, and again when the members change. */
+    private Aftermath aftermath;
 
     /** @param finding empty for a doubt that breaks no rule */
     record Member(Assessment assessment, Optional<Finding> finding) {
@@ -88,6 +89,7 @@ final class Group {
 
     void add(Member member) {
         members.add(member);
+        aftermath = null;
     }
 
     void explain(Finding finding) {
@@ -97,6 +99,7 @@ final class Group {
     /** Takes over everything of another group. */
     void join(Group other) {
         members.addAll(other.members);
+        aftermath = null;
         explained.addAll(other.explained);
     }
 
@@ -216,13 +219,20 @@ final class Group {
             .orElseGet(() -> Reasons.inShort(ranked));
         List<String> related = Reasons.related(ranked).stream().filter(other -> !suspect.equals(Optional.of(other))).toList();
         StallCauses stalls = StallCauses.of(this, groups);
-        Optional<Aftermath> aftermath = cluster.map(report -> Aftermath.of(report.analysis(), all));
-        UnaryOperator<List<String>> whole = why -> stalls.after(aftermath.map(one -> one.after(why, time())).orElse(why));
-        String summary = insteadOfAllClear(groups) + lead.summary() + more(ranked, names) + aftermath.map(Aftermath::felt)
-                .orElse("");
-        return new Diagnosis(lead.urgency(), clusterId(), summary, whole.apply(Reasons.of(ranked)), time(), nodes(), partitions,
-            evidence(blame), findings, incident(), blame.kind().name(), blame.nodes(), whole.apply(shortWhy), related,
-            lead.isLook());
+        List<String> further = aftermath().map(one -> one.further(time())).orElse(List.of());
+        String summary = insteadOfAllClear(groups) + lead.summary() + more(ranked, names)
+            + aftermath().flatMap(Aftermath::inSummary).map(sentence -> " " + sentence).orElse("");
+        List<String> why = stalls.after(Stream.concat(Reasons.of(ranked).stream(), further.stream()).toList());
+        return new Diagnosis(lead.urgency(), clusterId(), summary, why, time(), nodes(), partitions, evidence(blame), findings,
+            incident(), blame.kind().name(), blame.nodes(), stalls.after(shortWhy),
+            Stream.concat(further.stream(), related.stream()).toList(), lead.isLook());
+    }
+
+    private Optional<Aftermath> aftermath() {
+        if (aftermath == null && cluster.isPresent()) {
+            aftermath = Aftermath.of(cluster.get().analysis(), ranked().stream().map(Member::assessment).toList());
+        }
+        return Optional.ofNullable(aftermath);
     }
 
     /** The sentence before the headline if that is only worth a look; otherwise empty. */
@@ -356,7 +366,6 @@ final class Group {
 
     /** Whether something is down, or an incident stopped clients or the quorum. */
     boolean isOutage() {
-        return lead().urgency().compareTo(Urgency.DOWN) <= 0 || cluster.filter(report -> Aftermath.of(report.analysis(),
-            ranked().stream().map(Member::assessment).toList()).stoppedWork()).isPresent();
+        return lead().urgency().compareTo(Urgency.DOWN) <= 0 || aftermath().filter(Aftermath::stoppedWork).isPresent();
     }
 }

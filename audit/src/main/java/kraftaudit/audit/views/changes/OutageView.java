@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.ClientImpact;
 import kraftaudit.audit.facts.history.ClientOutage;
 import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.words.CauseWords;
@@ -40,11 +41,9 @@ final class OutageView {
         OutageView view = new OutageView(analysis, to);
         Predicate<Episode> isChosen = episode -> episode.from().offset() < to && view.endOffset(episode) >= from
             && episode.partition().filter(wanted::wants).isPresent();
-        List<ClientOutage> felt = ClientOutages.of(analysis).all().stream().map(one -> new ClientOutage(one.absence(),
-            one.isCertain(), one.episodes().stream().filter(isChosen).toList())).filter(one -> !one.episodes().isEmpty())
-                    .toList();
+        ClientImpact felt = new ClientImpact(ClientOutages.of(analysis).all()).only(isChosen);
         List<Episode> chosen = analysis.health().episodes().stream().filter(isChosen).toList();
-        Stream.concat(felt.stream().flatMap(one -> one.episodes().stream().map(episode -> view.felt(episode, one))),
+        Stream.concat(felt.outages().stream().flatMap(one -> one.episodes().stream().map(episode -> view.felt(episode, one))),
             chosen.stream().filter(Episode::isOutage).map(view::outage))
             .sorted(Comparator.comparingLong(outage -> outage.to().map(Origin::offset).orElse(Long.MAX_VALUE))).forEach(listener);
         List<Spell> spells = new ArrayList<>();

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.facts.history.Histories;
@@ -33,7 +32,6 @@ import kraftaudit.audit.rules.controllers.MissedFetches;
 import kraftaudit.audit.rules.controllers.Replacements;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
-import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Absence;
@@ -174,11 +172,6 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     String clusterId() {
         return String.join(";", cluster.clusterIds());
-    }
-
-    /** What clients felt of an incident. */
-    List<Episode> felt(Incident incident) {
-        return ClientOutages.of(analysis).during(incident.absences()).stream().flatMap(one -> one.episodes().stream()).toList();
     }
 
     /** The discarded writes that no chosen incident tells of. */

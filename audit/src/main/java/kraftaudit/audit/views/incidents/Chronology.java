@@ -49,7 +49,7 @@ final class Chronology {
             .forEach(absence -> all.add(absence.from(), AbsenceWords.clauses(List.of(absence)).get(0)
                 + (absence.isMissedLate() ? ", then or earlier" : "")));
         CourseWords.of(incident).forEach(step -> all.add(step.at().timestamp(), step.words()));
-        ClientOutages.of(analysis).during(incident.absences()).forEach(all::addReliefs);
+        ClientOutages.of(analysis).during(incident.absences()).outages().forEach(all::addReliefs);
         for (Discard lost : DiscardedWrites.of(analysis).in(incident)) {
             lost.until().ifPresent(time -> all.add(time, "the old leader's term ended, with " + Names.count(lost.count(),
                     "record")

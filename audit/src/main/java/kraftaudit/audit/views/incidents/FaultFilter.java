@@ -1,6 +1,7 @@
 package kraftaudit.audit.views.incidents;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -48,10 +49,9 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
 
     boolean wants(Incident incident, Analysis analysis) {
         Wanted named = named(OptionalInt.empty());
-        Stream<Episode> felt = ClientOutages.of(analysis).during(incident.absences()).stream()
-            .flatMap(outage -> outage.episodes().stream());
-        return things.broker().stream().allMatch(node -> concerns(incident, node)) && Stream.concat(incident.episodes().stream(),
-                felt)
+        List<Episode> felt = ClientOutages.of(analysis).during(incident.absences()).episodes();
+        return things.broker().stream().allMatch(node -> concerns(incident, node))
+            && Stream.concat(incident.episodes().stream(), felt.stream())
             .filter(episode -> named.isAll() || episode.partition().filter(named::wants).isPresent())
             .anyMatch(episode -> wantsKind(incident.type(), kinds(episode)));
     }

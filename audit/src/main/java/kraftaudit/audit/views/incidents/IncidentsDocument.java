@@ -5,10 +5,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import kraftaudit.audit.facts.history.ClientImpact;
+import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.trouble.StatedCause;
 import kraftaudit.audit.facts.words.ChangeSentences;
-import kraftaudit.audit.facts.words.ClientWords;
 import kraftaudit.audit.facts.words.DiscardWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.LateWords;
@@ -147,7 +148,7 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
 
     private static IncidentEntry entry(int rank, Incident incident, ChosenIncidents cluster) {
         Optional<Origin> until = incident.lasts() ? Optional.empty() : Optional.of(incident.until());
-        List<Episode> felt = cluster.felt(incident);
+        ClientImpact felt = ClientOutages.of(cluster.analysis()).during(incident.absences());
         Origin end = cluster.analysis().last();
         return new IncidentEntry(rank, incident.type(), incident.planned(), Times.iso(incident.from().timestamp()),
             until.flatMap(at -> Times.iso(at.timestamp())), incident.from().offset(),
@@ -162,8 +163,9 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
             incident.unclean().isEmpty() ? Optional.empty() : Optional.of(LossWords.of(incident, cluster.analysis().replicas())),
             StatedCause.of(incident).stream().map(cause -> new LoggedCause(cause.node(),
                 Times.iso(cause.time().millis()), cause.summary(), cause.line().file(), cause.line().number())).toList(),
-            Times.iso(incident.began()), topics(Reach.of(Episode.only(Episode.Type.LEADER_DOWN, felt), end)),
-            topics(Reach.of(ClientWords.waitingOnly(felt), end)), felt.stream().mapToLong(one -> one.milliseconds(end)).max(),
+            Times.iso(incident.began()), topics(Reach.of(felt.leadersDown().episodes(), end)),
+            topics(Reach.of(felt.waiting().episodes(), end)),
+            felt.episodes().stream().mapToLong(one -> one.milliseconds(end)).max(),
             incident.lasts() ? OptionalLong.empty() : OptionalLong.of(incident.lasted()));
     }
 

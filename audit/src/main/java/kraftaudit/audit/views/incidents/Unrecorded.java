@@ -7,7 +7,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.ClientOutage;
 import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.lineage.Generations;
@@ -118,8 +117,7 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
     }
 
     private static String felt(Absence fault, Analysis analysis) {
-        List<ClientOutage> outages = ClientOutages.of(analysis).during(List.of(fault));
-        return ClientWords.clause(outages.stream().flatMap(one -> one.episodes().stream()).toList(), analysis.last())
-            .map(clause -> "; " + ClientWords.condition(outages) + clause).orElse("");
+        return ClientWords.clause(ClientOutages.of(analysis).during(List.of(fault)), analysis.last())
+            .map(clause -> "; " + clause).orElse("");
     }
 }

@@ -3,6 +3,7 @@ package kraftaudit.audit.views.timeline;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.ClientImpact;
 import kraftaudit.audit.facts.history.ClientOutage;
 import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.words.ClientWords;
@@ -42,7 +43,7 @@ public record Spell(long from, long until, Symbol symbol, List<String> captions,
         String length = isOngoing ? "" : " at least " + Times.lasted(until - from);
         List<String> captions = List.of(words + length + whom, words + whom, words);
         return new Spell(from, until, outage.isCertain() ? Symbol.DOWN : Symbol.UNKNOWN, captions,
-            new Figure.Field("Clients", ClientWords.sentence(List.of(outage), end).orElseThrow()));
+            new Figure.Field("Clients", ClientWords.sentence(new ClientImpact(List.of(outage)), end).orElseThrow()));
     }
 
     /** Those of a timeline that overlap a time. */
