@@ -5,13 +5,16 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import kraftaudit.reader.record.DecodedRecord;
 
 /** Turns fields of records into {@link Value}s. Only their shape matters, so fields that later releases add are shown too. */
 final class Shapes {
     private static final int DIGEST = 12;
-    private static final int KEY_DIGEST = 4;
+    /** By the hash of a masked key. All replays share them, so that their states can be compared. */
+    private static final Map<String, Integer> KEY_NUMBERS = new HashMap<>();
 
     private Shapes() {
     }
@@ -35,9 +38,9 @@ final class Shapes {
             ? new Value.Number(in.number(at)) : new Value.Text(in.text(at));
     }
 
-    /** The key of a setting. Masked keys have to stay apart, so each gets the beginning of its hash. */
+    /** The key of a setting. Masked keys have to stay apart, and a hash would confirm a guess, so each gets a number. */
     static String key(DecodedRecord in, int at) {
-        return in.isMasked(at) ? "(redacted key " + digest(in.secret(at)).substring(0, KEY_DIGEST) + ")" : in.text(at);
+        return in.isMasked(at) ? "(redacted key " + numberOf(digest(in.secret(at))) + ")" : in.text(at);
     }
 
     /** An array of node ids, which may be empty. */
@@ -91,5 +94,9 @@ final class Shapes {
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every Java has SHA-256", impossible);
         }
+    }
+
+    private static synchronized int numberOf(String digest) {
+        return KEY_NUMBERS.computeIfAbsent(digest, first -> KEY_NUMBERS.size() + 1);
     }
 }
