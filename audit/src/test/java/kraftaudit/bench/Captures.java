@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -64,12 +66,44 @@ final class Captures {
     /** Three voters whose log has many events of one kind. */
     Path events(Repeated kind, int count) throws IOException {
         Path capture = folder.resolve(kind.name().toLowerCase(Locale.ROOT) + "-times-" + count);
+        return made(capture, () -> voters(capture, kind.log(count)));
+    }
+
+    /** Three voters, of which one has a text log for each hour. */
+    Path textLogs(int count) throws IOException {
+        Path capture = folder.resolve("text-logs-times-" + count);
         return made(capture, () -> {
-            WrittenLog log = kind.log(count);
-            for (int id = 1; id <= 3; id++) {
-                WrittenCapture.node(log, id, 1).write(capture.resolve("node" + id));
+            voters(capture, Repeated.EPOCHS.log(3));
+            Path logs = Files.createDirectories(capture.resolve("node1/logs"));
+            for (int hour = 0; hour < count; hour++) {
+                String stamp = Instant.ofEpochMilli(WrittenLog.START).minus(Duration.ofHours(hour)).toString();
+                Files.writeString(logs.resolve("server.log." + stamp.substring(0, 13).replace('T', '-')),
+                    ("[" + stamp.substring(0, 13).replace('T', ' ') + ":00:00,000] INFO [RaftManager id=1] Node 3 disconnected. "
+                    + "(org.apache.kafka.clients.NetworkClient)\n").repeat(3));
             }
         });
+    }
+
+    /** Three voters and many brokers, each with its log and its settings. */
+    Path nodes(int count) throws IOException {
+        Path capture = folder.resolve("nodes-times-" + count);
+        return made(capture, () -> {
+            WrittenLog log = Repeated.EPOCHS.log(3);
+            voters(capture, log);
+            for (int id = 11; id < 11 + count; id++) {
+                Path node = capture.resolve("broker" + id);
+                log.node(WrittenCapture.ID, id, 1).write(node.resolve("data"));
+                Files.write(node.resolve("server.properties"), List.of("node.id=" + id, "process.roles=broker",
+                    "log.dirs=/var/lib/kafka", "listeners=PLAINTEXT://b" + id + ":9092", "controller.listener.names=CONTROLLER",
+                    "controller.quorum.bootstrap.servers=c1:9093,c2:9093"));
+            }
+        });
+    }
+
+    private static void voters(Path capture, WrittenLog log) {
+        for (int id = 1; id <= 3; id++) {
+            WrittenCapture.node(log, id, 1).write(capture.resolve("node" + id));
+        }
     }
 
     /** A small log with many checkpoints of it. */

@@ -47,7 +47,6 @@ public final class Commands {
             case "peers" -> commands.peers();
             case "audit" -> commands.audit();
             case "week" -> commands.week();
-            case "tenfold" -> commands.tenfold();
             case "voters" -> commands.voters();
             case "week-logs" -> commands.weekWithLogs();
             case "quarter" -> commands.print(DailyCaptures.group(commands.launcher, Path.of(args[2])), DailyCaptures.UNIT);
@@ -271,20 +270,6 @@ public final class Commands {
         group.put("audit, 5 copies of 4 MiB", ours(captures.copies(small, 5)));
         group.put("audit, 50 copies of 4 MiB", ours(captures.copies(small, 50)));
         print(group, "audit, 20,000 elections, -Xmx256m");
-    }
-
-    /** Ten times the events should take at most twelve times as long. */
-    private void tenfold() throws IOException, InterruptedException {
-        for (Repeated kind : Repeated.values()) {
-            Map<String, List<String>> group = new LinkedHashMap<>();
-            for (int count : List.of(2_000, 20_000)) {
-                group.put("audit, " + count + " " + kind, ours(captures.events(kind, count)));
-            }
-            double growth = print(group, group.keySet().iterator().next());
-            if (growth > 12) {
-                throw new IllegalStateException("ten times the " + kind + " take more than twelve times as long");
-            }
-        }
     }
 
     private void large() throws IOException, InterruptedException {

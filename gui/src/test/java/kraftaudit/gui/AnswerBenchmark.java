@@ -91,7 +91,19 @@ public final class AnswerBenchmark {
     static Loaded opened(Path capture) throws Exception {
         long start = System.nanoTime();
         Platform.startup(() -> { });
-        Path memory = Files.createTempDirectory("benchmark").resolve("window.json");
+        MainWindow window = firstScreen(capture, Files.createTempDirectory("benchmark"));
+        double firstScreen = (System.nanoTime() - start) / 1e9;
+        await(() -> window.view().orElseThrow().exploration().excerpt().get().changes().isPresent(), 100);
+        double changes = (System.nanoTime() - start) / 1e9;
+        System.gc();
+        Runtime runtime = Runtime.getRuntime();
+        System.out.println((runtime.totalMemory() - runtime.freeMemory() >> 20) + " MiB of memory in use");
+        return new Loaded(window, firstScreen, changes);
+    }
+
+    /** @param scratch where the window keeps its state */
+    static MainWindow firstScreen(Path capture, Path scratch) throws Exception {
+        Path memory = scratch.resolve("window.json");
         AtomicReference<MainWindow> window = new AtomicReference<>();
         Screenshots.onWindow(() -> {
             window.set(new MainWindow(Pipe.Settings.defaults(), List.of(), ArchiveLimits.DEFAULT, Rules::check, memory));
@@ -101,13 +113,7 @@ public final class AnswerBenchmark {
             window.get().open(List.of(capture), Optional.empty(), Optional.empty());
         });
         await(() -> window.get().view().isPresent(), 100);
-        double firstScreen = (System.nanoTime() - start) / 1e9;
-        await(() -> window.get().view().orElseThrow().exploration().excerpt().get().changes().isPresent(), 100);
-        double changes = (System.nanoTime() - start) / 1e9;
-        System.gc();
-        Runtime runtime = Runtime.getRuntime();
-        System.out.println((runtime.totalMemory() - runtime.freeMemory() >> 20) + " MiB of memory in use");
-        return new Loaded(window.get(), firstScreen, changes);
+        return window.get();
     }
 
     static void await(BooleanSupplier condition, long pauseMs) throws Exception {

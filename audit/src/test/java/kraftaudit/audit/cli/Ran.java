@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Set;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
 
@@ -49,5 +50,10 @@ public record Ran(int code, String out, String err) {
     /** All text in one line, wherever it was wrapped. */
     public String flat() {
         return out.replaceAll("\\s+", " ");
+    }
+
+    /** The names of all commands, in the order of the help. */
+    public static Set<String> commands() {
+        return CommandLineTool.whole().getSubcommands().keySet();
     }
 }
