@@ -107,8 +107,8 @@ final class FileProofs {
         }
         LeaderEpochs.Start first = starts.get(0);
         boolean beganEarlier = copies.stream()
-            .filter(r -> r.held().divergence(copy.held()).isEmpty())
-            .anyMatch(r -> r.held().epochAt(first.startOffset() - 1).equals(OptionalInt.of(first.epoch())));
+            .filter(r -> r.held().epochAt(first.startOffset() - 1).equals(OptionalInt.of(first.epoch())))
+            .anyMatch(r -> r.held().divergence(copy.held()).isEmpty());
         if (!beganEarlier || first.startOffset() > copy.held().endOffset()) {
             return List.of();
         }

@@ -67,8 +67,9 @@ public final class Replay {
             List<CopyHistory> copies = new ArrayList<>();
             List<String> tied = new ArrayList<>();
             Set<DirectoryScan> tiedById = Set.copyOf(group.tiedByIdOnly());
+            List<Integer> differing = StrayElection.firstOfEachStart(logs);
             for (int i = 0; i < logs.size(); i++) {
-                copies.add(copy(names.get(i), logs.get(i), firstElection(logs.get(i), logs, names), profile.apiKey()));
+                copies.add(copy(names.get(i), logs.get(i), firstElection(logs.get(i), differing, logs, names), profile.apiKey()));
                 if (tiedById.contains(logs.get(i))) {
                     tied.add(names.get(i).name());
                 }
@@ -121,12 +122,13 @@ public final class Replay {
     }
 
     /** The election that replaces a {@link StrayElection} at the start of a log. */
-    private static Optional<LogState.Sourced> firstElection(DirectoryScan log, List<DirectoryScan> logs, List<CopyId> names) {
+    private static Optional<LogState.Sourced> firstElection(DirectoryScan log, List<Integer> candidates, List<DirectoryScan> logs,
+        List<CopyId> names) {
         DirectoryScan best = log;
         Optional<LogState.Sourced> election = Optional.empty();
         boolean beginsAtZero = LogReading.held(log.segments()).startOffset() == 0;
-        for (int i = 0; beginsAtZero && i < logs.size(); i++) {
-            if (StrayElection.yields(best, logs.get(i))) {
+        for (int i : candidates) {
+            if (beginsAtZero && StrayElection.yields(best, logs.get(i))) {
                 best = logs.get(i);
                 election = Optional.of(new LogState.Sourced(best.segments().get(0).events().get(0), names.get(i).name()));
             }

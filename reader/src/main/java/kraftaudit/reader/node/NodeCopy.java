@@ -32,6 +32,10 @@ public record NodeCopy(List<Disk> disks, Optional<FileReading<ServerSettings>> s
 
     /** By meta.properties; the settings decide if those disagree or are missing. -1 if nothing says it. */
     public int id() {
+        if (disks.size() == 1 && disks.get(0).nodeId().isPresent()) {
+            // Many checks ask every node for its id.
+            return disks.get(0).nodeId().getAsInt();
+        }
         int[] ids = disks.stream().flatMapToInt(disk -> disk.nodeId().stream()).distinct().toArray();
         return ids.length == 1 ? ids[0]
             : settings().map(ServerSettings::nodeId).orElse(OptionalInt.empty()).orElse(ids.length == 0 ? -1 : ids[0]);

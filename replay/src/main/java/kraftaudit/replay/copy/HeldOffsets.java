@@ -73,17 +73,11 @@ public record HeldOffsets(List<EpochRange> ranges, OptionalLong firstBreak, Map<
         return Sorted.first(ranges.size(), i -> ranges.get(i).baseOffset() > offset) - 1;
     }
 
-    /**
-     * Exclusive end of the records of an epoch that are held at or below an offset; 0 if there are none. Epochs never
-     * decrease along a log, so the search goes back from the offset.
-     */
+    /** Exclusive end of the records of an epoch that are held at or below an offset; 0 if there are none. */
     public long endOfEpoch(int epoch, long offset) {
-        for (int i = indexAtOrBelow(offset); i >= 0 && ranges.get(i).epoch() >= epoch; i--) {
-            if (ranges.get(i).epoch() == epoch) {
-                return Math.min(ranges.get(i).endOffset(), offset + 1);
-            }
-        }
-        return 0;
+        // Epochs never decrease along a log.
+        int last = Sorted.first(indexAtOrBelow(offset) + 1, i -> ranges.get(i).epoch() > epoch) - 1;
+        return last >= 0 && ranges.get(last).epoch() == epoch ? Math.min(ranges.get(last).endOffset(), offset + 1) : 0;
     }
 
     /** The first range that ends after an offset. The offset must be below the end of the log. */

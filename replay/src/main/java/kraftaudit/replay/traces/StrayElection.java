@@ -1,6 +1,8 @@
 package kraftaudit.replay.traces;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.Run;
@@ -43,11 +45,26 @@ public final class StrayElection {
                 && next.timestamp() == other.next.timestamp() && next.place().length() == other.next.place().length();
         }
 
+        List<Number> key() {
+            return List.of(election.at().epoch(), election.leaderId(), distance(), next.epoch(), next.timestamp(),
+                next.place().length());
+        }
+
         /** A leader writes after its election. */
         long distance() {
             long lead = next.timestamp() - election.at().timestamp();
             return lead < -CLOCK_STEP_MS ? Long.MAX_VALUE : Math.abs(lead);
         }
+    }
+
+    /** The positions of the logs that begin unlike all earlier ones. Only those need to be compared with a log. */
+    public static List<Integer> firstOfEachStart(List<DirectoryScan> logs) {
+        Map<List<Number>, Integer> positions = new LinkedHashMap<>();
+        for (int i = 0; i < logs.size(); i++) {
+            int position = i;
+            Start.of(logs.get(i)).ifPresent(start -> positions.putIfAbsent(start.key(), position));
+        }
+        return List.copyOf(positions.values());
     }
 
     /** Whether a log has a stray election where another one has that of the leader who wrote the next record of both. */

@@ -3,6 +3,7 @@ package kraftaudit.audit.facts.nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
@@ -19,9 +20,11 @@ final class Reservations {
     /** The number of partitions, by broker. */
     private final Map<Integer, Long> outOfSync;
     private final Map<Integer, Long> behind;
+    private final Optional<Lag> earlyLeader;
 
     Reservations(Analysis analysis) {
         this.analysis = analysis;
+        earlyLeader = Lag.ofLeader(analysis);
         behind = UnreplicatedTail.of(analysis).map(UnreplicatedTail::lacking).orElse(Map.of());
         outOfSync = Episode.only(Episode.Type.OUT_OF_SYNC, analysis.health().episodes()).stream().filter(Episode::lasts)
             .collect(Collectors.groupingBy(Episode::node, Collectors.counting()));
@@ -33,7 +36,7 @@ final class Reservations {
         if (behind.containsKey(node)) {
             phrases.add(English.count(behind.get(node), "record") + " behind when copied");
         }
-        Lag.ofLeader(analysis).filter(early -> early.node() == node && early.isLong())
+        earlyLeader.filter(early -> early.node() == node && early.isLong())
             .ifPresent(early -> phrases.add("copied " + Times.lasted(early.millis()) + " before the newest copy"));
         if (outOfSync.containsKey(node)) {
             phrases.add("out of sync in " + English.count(outOfSync.get(node), "partition")

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.node.Disk;
@@ -25,10 +27,11 @@ public record BorrowedId(NodeCopy broker, NodeCopy owner) {
 
     public static List<BorrowedId> among(List<NodeCopy> copies) {
         List<BorrowedId> found = new ArrayList<>();
+        Map<Integer, List<NodeCopy>> byId = copies.stream().collect(Collectors.groupingBy(NodeCopy::id));
         for (NodeCopy broker : copies) {
             if (broker.settingsFile().isPresent()
                 && broker.settings().filter(own -> own.isBroker() && !own.isController()).isPresent()) {
-                copies.stream().filter(other -> ranBeside(other, broker)).findFirst()
+                byId.get(broker.id()).stream().filter(other -> ranBeside(other, broker)).findFirst()
                     .ifPresent(owner -> found.add(new BorrowedId(broker, owner)));
             }
         }
@@ -38,8 +41,7 @@ public record BorrowedId(NodeCopy broker, NodeCopy owner) {
     /** A node that was formatted again has the same files, but its last record is older than that. */
     private static boolean ranBeside(NodeCopy other, NodeCopy broker) {
         Disk disk = broker.disks().get(0);
-        boolean hasSameIds = other.id() == broker.id()
-            && (disk.clusterId().isEmpty() || other.disks().get(0).clusterId().equals(disk.clusterId()));
+        boolean hasSameIds = disk.clusterId().isEmpty() || other.disks().get(0).clusterId().equals(disk.clusterId());
         if (!hasSameIds || other.disks().get(0).id().equals(disk.id()) || other.settings().isEmpty()
             || other.lastTime() <= Math.max(disk.scan().map(EmptiedVoters::formatted).orElse(-1L), 0)) {
             return false;

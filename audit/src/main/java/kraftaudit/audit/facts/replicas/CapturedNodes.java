@@ -43,6 +43,7 @@ public final class CapturedNodes {
     private final Function<CaptureHistory, TextLogs> textLogs;
     private final Map<CaptureHistory, Map<Integer, ServerSettings>> printed = new IdentityHashMap<>();
     private final Map<CaptureHistory, List<NodeCopy>> newest = new IdentityHashMap<>();
+    private final Map<CaptureHistory, SortedMap<Integer, ServerSettings>> settings = new IdentityHashMap<>();
     /** The generations that have ended. Their nodes only claim the settings that lie beside them. */
     private List<CaptureHistory> earlier = List.of();
     private NodeCopies found;
@@ -315,7 +316,11 @@ public final class CapturedNodes {
     }
 
     /** The settings of a cluster's nodes, by id. */
-    public SortedMap<Integer, ServerSettings> settings(CaptureHistory cluster) {
+    public synchronized SortedMap<Integer, ServerSettings> settings(CaptureHistory cluster) {
+        return settings.computeIfAbsent(cluster, this::findSettings);
+    }
+
+    private SortedMap<Integer, ServerSettings> findSettings(CaptureHistory cluster) {
         SortedMap<Integer, ServerSettings> byId = new TreeMap<>(printed(cluster));
         loose().forEach(file -> file.value().ifPresent(settings -> settings.nodeId().ifPresent(id -> byId.put(id, settings))));
         newest(cluster).forEach(node -> node.settings().ifPresent(settings -> byId.put(node.id(), settings)));

@@ -12,10 +12,13 @@ import kraftaudit.reader.node.NodeCopy;
  */
 public record BorrowedDirectory(int borrower, int owner, String path) {
 
-    /** Those of all nodes. */
+    /** Those of all nodes, worked out once for each analysis. */
     public static List<BorrowedDirectory> of(Analysis analysis) {
-        return analysis.nodes().stream().filter(node -> node.configured().size() > node.disks().size())
-            .flatMap(node -> analysis.nodes().stream().flatMap(other -> between(node, other).stream())).toList();
+        record All(List<BorrowedDirectory> directories) {
+        }
+        return analysis.derived(All.class, self -> new All(self.nodes().stream()
+            .filter(node -> node.configured().size() > node.disks().size())
+            .flatMap(node -> self.nodes().stream().flatMap(other -> between(node, other).stream())).toList())).directories();
     }
 
     private static Optional<BorrowedDirectory> between(NodeCopy node, NodeCopy other) {

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.reader.node.NodeCopy;
 
 /**
  * The settings of all nodes of a cluster, each with the releases that it may run.
@@ -19,8 +21,9 @@ public record ClusterSettings(SortedMap<Integer, NodeSettings> byId, List<NodeSe
     public static ClusterSettings of(Analysis analysis) {
         return analysis.derived(ClusterSettings.class, self -> {
             SortedMap<Integer, NodeSettings> byId = new TreeMap<>();
+            Map<Integer, List<NodeCopy>> copies = self.nodes().stream().collect(Collectors.groupingBy(NodeCopy::id));
             self.settings().forEach((id, settings) -> byId.put(id,
-                new NodeSettings(id, settings, Releases.of(self, id), aboutFile(self, id))));
+                new NodeSettings(id, settings, Releases.of(self, id), aboutFile(copies.getOrDefault(id, List.of())))));
             return new ClusterSettings(Collections.unmodifiableSortedMap(byId),
                 byId.values().stream().filter(node -> node.given().isBroker()).toList(),
                 byId.values().stream().filter(node -> node.given().isController()).toList());
@@ -28,9 +31,8 @@ public record ClusterSettings(SortedMap<Integer, NodeSettings> byId, List<NodeSe
     }
 
     /** What is odd about a readable file as a whole, and not about one key, is its encoding. */
-    private static List<Doubt> aboutFile(Analysis analysis, int node) {
-        boolean misread = analysis.nodes().stream().filter(copy -> copy.id() == node)
-            .flatMap(copy -> copy.settingsFile().stream()).filter(file -> file.value().isPresent())
+    private static List<Doubt> aboutFile(List<NodeCopy> copies) {
+        boolean misread = copies.stream().flatMap(copy -> copy.settingsFile().stream()).filter(file -> file.value().isPresent())
             .flatMap(file -> file.oddities().stream()).anyMatch(oddity -> oddity.field().isEmpty());
         return misread ? List.of(new Doubt(Doubt.Kind.ENCODING, "")) : List.of();
     }

@@ -22,17 +22,23 @@ import kraftaudit.replay.state.Kind;
  * @param right where they do listen
  */
 public record ControllerPorts(List<String> asked, List<String> right) {
+    /** The addresses at which the controllers listen, by their registrations and their settings. */
+    private record Listening(List<String> addresses) {
+        static Listening of(Analysis analysis) {
+            Stream<Endpoint> registered = analysis.cluster().main().stream()
+                .flatMap(any -> Registrations.of(analysis.quorum()).current().stream())
+                .filter(Registrations.Registration::controller).flatMap(controller -> controller.endpoints().stream());
+            Stream<String> bound = analysis.settings().values().stream().filter(ServerSettings::isController)
+                .flatMap(one -> one.list(Addresses.BOUND).stream()
+                    .filter(listener -> one.list(Addresses.NAMES).contains(listener.split(":", 2)[0])))
+                .map(listener -> listener.replaceFirst(".*://", ""));
+            return new Listening(Stream.concat(registered.map(KafkaTools::hostAndPort), bound).distinct().sorted().toList());
+        }
+    }
+
     /** Another host can be an alias or a load balancer, so only a wrong port on a controller's own host counts. */
     public static Optional<ControllerPorts> missedBy(Analysis analysis, ServerSettings settings) {
-        Stream<Endpoint> registered = analysis.cluster().main().stream().flatMap(any -> Registrations.of(analysis.quorum())
-                .current()
-            .stream())
-            .filter(Registrations.Registration::controller).flatMap(controller -> controller.endpoints().stream());
-        Stream<String> bound = analysis.settings().values().stream().filter(ServerSettings::isController)
-            .flatMap(one -> one.list(Addresses.BOUND).stream()
-                .filter(listener -> one.list(Addresses.NAMES).contains(listener.split(":", 2)[0])))
-            .map(listener -> listener.replaceFirst(".*://", ""));
-        List<String> right = Stream.concat(registered.map(KafkaTools::hostAndPort), bound).distinct().sorted().toList();
+        List<String> right = analysis.derived(Listening.class, Listening::of).addresses();
         List<String> asked = settings.controllers();
         boolean wrong = !asked.isEmpty() && asked.stream().allMatch(address ->
             right.stream().anyMatch(one -> one.startsWith(address.replaceFirst("[0-9]+$", "")))

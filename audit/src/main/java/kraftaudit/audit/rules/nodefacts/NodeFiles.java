@@ -2,9 +2,10 @@ package kraftaudit.audit.rules.nodefacts;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.trouble.LogTrouble;
@@ -37,22 +38,19 @@ record NodeFiles(Analysis analysis, int id, Optional<NodeCopy> copy, Optional<No
     static List<NodeFiles> of(Analysis analysis) {
         List<NodeLog> logs = analysis.textLogs().nodes().stream()
             .filter(log -> log.current().isPresent() && !LogTrouble.isOutdated(analysis.cluster(), log)).toList();
+        // A node logs under the id of its settings, also if it has the wrong disk.
+        Map<Integer, NodeCopy> copies = new HashMap<>();
+        analysis.nodes().forEach(copy -> copies.putIfAbsent(copy.id(), copy));
+        Map<Integer, NodeCopy> configured = new HashMap<>();
+        analysis.nodes().forEach(copy -> copy.settings().ifPresent(own -> own.nodeId()
+            .ifPresent(id -> configured.merge(id, copy, (first, later) -> later.id() == id ? later : first))));
+        copies.putAll(configured);
         Stream<NodeFiles> named = Stream.concat(analysis.nodes().stream().map(NodeCopy::id),
                 logs.stream().map(log -> log.nodeId().orElse(-1))).filter(id -> id >= 0).distinct().sorted()
-            .map(id -> new NodeFiles(analysis, id, copyOf(analysis, id),
+            .map(id -> new NodeFiles(analysis, id, Optional.ofNullable(copies.get(id)),
                 logs.stream().filter(log -> log.nodeId().orElse(-1) == id).max(Comparator.comparing(NodeLog::last))));
         return Stream.concat(named, logs.stream().filter(log -> log.nodeId().isEmpty())
             .map(log -> new NodeFiles(analysis, -1, Optional.empty(), Optional.of(log)))).toList();
-    }
-
-    /** A node logs under the id of its settings, also if it has the wrong disk. */
-    private static Optional<NodeCopy> copyOf(Analysis analysis, int id) {
-        return analysis.nodes().stream().filter(copy -> copy.id() == id || isConfiguredAs(copy, id))
-            .max(Comparator.comparing((NodeCopy copy) -> isConfiguredAs(copy, id)).thenComparing(copy -> copy.id() == id));
-    }
-
-    private static boolean isConfiguredAs(NodeCopy copy, int id) {
-        return copy.settings().filter(own -> own.nodeId().equals(OptionalInt.of(id))).isPresent();
     }
 
     Optional<KafkaProcess> process() {
