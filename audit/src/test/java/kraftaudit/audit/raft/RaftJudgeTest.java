@@ -73,6 +73,20 @@ class RaftJudgeTest {
             .seedsWithWrong(Logs.WHOLE, Question.INTERVAL_OF_A_CHANGE));
     }
 
+    /**
+     * In turn: a follower is cut off right after it has logged a change; a voter gets a new disk while a change waits; the first
+     * checkpoint ends with records that waited for a minute; a change takes more than 1.5 fetch timeouts, twice; and a follower's
+     * answers never arrive in time, which only a late checkpoint shows.
+     */
+    @Slow
+    @ParameterizedTest
+    @ValueSource(longs = {38, 720_260, 721_053, 721_191, 721_678, 721_241})
+    void noBoundIsTooHighWhileACommitWaits(long seed) throws Exception {
+        Score score = RaftCampaign.judge(seed, 1, Kind::of);
+        assertEquals(List.of(), score.cases(Result.WRONG));
+        assertEquals(List.of(), score.cases(Result.WRONG_AS_ASSUMED));
+    }
+
     /** One of two voters is copied. The other one leads, and has removed it. */
     @Slow
     @Test

@@ -86,6 +86,10 @@ final class AtTime {
             // No record has these voters, so there is no change to date.
             return atUpperBound;
         }
+        Optional<VoterAnswer> beforeCopies = beforeCheckpoint(latest);
+        if (beforeCopies.isPresent()) {
+            return history.sinceTheirChange(beforeCopies.get());
+        }
         if (heldAtLowerBound(latest)) {
             return timed(atUpperBound, firstSpanOf(latest).from());
         }
@@ -105,6 +109,13 @@ final class AtTime {
             return timed.with(List.of(new Proviso.FetchedAgain(acknowledged.sign())));
         }
         return timed;
+    }
+
+    /** The unknown voters below the first checkpoint, if its records can still have waited. One of them can be a change. */
+    private Optional<VoterAnswer> beforeCheckpoint(VoterAnswer voters) {
+        VoterSpan first = firstSpanOf(voters);
+        return history.onBranchOrMain(first.from() - 1).filter(before -> before.ids().isEmpty()
+            && first.source() == VoterSource.CHECKPOINT && bounds.atLeast() < first.from());
     }
 
     private boolean heldAtLowerBound(VoterAnswer voters) {

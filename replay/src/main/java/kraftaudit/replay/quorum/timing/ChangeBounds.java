@@ -55,9 +55,7 @@ final class ChangeBounds {
      */
     List<Commit> lower(Bounds seen) {
         long begins = Math.max(written, seen.lastBelow(change.offset()).map(Bounds.AtMost::until).orElse(written));
-        boolean wasSeenFromLeader = seen.firstAbove(change.offset()).filter(commit -> commit.time() <= leadersLastRecord)
-            .isPresent();
-        return Stream.of(byMajority(), byAcknowledgements(), byTimeout(begins, wasSeenFromLeader)).flatMap(Optional::stream)
+        return Stream.of(byMajority(), byAcknowledgements(), byTimeout(begins)).flatMap(Optional::stream)
             .filter(commit -> commit.time() >= begins).toList();
     }
 
@@ -109,20 +107,16 @@ final class ChangeBounds {
     }
 
     /**
-     * A leader resigns if no majority of the new voters fetches for 1.5 fetch timeouts, which is its patience. If it wrote for
-     * longer, they were fetching. That is counted from their lines, if those show that they got the record later.
-     *
-     * <p>The fetch that gets the record also restarts that time. So unless something else shows that this leader committed
-     * the change, it must have written for twice as long.
+     * A leader resigns if no majority of the new voters fetches for 1.5 fetch timeouts, which is its patience. They need one
+     * fetch to get the record and another to acknowledge it, so a leader that wrote for twice that long had committed it. That
+     * is counted from their lines, if those show that they got the record later.
      */
-    private Optional<Commit> byTimeout(long begins, boolean wasSeenFromLeader) {
+    private Optional<Commit> byTimeout(long begins) {
         FetchTimeout timeout = evidence.timeoutOf(evidence.leaderOf(change.epoch()));
-        long wouldResign = Math.max(Math.max(begins, arrivals.majorityLoggedAfter()) + timeout.patience(),
+        long wouldResign = Math.max(Math.max(begins, arrivals.majorityLoggedAfter()) + 2 * timeout.patience(),
             Math.min(evidence.waits().possible(epoch).endFor(written), leadersLastRecord));
-        boolean isOwnCommit = evidence.acknowledgementsOf(change).isPresent() || wasSeenFromLeader;
-        long secondFetch = isOwnCommit ? 0 : timeout.patience();
         // A fetch that was already waiting can extend the leader's time once more.
-        if (!canResign() || leadersLastRecord <= wouldResign + secondFetch + Bounds.LONGEST_HEALTHY_WAIT_MS) {
+        if (!canResign() || leadersLastRecord <= wouldResign + Bounds.LONGEST_HEALTHY_WAIT_MS) {
             return Optional.empty();
         }
         return Optional.of(new Commit.ByTimeout(change.offset() + 1, wouldResign, timeout));

@@ -35,15 +35,18 @@ public final class DatedProofs {
             .flatMap(checkpoint -> dated(checkpoint).stream())).toList();
     }
 
+    private static Optional<Commit> dated(CheckpointFacts checkpoint) {
+        return written(checkpoint).map(time -> new Commit.ByCheckpoint(checkpoint.id().endOffset(), time + Bounds.HIDDEN_SKEW_MS,
+            checkpoint.file().name()));
+    }
+
     /**
      * Its first batch has the time at which the node wrote it. If that is not after its last record, the node's clock is wrong.
      */
-    private static Optional<Commit> dated(CheckpointFacts checkpoint) {
+    static Optional<Long> written(CheckpointFacts checkpoint) {
         return checkpoint.scan().stream().flatMap(scan -> scan.regions().stream()).filter(Run.class::isInstance).findFirst()
             .map(first -> ((Run) first).firstBatch().timestamp())
-            .filter(written -> checkpoint.timestamp() > 0 && written > checkpoint.timestamp())
-            .map(written -> new Commit.ByCheckpoint(checkpoint.id().endOffset(), written + Bounds.HIDDEN_SKEW_MS,
-                checkpoint.file().name()));
+            .filter(written -> checkpoint.timestamp() > 0 && written > checkpoint.timestamp());
     }
 
     private static Stream<Proof> of(Branch branch) {

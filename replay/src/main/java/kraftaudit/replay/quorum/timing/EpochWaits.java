@@ -12,6 +12,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LeaderLists;
 import kraftaudit.replay.LogPieces;
+import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.order.CopyDates;
@@ -36,6 +37,7 @@ final class EpochWaits {
     private final long fetchBytes;
     private final Map<Integer, LoggedWaits> logs = new HashMap<>();
     private final StuckFollowers followers = new StuckFollowers();
+    private final Map<Integer, List<Wait>> beforeCheckpoints = new HashMap<>();
     private final Map<Integer, Waits> backlogs = new ConcurrentHashMap<>();
     private final Map<Integer, Waits> possible = new ConcurrentHashMap<>();
 
@@ -50,10 +52,22 @@ final class EpochWaits {
             logs.put(witness.node(), new LoggedWaits(quorum.textLogs().ofNode(witness.node()).stream()
                 .flatMap(log -> CheckedZones.ofController(log, branch, records.clock()).stream()).toList()));
         }
+        branch.copies().stream().flatMap(name -> quorum.cluster().copy(name).stream()).forEach(this::readCheckpoints);
         int last = branch.held().lastEpoch().orElse(-1);
         // With the default timeout, a follower that gets no answers does not keep its leader.
         if (pieces.containsKey(last) && timeout(last) > QuorumSetting.FETCH_TIMEOUT.byDefault()) {
             branch.lastVoters().ifPresent(voters -> readQuorumStates(voters, last));
+        }
+    }
+
+    /** A leader writes a checkpoint as soon as its last record is committed, so a late one hints at a wait. */
+    private void readCheckpoints(CopyHistory copy) {
+        for (CheckpointFacts checkpoint : copy.checkpoints()) {
+            int epoch = checkpoint.id().epoch();
+            if (evidence.leaderOf(OptionalInt.of(epoch)).equals(copy.id().nodeId())) {
+                DatedProofs.written(checkpoint).map(written -> new Wait(checkpoint.timestamp(), written))
+                    .ifPresent(wait -> beforeCheckpoints.computeIfAbsent(epoch, first -> new ArrayList<>()).add(wait));
+            }
         }
     }
 
@@ -128,6 +142,7 @@ final class EpochWaits {
             idle.until() + LoggedWaits.USUAL_PERIOD_MS)));
         waits.addAll(new Waits(hints(epoch).stream().map(hint -> hint.asWait(timeout)).toList()).joined());
         waits.addAll(backlog(epoch).all());
+        waits.addAll(beforeCheckpoints.getOrDefault(epoch, List.of()));
         return new Waits(waits);
     }
 
