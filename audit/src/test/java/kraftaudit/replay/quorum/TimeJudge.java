@@ -107,7 +107,8 @@ public final class TimeJudge {
      */
     private static long settledBy(LivePolls.VotersRecord change, long patience, LivePolls live) {
         List<LivePolls.Poll> committed = live.polls().stream().filter(poll -> poll.highWatermark() > change.offset()).toList();
-        long timedOut = change.time() + patience;
+        // One fetch gets the record, and another acknowledges it.
+        long timedOut = change.time() + 2 * patience;
         LivePolls.Poll next = committed.stream().filter(poll -> poll.asked() > timedOut + 1500).findFirst().orElse(null);
         if (next == null) {
             return Long.MAX_VALUE;
