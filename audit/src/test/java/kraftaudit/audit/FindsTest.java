@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.Severity;
@@ -52,7 +52,7 @@ class FindsTest {
 
     private static String run(int code, Object... args) {
         StringWriter out = new StringWriter();
-        assertEquals(code, CommandLineTool.run(Arrays.stream(args).map(Object::toString).toArray(String[]::new),
+        assertEquals(code, InProcess.run(Arrays.stream(args).map(Object::toString).toArray(String[]::new),
             new PrintWriter(out), new PrintWriter(out)), out::toString);
         return out.toString();
     }

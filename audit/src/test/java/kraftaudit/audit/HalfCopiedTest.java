@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.written.Samples;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -34,7 +34,7 @@ class HalfCopiedTest {
 
     private static String run(int code, Object... args) {
         StringWriter out = new StringWriter();
-        assertEquals(code, CommandLineTool.run(Arrays.stream(args).map(Object::toString).toArray(String[]::new),
+        assertEquals(code, InProcess.run(Arrays.stream(args).map(Object::toString).toArray(String[]::new),
             new PrintWriter(out), new PrintWriter(out)), out::toString);
         return out.toString().replaceAll("\\s+", " ");
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.CaptureLoader;
@@ -48,14 +49,16 @@ class NewTroubleTest {
         assertEquals(SUMMARY, answers.lead());
         assertEquals("On controller 3: " + STEP, answers.triage().plan().get(0).text());
 
-        String text = AuditText.render(report, "COPIES", Style.PLAIN);
+        String text = AuditText.render(report, Answers.of(report), "COPIES", Style.PLAIN);
         assertTrue(text.startsWith("ACT NOW  " + SUMMARY) && text.contains("1. On controller 3: " + STEP), text);
-        String html = AuditHtml.render(report, report.clusters().stream().map(Timeline::of).toList(), CaseFile.NONE, List.of());
+        String html = AuditHtml.render(report, report.clusters().stream().map(Timeline::of).toList(),
+                new CaseFile(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of()), List.of());
         String incidents = html.substring(html.indexOf("<dt>Incidents"), html.indexOf("</header>"));
         assertTrue(html.contains(STEP) && incidents.contains(SUMMARY), html);
         assertTrue(incidents.indexOf(SUMMARY) < incidents.indexOf("was lost"), incidents);
         assertTrue(TriageTables.diagnosesCsv(answers.triage(), CsvForm.of(false)).lines().toList().get(1).contains(SUMMARY));
-        assertTrue(TriageTables.planCsv(answers.triage(), new CsvForm(false, false)).lines().toList().get(1).contains(STEP));
+        assertTrue(TriageTables.PLAN.csv(new CsvForm(false, false), answers.triage().plan().stream()).lines().toList().get(1)
+                .contains(STEP));
         assertTrue(Sarif.render(report, List.of()).contains(SUMMARY));
     }
 

@@ -63,7 +63,7 @@ public final class TextLogSpeed {
 
     private static void write(Path real, Path file, long length) throws IOException {
         String log;
-        try (InputStream in = Decompressed.of(real)) {
+        try (InputStream in = Decompressed.of(Files.newInputStream(real))) {
             log = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
         Files.createDirectories(file.getParent());

@@ -61,7 +61,7 @@ final class WeekLogs {
             return folder;
         }
         Path unfinished = Path.of(folder + ".part");
-        try (InputStream in = Decompressed.of(REAL); Stream<Path> listed = Files.list(week)) {
+        try (InputStream in = Decompressed.of(Files.newInputStream(REAL)); Stream<Path> listed = Files.list(week)) {
             String real = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             List<Path> nodes = listed.toList();
             for (Path node : nodes) {

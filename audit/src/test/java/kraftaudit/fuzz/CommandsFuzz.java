@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 
 /**
  * What a fuzzer calls: one file of a small capture is replaced by bytes that the fuzzer made, and a command reads the capture.
@@ -100,7 +100,7 @@ public final class CommandsFuzz {
     private static void run(List<String> command) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = CommandLineTool.run(Stream.concat(command.stream(), Stream.of("--verbose", CAPTURE.toString()))
+        int code = InProcess.run(Stream.concat(command.stream(), Stream.of("--verbose", CAPTURE.toString()))
             .toArray(String[]::new), new PrintWriter(out), new PrintWriter(err));
         // No file changes during a command, so a second read that fails is a bug too.
         if (code < 0 || code > 3 || err.toString().contains("a file cannot be read any more")) {

@@ -80,12 +80,11 @@ public final class TextLogsFuzz {
     }
 
     public static void fuzzerTestOneInput(byte[] input) throws IOException {
-        Sniffer.isTextLog(new ByteArrayInputStream(input));
+        Sniffer.judge(new ByteArrayInputStream(input));
         TextLogs logs = NodeLogs.of(List.of(LogScanner.scan("server.log", new ByteArrayInputStream(input), 1)), LogZones.NONE,
             new RecordedTimes(List.of()), NodeFolders.NONE);
         for (NodeLog node : logs.nodes()) {
             node.truncations();
-            node.denials();
         }
         ChosenLogs chosen = ChosenLogs.of(logs, List.of(),
             new ChosenLogs.Filter(Long.MIN_VALUE, Long.MAX_VALUE, Set.of(), Set.of(), Optional.empty(), Optional.empty()));

@@ -91,7 +91,8 @@ class HistorySliceTest {
         Production.main(folder.resolve("week").toString(), "small");
         CaptureInput capture = CaptureLoader.load(List.of(folder.resolve("week")), Pipe.Settings.defaults());
         List<Integer> told = new ArrayList<>();
-        Analysis analysis = Analysis.of(capture.clusters(), List.of(), capture.schemas(), capture.profile(), told::add).get(0);
+        Analysis analysis = Analysis.ofEach(capture.clusters(), List.of(), capture.schemas(), cluster -> capture.profile(),
+                told::add).get(0);
         analysis.coverage();
         assertMoves(told, 5);
         told.clear();

@@ -14,8 +14,8 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.print.Style;
-import kraftaudit.audit.views.changes.ChangeWords;
 import kraftaudit.audit.views.changes.KnownMoment;
 import kraftaudit.audit.views.changes.MissingLog;
 import kraftaudit.audit.views.changes.StateText;
@@ -130,7 +130,7 @@ final class MetadataPane extends VBox {
         try (StateFold before = at(shown, branch, from); StateFold after = at(shown, branch, to)) {
             before.state().differences(after.state(), new Origin(to - 1, -1, -1, false), change -> {
                 if (has(change.entity(), words) && count[0]++ < MOST) {
-                    out.append("  ").append(ChangeWords.of(change)).append('\n');
+                    out.append("  ").append(ChangeSentences.of(change)).append('\n');
                 }
             });
         }

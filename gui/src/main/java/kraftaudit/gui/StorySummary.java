@@ -16,6 +16,7 @@ import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.lineage.Generations;
+import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.facts.words.CourseWords;
 import kraftaudit.audit.facts.words.IncidentFactSheet;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -26,7 +27,6 @@ import kraftaudit.audit.rules.nodefacts.NodeFact;
 import kraftaudit.audit.verdict.answers.NextCommand;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Triage;
-import kraftaudit.audit.views.changes.ChangeWords;
 import kraftaudit.gui.explore.LogEntry;
 import kraftaudit.gui.explore.QuorumMarks;
 import kraftaudit.gui.explore.Scope;
@@ -179,7 +179,7 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
         if (!changes.isEmpty()) {
             out.text(title + (lost ? ". The table of changes has all of them." : ", which does not prove a cause"), "small");
             out.list(changes, (list, change) -> list.link(
-                Times.second(change.at().timestamp()) + "  " + ChangeWords.of(change),
+                Times.second(change.at().timestamp()) + "  " + ChangeSentences.of(change),
                 () -> links.record(Locator.offset(holder(change), change.at().offset()))));
         }
     }

@@ -9,7 +9,7 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.reader.batch.RecordDetail;
 import kraftaudit.written.Slow;
@@ -90,7 +90,7 @@ class DetailsTest extends LostVoterChange {
     void describeSaysWhatTheCommandSays() {
         String text = kraftaudit.audit.views.describe.DescribeText.at(model().report(), 55);
         StringWriter printed = new StringWriter();
-        CommandLineTool.run(new String[] {"describe", "--at", "55",
+        InProcess.run(new String[] {"describe", "--at", "55",
             kraftaudit.written.Samples.folder("lost-voter-change").toString()},
             new PrintWriter(printed), new PrintWriter(new StringWriter()));
         assertEquals(printed.toString().strip(), text.strip());

@@ -26,7 +26,7 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Timeline;
@@ -84,7 +84,7 @@ class PeriodWindowTest {
         List<String> arguments = new ArrayList<>(List.of(words));
         arguments.addAll(List.of("--output", expected.toString(), Samples.folder(SAMPLE).toString()));
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-        CommandLineTool.run(arguments.toArray(String[]::new), nowhere, nowhere);
+        InProcess.run(arguments.toArray(String[]::new), nowhere, nowhere);
         for (String file : files) {
             assertEquals(Files.readString(expected.resolve(file)), Files.readString(written.resolve(file)), file);
         }

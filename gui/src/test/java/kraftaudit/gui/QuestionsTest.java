@@ -30,7 +30,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import kraftaudit.audit.Urgency;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
@@ -266,7 +266,7 @@ class QuestionsTest {
     void theDiagnosesAndTheirPartitionsAreThoseOfTheCommandLine() throws IOException {
         Path capture = INPUTS.resolve("packed/unclean-2-elected.tar.xz");
         StringWriter printed = new StringWriter();
-        CommandLineTool.run(new String[] {"audit", "--format", "json", capture.toString()}, new PrintWriter(printed),
+        InProcess.run(new String[] {"audit", "--format", "json", capture.toString()}, new PrintWriter(printed),
             new PrintWriter(new StringWriter()));
         JsonNode expected = new ObjectMapper().readTree(printed.toString()).path("diagnoses");
         opened.open(List.of(capture));

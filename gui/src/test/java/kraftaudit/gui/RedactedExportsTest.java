@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.stage.Stage;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -38,7 +38,7 @@ class RedactedExportsTest {
         Path copy = folder.resolve("copy");
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
         String[] redact = {"redact", Samples.folder("reconfiguration").toString(), "--output", copy.toString()};
-        assertEquals(0, CommandLineTool.run(redact, nowhere, nowhere));
+        assertEquals(0, InProcess.run(redact, nowhere, nowhere));
         CaptureView view = opened.open(List.of(copy)).view();
 
         for (Export export : List.of(Export.SVG, Export.CSV, Export.JSON)) {

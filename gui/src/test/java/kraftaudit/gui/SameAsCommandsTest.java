@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.lineage.Generations;
@@ -183,7 +183,7 @@ class SameAsCommandsTest {
 
     private static String run(String... args) {
         StringWriter out = new StringWriter();
-        CommandLineTool.run(args, new PrintWriter(out), new PrintWriter(new StringWriter()));
+        InProcess.run(args, new PrintWriter(out), new PrintWriter(new StringWriter()));
         return out.toString();
     }
 }

@@ -20,7 +20,7 @@ import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import javax.xml.parsers.DocumentBuilderFactory;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Layout;
@@ -144,7 +144,7 @@ class SavingTest {
         opened.run(() -> opened.window().caseSheet().orElseThrow().write(order));
         opened.until(() -> opened.words("status").startsWith("Saved "));
         Path expected = folder.resolve("expected");
-        assertEquals(1, CommandLineTool.run(new String[] {"audit", "--output", expected.toString(),
+        assertEquals(1, InProcess.run(new String[] {"audit", "--output", expected.toString(),
             Samples.folder("lost-voter-change").toString()}, new PrintWriter(Writer.nullWriter()), new PrintWriter(System.err)));
         try (Stream<Path> files = Files.list(expected)) {
             for (Path file : files.filter(f -> !f.getFileName().toString().startsWith("manifest")).toList()) {

@@ -183,7 +183,7 @@ final class BranchBuilder {
     }
 
     private static Stream<CheckpointId> checkpoints(CaptureHistory half, Branch branch) {
-        return branch.copies().stream().flatMap(name -> half.copy(name).stream())
+        return half.named(branch.copies())
             .flatMap(r -> r.checkpoints().stream()).filter(CheckpointFacts::usable).map(CheckpointFacts::id);
     }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.FileReading;
@@ -188,5 +189,20 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     public Status statusOfAll(long from, long to, int epoch) {
         Status first = status(from, epoch);
         return first == Status.PROVEN ? status(to - 1, epoch) == Status.PROVEN ? first : Status.UNPROVEN : first;
+    }
+
+    /** Every log directory, with a metadata log or without one. */
+    public Stream<CopyId> directories() {
+        return Stream.concat(copies.stream().map(CopyHistory::id), others.stream().map(OtherDirectory::id));
+    }
+
+    /** What was read in each of the {@link #directories}. */
+    public Stream<DirectoryScan> scans() {
+        return Stream.concat(copies.stream().map(CopyHistory::scan), others.stream().map(OtherDirectory::scan));
+    }
+
+    /** The copies that have these names. */
+    public Stream<CopyHistory> named(List<String> names) {
+        return names.stream().flatMap(name -> copy(name).stream());
     }
 }

@@ -27,17 +27,9 @@ import kraftaudit.replay.traces.StrayElection;
  * Finds the static voters of each epoch. Only the leader's list counts, because the leader alone decides what is committed, and
  * each follower can run with another list. A leader that restarts resigns, so its list cannot change within the epoch.
  */
-public final class LeaderLists {
+public record LeaderLists(CaptureHistory history, Branch branch) {
     /** Zip archives round the times of files to this. */
     private static final long FILE_TIME_MS = 2000;
-
-    private final CaptureHistory history;
-    private final Branch branch;
-
-    LeaderLists(CaptureHistory history, Branch branch) {
-        this.history = history;
-        this.branch = branch;
-    }
 
     /** The best source for each epoch that has one. */
     Map<Integer, StaticList> byEpoch() {

@@ -22,12 +22,7 @@ import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
 
 /** Proofs of the kind MAJORITY: enough voters hold a record and are still in its epoch that every later leader must have it. */
-final class MajorityProofs {
-    private final Quorum quorum;
-
-    MajorityProofs(Quorum quorum) {
-        this.quorum = quorum;
-    }
+record MajorityProofs(Quorum quorum) {
 
     /** A voter set, and the offsets {@code [from, to)} whose records its majorities can prove. */
     private record Electorate(VoterSet voters, long from, long to, boolean fixed) {

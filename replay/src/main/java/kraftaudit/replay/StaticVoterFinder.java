@@ -76,7 +76,7 @@ final class StaticVoterFinder {
      */
     static NavigableMap<Long, StaticVoters.Claim> history(CaptureHistory history, Branch branch) {
         NavigableMap<Long, Integer> epochs = new TreeMap<>();
-        branch.copies().stream().flatMap(name -> history.copy(name).stream()).flatMap(copy -> copy.checkpoints().stream())
+        history.named(branch.copies()).flatMap(copy -> copy.checkpoints().stream())
             .map(CheckpointFacts::id).filter(id -> id.endOffset() > 0 && branch.held().epochAt(id.endOffset() - 1).isEmpty())
             .forEach(id -> epochs.put(id.endOffset() - 1, id.epoch()));
         for (EpochRange range : branch.held().ranges()) {

@@ -97,7 +97,7 @@ final class VoterSpans {
         Step<VoterSet> step = voters.at(offset);
         // Kafka can write outdated voters into a checkpoint. If other files show that, the checkpoint's voters do not count.
         Optional<String> whyOutdated = StaleVoters.contradiction(branch.state(), step,
-            branch.copies().stream().flatMap(name -> history.copy(name).stream()));
+            history.named(branch.copies()));
         if (step.value().isPresent() && whyOutdated.isEmpty()) {
             return recorded(offset, to, step);
         } else if (isStatic(offset)) {

@@ -16,14 +16,7 @@ import kraftaudit.replay.copy.VoterSet;
  * The proof of the kind WHOLE_QUORUM. If every voter was stopped and copied, then whatever is shared by all logs that can win
  * an election, now or later, can no longer be lost.
  */
-final class WholeQuorumProof {
-    private final Quorum quorum;
-    private final long firmEnd;
-
-    private WholeQuorumProof(Quorum quorum, long firmEnd) {
-        this.quorum = quorum;
-        this.firmEnd = firmEnd;
-    }
+record WholeQuorumProof(Quorum quorum, long firmEnd) {
 
     /** @param firmEnd what other proofs firmly show on this branch; a node that lacks any of it cannot win */
     static Optional<Proof> of(Quorum quorum, long firmEnd) {

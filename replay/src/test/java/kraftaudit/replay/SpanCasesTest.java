@@ -127,7 +127,8 @@ class SpanCasesTest {
             DataValues.clusterId(30, WrittenCopies.CLUSTER));
         CaptureHistory history = Replayed.nodes(ReplayOptions.NONE,
             WrittenLog.of("at 9 epoch 1; mv 32").node(WrittenCopies.CLUSTER, 1, 1).checkpoint(9, 1, checkpoint));
-        assertEquals(expected, new ClusterIdSpans(history, history.main().orElseThrow(), Replayed.profile()).at(10).check());
+        assertEquals(expected, new ClusterIdSpans(history, history.main().orElseThrow(),
+                ClusterIdRequirement.of(Replayed.profile(), history)).at(10).check());
     }
 
     private ClusterIdSpans spans(String logs, String copies, int firstLevel) {

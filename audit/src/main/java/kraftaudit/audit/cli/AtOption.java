@@ -98,7 +98,7 @@ final class AtOption {
                 return AskedFor.time(generation, time.getAsLong(), highWatermark.orElseThrow());
             }
         }
-        return new AskedFor(highWatermark);
+        return new AskedFor(highWatermark, List.of(), OptionalLong.empty());
     }
 
     /** A sentence if a whole second was asked for, and the voters changed within it. */

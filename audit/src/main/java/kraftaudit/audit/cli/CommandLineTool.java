@@ -20,7 +20,6 @@ import kraftaudit.audit.cli.shell.Formats;
 import kraftaudit.audit.cli.shell.StandardOutput;
 import kraftaudit.audit.cli.shell.UnquotedValues;
 import kraftaudit.audit.cli.shell.ZoneOption;
-import kraftaudit.audit.output.WriterStream;
 import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Style;
 import kraftaudit.audit.print.Zone;
@@ -98,27 +97,12 @@ public final class CommandLineTool {
         }
     }
 
-    /** Runs a command with plain output. */
-    public static int run(String[] args, PrintWriter out, PrintWriter err) {
-        return run(args, out, err, Terminal.NONE);
-    }
-
     /**
-     * Runs a command.
+     * Runs a command. The output is UTF-8.
      *
      * @param terminal what stdout and stderr are connected to
      * @return the exit code
      */
-    public static int run(String[] args, PrintWriter out, PrintWriter err, Terminal terminal) {
-        return run(args, out, new WriterStream(out), err, terminal, Loader.FROM_FILES);
-    }
-
-    /** Runs a command with plain output, on the capture that the loader returns. */
-    static int runWith(Loader loader, String[] args, PrintWriter out, PrintWriter err) {
-        return run(args, out, new WriterStream(out), err, Terminal.NONE, loader);
-    }
-
-    /** As {@link #run(String[], PrintWriter, PrintWriter, Terminal)}; the output is UTF-8. */
     public static int run(String[] args, OutputStream out, PrintWriter err, Terminal terminal) {
         OutputStream buffered = new BufferedOutputStream(out, 1 << 16);
         return run(args, new PrintWriter(new OutputStreamWriter(buffered, StandardCharsets.UTF_8), false), out, err, terminal,
@@ -126,7 +110,7 @@ public final class CommandLineTool {
     }
 
     /** @param bytes the stream below {@code out} */
-    private static int run(String[] given, PrintWriter out, OutputStream bytes, PrintWriter err, Terminal terminal,
+    static int run(String[] given, PrintWriter out, OutputStream bytes, PrintWriter err, Terminal terminal,
         Loader loader) {
         int code;
         try {

@@ -20,15 +20,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** Runs the script of {@code collect} on this machine, and passes its archive on with verified partition listings. */
-final class NodeArchive {
+record NodeArchive(PrintWriter err) {
     private static final String LISTING = "kraft-audit-partitions.txt";
     private static final long TELL_EVERY_NANOS = 2_000_000_000L;
-
-    private final PrintWriter err;
-
-    NodeArchive(PrintWriter err) {
-        this.err = err;
-    }
 
     /** Returns the exit code of the script. */
     int write(String script, List<String> arguments, OutputStream out) throws IOException, InterruptedException {

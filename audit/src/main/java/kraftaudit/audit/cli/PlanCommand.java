@@ -184,7 +184,7 @@ final class PlanCommand extends CaptureCommand {
         Triage triage = answers.readWith(readingOptions()).triage();
         print(switch (format.format()) {
             case TEXT -> text(answers) + more;
-            case CSV -> TriageTables.planCsv(triage, csvForm());
+            case CSV -> TriageTables.PLAN.csv(csvForm(), triage.plan().stream());
             case JSON -> json(PlanSteps.of(triage));
         });
     }

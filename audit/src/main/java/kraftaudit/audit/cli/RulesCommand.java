@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.cli.shell.Formats;
+import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Json;
 import kraftaudit.audit.rules.Rule;
 import kraftaudit.audit.rules.catalogue.Rules;
@@ -39,7 +40,7 @@ final class RulesCommand extends PrintingCommand implements Formats.Has {
     private String all(List<Rule> rules) {
         return switch (format.format()) {
             case TEXT -> RulesReport.text(output().style());
-            case CSV -> RulesReport.csv(output().csvRaw());
+            case CSV -> RulesReport.TABLE.csv(CsvForm.of(output().csvRaw()), Rules.ALL.stream());
             case JSON -> Json.write(Documents.rules(rules));
         };
     }

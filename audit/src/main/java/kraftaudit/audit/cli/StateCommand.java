@@ -15,11 +15,11 @@ import kraftaudit.audit.facts.replicas.Migration;
 import kraftaudit.audit.facts.words.MigrationWords;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.audit.views.changes.KnownMoment;
 import kraftaudit.audit.views.changes.MissingLog;
 import kraftaudit.audit.views.changes.NothingFits;
-import kraftaudit.audit.views.changes.OutageText;
 import kraftaudit.audit.views.changes.StateRow;
 import kraftaudit.audit.views.changes.StateText;
 import kraftaudit.audit.views.changes.Wanted;
@@ -100,7 +100,7 @@ final class StateCommand extends CaptureCommand {
         Page page = new Page(output().style()).line(0, 2, Words.cluster(cluster) + " at high watermark "
             + (moment.committedEnd() < Math.min(fold.position(), moment.highWatermark()) ? moment.committedEnd() + " to " : "")
                     + fold.position()
-            + (time.isEmpty() ? "" : ", " + OutageText.time(time.getAsLong())));
+            + (time.isEmpty() ? "" : ", " + Times.second(time.getAsLong())));
         missing.forEach(sentence -> page.line(0, 2, sentence));
         MomentNotes.leavesOut(at, cluster).ifPresent(sentence -> page.line(0, 2, sentence));
         out.print(page);

@@ -138,7 +138,7 @@ final class VotersCommand extends CaptureCommand {
             return json(document);
         }
         tellOfMissing(document.coverage());
-        return document.csv(csvForm());
+        return ChangesDocument.TABLE.csv(csvForm(), document.changes().stream());
     }
 
     private String text(CaptureInput capture, Page page, AskedFor asked) {

@@ -95,17 +95,6 @@ public final class Analysis {
             Company.NONE, Map.of(), TextLogs.NONE);
     }
 
-    /**
-     * One for each cluster of a capture.
-     *
-     * @param others   the files outside the clusters' directories
-     * @param progress gets the percentage of the log that was walked; it may throw to end the work
-     */
-    public static List<Analysis> of(List<CaptureHistory> clusters, List<CapturedFile> others, Schemas schemas, Profile profile,
-        IntConsumer progress) {
-        return ofEach(clusters, others, schemas, cluster -> profile, progress);
-    }
-
     /** Like {@link #of}, with a profile for each cluster. */
     public static List<Analysis> ofEach(List<CaptureHistory> clusters, List<CapturedFile> others, Schemas schemas,
         Function<CaptureHistory, Profile> profiles, IntConsumer progress) {

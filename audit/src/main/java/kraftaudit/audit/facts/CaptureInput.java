@@ -29,8 +29,8 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
 
     /** With analyses that do not report their progress. */
     public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Schemas schemas, Witnessed files) {
-        this(capture, clusters, profile, schemas, files, Analysis.of(clusters, capture.others(), schemas, profile,
-            percent -> { }), TextLogs.NONE);
+        this(capture, clusters, profile, schemas, files, Analysis.ofEach(clusters, capture.others(), schemas, cluster -> profile,
+                percent -> { }), TextLogs.NONE);
     }
 
     /** The same capture, for rules that also ask what stands in the way of a release. */

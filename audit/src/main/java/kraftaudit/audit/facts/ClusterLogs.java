@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Stream;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.CaptureHistory;
@@ -16,7 +15,6 @@ import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.lineage.UnrelatedLogs;
 import kraftaudit.replay.lives.NodeFolders;
 
@@ -50,8 +48,7 @@ final class ClusterLogs {
     }
 
     static List<DirectoryScan> scansOf(List<CaptureHistory> all) {
-        return all.stream().flatMap(one -> Stream.concat(
-            one.copies().stream().map(CopyHistory::scan), one.others().stream().map(CaptureHistory.OtherDirectory::scan)))
+        return all.stream().flatMap(one -> one.scans())
             .toList();
     }
 
@@ -75,8 +72,7 @@ final class ClusterLogs {
 
     /** One of its nodes can have been formatted with another id. */
     private static boolean isKnownIn(CaptureHistory cluster, String id) {
-        return cluster.clusterIds().contains(id) || Stream.concat(cluster.copies().stream().map(CopyHistory::id),
-            cluster.others().stream().map(CaptureHistory.OtherDirectory::id))
+        return cluster.clusterIds().contains(id) || cluster.directories()
             .anyMatch(copy -> copy.clusterId().equals(Optional.of(id)));
     }
 

@@ -128,12 +128,7 @@ public final class OutputFolder implements AutoCloseable {
 
     /** Writes a file; {@code /} in its name separates folders. */
     public void write(String name, String text) throws OutputRefused {
-        write(name, text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** Writes a file; {@code /} in its name separates folders. May be called from several threads. */
-    public void write(String name, byte[] bytes) throws OutputRefused {
-        write(name, out -> out.write(bytes));
+        write(name, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** The content of a file. */

@@ -1,5 +1,6 @@
 package kraftaudit.audit.print;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -15,7 +16,7 @@ public final class English {
     }
 
     /** Such as {@code 1, 2, 3}. */
-    public static String list(List<?> things) {
+    public static String list(Collection<?> things) {
         return things.stream().map(Object::toString).collect(Collectors.joining(", "));
     }
 

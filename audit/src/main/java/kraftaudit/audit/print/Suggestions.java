@@ -55,4 +55,10 @@ public final class Suggestions {
         }
         return cost[a.length()][b.length()];
     }
+
+    /** The end of a sentence about an unknown word: a suggestion, or else a full stop. */
+    public static String endOfSentence(String word, Collection<String> known) {
+        String meant = didYouMean(word, known);
+        return meant.isEmpty() ? "." : meant;
+    }
 }

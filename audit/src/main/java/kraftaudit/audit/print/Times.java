@@ -44,11 +44,6 @@ public final class Times {
         return isTime(timestamp) ? Optional.of(ISO.format(Instant.ofEpochMilli(timestamp).atOffset(offset))) : Optional.empty();
     }
 
-    /** As {@link #local(long)}. */
-    public static Optional<String> local(OptionalLong timestamp) {
-        return timestamp.isPresent() ? local(timestamp.getAsLong()) : Optional.empty();
-    }
-
     /** Such as {@code 22:13:20Z}, or {@code unknown time}. */
     public static String clock(long timestamp) {
         return second(timestamp).replaceFirst("^[0-9+-]+ ", "");

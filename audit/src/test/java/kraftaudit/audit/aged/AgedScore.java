@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.aged.Truth.Expected;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Runs {@code check} on what {@link AgedCampaign} left in the given histories, and lists each wrong answer. */
@@ -134,7 +134,7 @@ final class AgedScore {
         }
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        if (CommandLineTool.run(command.toArray(String[]::new), new PrintWriter(out), new PrintWriter(err)) > 1) {
+        if (InProcess.run(command.toArray(String[]::new), new PrintWriter(out), new PrintWriter(err)) > 1) {
             return JSON.createObjectNode().put("verdict", "ERROR").put("summary", err.toString());
         }
         return JSON.readTree(out.toString());

@@ -89,7 +89,7 @@ class AuditExitCodeTest {
             broken(Severity.VIOLATION));
         assertEquals(70, exitCode(report, AuditThreshold.IRREGULAR));
         assertEquals(70, exitCode(report, AuditThreshold.NEVER));
-        String text = AuditText.render(report, "COPIES", Style.PLAIN);
+        String text = AuditText.render(report, Answers.of(report), "COPIES", Style.PLAIN);
         assertTrue(text.contains("V04  undecided"), text);
         assertTrue(text.contains("rule V04 itself failed"), text);
         assertTrue(text.contains("V05  BROKEN"), text);

@@ -200,7 +200,7 @@ class CommandLineHelpersTest {
 
     private static String on(Terminal terminal, String... args) {
         StringWriter out = new StringWriter();
-        CommandLineTool.run(args, new PrintWriter(out), new PrintWriter(new StringWriter()), terminal);
+        InProcess.run(args, new PrintWriter(out), new PrintWriter(new StringWriter()), terminal);
         return out.toString();
     }
 

@@ -149,7 +149,7 @@ class CommandLineToolTest {
     @Test
     void aFullDisk() {
         StringWriter err = new StringWriter();
-        int code = CommandLineTool.run(new String[] {"rules"}, new PrintWriter(new Writer() {
+        int code = InProcess.run(new String[] {"rules"}, new PrintWriter(new Writer() {
             @Override
             public void write(char[] text, int from, int length) throws java.io.IOException {
                 throw new java.io.IOException("no space left");
@@ -267,7 +267,7 @@ class CommandLineToolTest {
         assertTrue(coloured.startsWith("\u001b[33;1mAT RISK\u001b[0m "), coloured.substring(0, 60));
         assertEquals(run("audit", BROKEN).out(), coloured.replaceAll("\u001b\\[[0-9;]*m", ""));
         StringWriter out = new StringWriter();
-        CommandLineTool.run(new String[] {"audit", BROKEN}, new PrintWriter(out), new PrintWriter(out),
+        InProcess.run(new String[] {"audit", BROKEN}, new PrintWriter(out), new PrintWriter(out),
             new Terminal(true, 100, false));
         assertEquals(coloured, out.toString());
     }

@@ -144,7 +144,7 @@ class GoldenTest {
             StringWriter err = new StringWriter();
             String[] args = Arrays.stream(command.split(" ")).map(word -> word.replace("SAMPLE", folder.toString()))
                 .toArray(String[]::new);
-            int code = CommandLineTool.run(args, new PrintWriter(out), new PrintWriter(err));
+            int code = InProcess.run(args, new PrintWriter(out), new PrintWriter(err));
             // Only an answer for programs has to put its remarks on standard error.
             assertTrue(err.toString().isEmpty() || command.contains("--format") && err.toString().contains("on them is marked"),
                 command + ": " + err);

@@ -29,7 +29,7 @@ class GuiCommandTest {
         StringWriter problems = new StringWriter();
         String[] words = java.util.stream.Stream.concat(java.util.stream.Stream.of("gui"),
             java.util.stream.Stream.of(args).map(Object::toString)).toArray(String[]::new);
-        assertEquals(code, CommandLineTool.run(words, new PrintWriter(out), new PrintWriter(problems)));
+        assertEquals(code, InProcess.run(words, new PrintWriter(out), new PrintWriter(problems)));
         assertEquals(err.isEmpty() ? "" : "kraft-audit: " + err + "\n", problems.toString());
         assertEquals("", out.toString());
     }

@@ -37,7 +37,7 @@ class IncompleteCapturesTest {
 
     private static String run(Object... args) {
         StringWriter out = new StringWriter();
-        CommandLineTool.run(Arrays.stream(args).map(Object::toString).toArray(String[]::new), new PrintWriter(out),
+        InProcess.run(Arrays.stream(args).map(Object::toString).toArray(String[]::new), new PrintWriter(out),
             new PrintWriter(new StringWriter()));
         return out.toString();
     }

@@ -26,7 +26,7 @@ public record Ran(int code, String out, String err) {
     static Ran runWith(Loader loader, String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = CommandLineTool.runWith(loader, args, new PrintWriter(out), new PrintWriter(err));
+        int code = InProcess.runWith(loader, args, new PrintWriter(out), new PrintWriter(err));
         return new Ran(code, out.toString(), err.toString());
     }
 

@@ -137,7 +137,7 @@ class ShortLogLawTest {
     /** The script and the collector write the same lines, and none of them names a user. */
     private void shorten(Path file, Path to) throws Exception {
         byte[] content;
-        try (InputStream in = Decompressed.of(file)) {
+        try (InputStream in = Decompressed.of(Files.newInputStream(file))) {
             content = in.readAllBytes();
         }
         Shortener shortener = new Shortener();

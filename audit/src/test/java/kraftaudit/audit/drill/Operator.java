@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.cli.Terminal;
 import kraftaudit.audit.drill.Scenario.Mishap;
 import kraftaudit.audit.output.recover.PrintedPlan;
@@ -73,7 +74,7 @@ final class Operator {
     static String product(Stream<String> arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        if (CommandLineTool.run(arguments.toArray(String[]::new), new PrintWriter(out), new PrintWriter(err)) > 1) {
+        if (InProcess.run(arguments.toArray(String[]::new), new PrintWriter(out), new PrintWriter(err)) > 1) {
             throw new IllegalStateException("the product failed: " + err);
         }
         return out.toString();

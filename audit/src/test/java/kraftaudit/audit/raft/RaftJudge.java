@@ -167,7 +167,8 @@ final class RaftJudge {
             ? history.scenario().lacksCopies() || answer.committed().proviso(Proviso.AsOf.class).isPresent()
             : answer.committed().provisos().contains(Proviso.Plain.MAY_MISS_A_CHANGE) || answer.isInSilentEnd();
         Result result = Result.RIGHT;
-        if (range.proven() > highest || range.atLeast() > highest && !range.isAssumed()) {
+        if (range.proven() > highest || range.atLeast() > highest && !range.restsOn().filter(bound -> bound.restsOn().isAssumed())
+                .isPresent()) {
             result = Result.WRONG;
         } else if (range.atLeast() > highest) {
             result = Result.WRONG_AS_ASSUMED;

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.remedy.Action;
 
 /** Rule 9: a command of kraft-audit in a step ends in a plan or in a clear refusal, and never leads in a circle. */
@@ -51,7 +51,7 @@ record FollowedCommands(Screen screen) {
         arguments.addAll(isRecovery ? List.of() : List.of("--format=json"));
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = CommandLineTool.run(arguments.toArray(String[]::new), new PrintWriter(out), new PrintWriter(err));
+        int code = InProcess.run(arguments.toArray(String[]::new), new PrintWriter(out), new PrintWriter(err));
         if (code > 3 || out.toString().isBlank() && err.toString().isBlank()) {
             return Optional.of(command + " fails: " + err);
         }

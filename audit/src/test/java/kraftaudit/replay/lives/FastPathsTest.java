@@ -45,7 +45,7 @@ class FastPathsTest {
     }
 
     private static String text(Path log) throws IOException {
-        try (InputStream in = Decompressed.of(log)) {
+        try (InputStream in = Decompressed.of(Files.newInputStream(log))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.facts.words.PartitionSentences;
 import kraftaudit.audit.views.changes.ChangeGroup;
 import kraftaudit.audit.views.changes.ChangeWords;
@@ -116,11 +117,11 @@ public final class ChangeIndex {
             partitions[i] = change.entity().partition();
             PartitionSentences.Event event = PartitionSentences.event(change);
             String sentence = values.keep(change, event, i) ? ""
-                : ChangeWords.of(change).substring(PARTITION.length() + change.entity().name().length());
+                : ChangeSentences.of(change).substring(PARTITION.length() + change.entity().name().length());
             itsEffects[i] = effectNumbers.computeIfAbsent(new Effect(sentence, event), this::number);
             offsets[i] = (int) (change.at().offset() - at.offset());
         }
-        String head = group.cause().map(cause -> ChangeWords.of(cause.change())).orElse("");
+        String head = group.cause().map(cause -> ChangeSentences.of(cause.change())).orElse("");
         String words = count < 2 || isOfTopic(others) ? ChangeWords.of(group)
             : joined(head, PartitionSentences.summary(counts(itsEffects, IntStream.range(0, count).toArray())));
         withOthers.set(decisions.size(), others.stream().anyMatch(change -> change.entity().kind() != Kind.CLUSTER));
@@ -255,7 +256,7 @@ public final class ChangeIndex {
         public ChangeEntry.Part get(int position) {
             if (position < decision.others().size()) {
                 Change change = decision.others().get(position);
-                return new ChangeEntry.Part(change.at().offset(), ChangeWords.of(change));
+                return new ChangeEntry.Part(change.at().offset(), ChangeSentences.of(change));
             }
             int index = chosen.applyAsInt(position - decision.others().size());
             return new ChangeEntry.Part(decision.at().offset() + decision.offsets()[index], sentence(decision, index));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
@@ -13,6 +14,7 @@ import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.period.Period;
+import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
@@ -35,11 +37,12 @@ class ChangeIndexTest {
         ChangeIndex index = ChangeIndex.read(capture, cluster.cluster(), () -> false);
         List<String> single = new ArrayList<>();
         new ClusterChanges(capture, cluster.cluster(), 0, Long.MAX_VALUE)
-            .each(logged -> single.add(logged.change().at().offset() + " " + ChangeWords.of(logged.change())));
+            .each(logged -> single.add(logged.change().at().offset() + " " + ChangeSentences.of(logged.change())));
         assertEquals(single.stream().sorted().toList(), index.of(Scope.ALL).stream().flatMap(entry -> entry.parts().stream())
             .map(part -> part.offset() + " " + part.words()).sorted().toList());
 
-        List<Scope> scopes = new ArrayList<>(new Explorer(capture, report, cluster, Triage.NONE, ComplianceRequest.DEFAULT)
+        List<Scope> scopes = new ArrayList<>(new Explorer(capture, report, cluster, new Triage(List.of(), List.of(), List.of(),
+                List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty()), ComplianceRequest.DEFAULT)
             .directory().find(""));
         assertTrue(scopes.size() > 1, scopes.toString());
         scopes.add(Scope.ALL);

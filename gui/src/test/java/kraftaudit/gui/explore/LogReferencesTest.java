@@ -3,6 +3,7 @@ package kraftaudit.gui.explore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
@@ -24,7 +25,8 @@ class LogReferencesTest {
         CaptureInput capture = CaptureLoader.load(List.of(Captures.unpacked(Samples.all().resolve("voter-changes.tar.xz"))),
             Pipe.Settings.defaults());
         AuditReport report = Rules.check(capture);
-        Explorer explorer = new Explorer(capture, report, report.clusters().get(0), Triage.NONE, ComplianceRequest.DEFAULT);
+        Explorer explorer = new Explorer(capture, report, report.clusters().get(0), new Triage(List.of(), List.of(), List.of(),
+                List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty()), ComplianceRequest.DEFAULT);
         Reconfiguration lost = Reconfigurations.of(explorer.analysis()).all().stream()
             .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST).findFirst().orElseThrow();
         Reconfiguration fromCopy = new Reconfiguration(lost.timestamp(), lost.offset(), lost.epoch(), lost.kind(), lost.voterId(),

@@ -163,8 +163,8 @@ public final class Archives implements AutoCloseable {
     }
 
     private static boolean isTextLog(Path file) {
-        try (InputStream in = Decompressed.of(file)) {
-            return !isArchive(file) && Sniffer.isTextLog(in);
+        try (InputStream in = Decompressed.of(Files.newInputStream(file))) {
+            return !isArchive(file) && (Sniffer.judge(in) == Sniffer.Verdict.TEXT_LOG);
         } catch (IOException damaged) {
             return false;
         }

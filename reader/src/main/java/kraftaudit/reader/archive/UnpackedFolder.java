@@ -57,10 +57,6 @@ final class UnpackedFolder {
     interface Content {
         int read(byte[] buffer, int from, int length) throws IOException;
 
-        default int read(byte[] buffer) throws IOException {
-            return read(buffer, 0, buffer.length);
-        }
-
         /** Closing it leaves the archive open. */
         default InputStream asStream() {
             return new InputStream() {
@@ -178,7 +174,7 @@ final class UnpackedFolder {
             StandardOpenOption.SPARSE))) {
             long length = 0;
             boolean hole = false;
-            for (int read = content.read(buffer); read > 0; read = content.read(buffer)) {
+            for (int read = content.read(buffer, 0, buffer.length); read > 0; read = content.read(buffer, 0, buffer.length)) {
                 hole = Arrays.equals(buffer, 0, read, ZEROS, 0, read);
                 budget.spend(name, hole ? Math.max(1, read / zerosAByte) : read);
                 if (!hole) {

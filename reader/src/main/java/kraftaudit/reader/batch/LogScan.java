@@ -36,11 +36,6 @@ public final class LogScan {
         this.hashes = hashes;
     }
 
-    /** Scans one file. */
-    public static Scan scan(CapturedFile file, Schemas schemas, Profile profile) throws IOException {
-        return new LogScan(schemas, profile, Optional.empty(), Optional.empty()).scan(file);
-    }
-
     /**
      * Scans one file. If it is longer than a segment can be (Kafka's positions have 32 bits), the rest is one region of
      * damage.

@@ -51,10 +51,5 @@ public record RecordDetail(Place place, OptionalLong offset, OptionalInt epoch, 
         public int length() {
             return hex.length() / 2;
         }
-
-        /** Position after the last byte. */
-        public long end() {
-            return position + length();
-        }
     }
 }

@@ -4,8 +4,6 @@ import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.compressors.CompressorException;
@@ -21,10 +19,6 @@ public final class Decompressed extends FilterInputStream {
 
     private Decompressed(InputStream in) {
         super(in);
-    }
-
-    public static InputStream of(Path file) throws IOException {
-        return of(Files.newInputStream(file));
     }
 
     /** Closes the stream if it cannot be decompressed. */

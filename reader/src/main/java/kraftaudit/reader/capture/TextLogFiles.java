@@ -2,6 +2,7 @@ package kraftaudit.reader.capture;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.util.regex.Pattern;
 import kraftaudit.reader.text.Sniffer;
 
@@ -27,7 +28,7 @@ final class TextLogFiles {
             return file;
         }
         Sniffer.Verdict verdict;
-        try (InputStream in = Decompressed.of(file.path())) {
+        try (InputStream in = Decompressed.of(Files.newInputStream(file.path()))) {
             if (isDocument) {
                 return Sniffer.holdsLog(in) ? file.as(FileKind.TEXT_LOG, "") : file;
             }

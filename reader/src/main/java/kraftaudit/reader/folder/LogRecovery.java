@@ -33,11 +33,6 @@ public final class LogRecovery {
         this.folderOf = folderOf;
     }
 
-    /** @param segments their base offsets, ascending; at least one */
-    public static RecoveredLog of(Path folder, List<Long> segments, long recoveryPoint) throws IOException {
-        return of(any -> folder, segments, recoveryPoint);
-    }
-
     /** @param folderOf where the segment with a base offset lies */
     public static RecoveredLog of(LongFunction<Path> folderOf, List<Long> segments, long recoveryPoint) throws IOException {
         LogRecovery recovery = new LogRecovery(folderOf);

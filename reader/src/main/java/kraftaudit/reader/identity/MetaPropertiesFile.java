@@ -26,7 +26,7 @@ import kraftaudit.reader.identity.SmallFile.Refused;
  * 2            node.id                 optional     optional
  * </pre>
  */
-final class MetaPropertiesFile {
+record MetaPropertiesFile(SmallFile file, Loaded loaded) {
     private static final String VERSION = "version";
     private static final String CLUSTER_ID = "cluster.id";
     private static final String NODE_ID = "node.id";
@@ -35,14 +35,6 @@ final class MetaPropertiesFile {
     private static final List<String> KEYS = List.of(VERSION, NODE_ID, BROKER_ID, CLUSTER_ID, DIRECTORY_ID);
     /** The UTF-8 byte order mark, read as Latin-1. */
     private static final String MARK = "\u00ef\u00bb\u00bf";
-
-    private final SmallFile file;
-    private final Loaded loaded;
-
-    private MetaPropertiesFile(SmallFile file, Loaded loaded) {
-        this.file = file;
-        this.loaded = loaded;
-    }
 
     /** Properties that remember every value of a key. Java keeps only the last. */
     private static final class Loaded extends Properties {

@@ -49,7 +49,7 @@ record CrashedFolders(List<PartitionFolder> folders, Map<String, RecoveredLog> l
     static Optional<RecoveredLog> recover(PartitionFolder folder, DiskContents contents) {
         try {
             return !isReadable(folder) ? Optional.empty()
-                : Optional.of(LogRecovery.of(folder.file().path(), folder.segments(), verifyFrom(folder, contents)));
+                : Optional.of(LogRecovery.of(any -> folder.file().path(), folder.segments(), verifyFrom(folder, contents)));
         } catch (IOException unreadable) {
             return Optional.empty();
         }

@@ -59,7 +59,7 @@ final class JsonEntries implements Line.Source {
                 in.beginRecord();
                 if (token == JsonToken.START_OBJECT && parser.getParsingContext().getNestingDepth() == depth) {
                     long number = parser.currentTokenLocation().getLineNr();
-                    JsonNode entry = JsonLayout.object(parser);
+                    JsonNode entry = Jackson.MAPPER.readTree(parser);
                     return new Line(number, wrapped(entry, entry.toString()));
                 }
             }

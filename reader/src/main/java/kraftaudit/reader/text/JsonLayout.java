@@ -1,12 +1,10 @@
 package kraftaudit.reader.text;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -39,11 +37,6 @@ final class JsonLayout {
     private static final ObjectReader WHOLE_LINE = Jackson.MAPPER.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private JsonLayout() {
-    }
-
-    /** The object at which a parser stands. */
-    static JsonNode object(JsonParser parser) throws IOException {
-        return Jackson.MAPPER.readTree(parser);
     }
 
     /** Null if the line is not exactly one JSON object. */

@@ -53,11 +53,6 @@ public final class Sniffer {
         UNKNOWN
     }
 
-    /** Whether the bytes are a {@link Verdict#TEXT_LOG}. */
-    public static boolean isTextLog(InputStream in) throws IOException {
-        return judge(in) == Verdict.TEXT_LOG;
-    }
-
     /** Whether a document or a program is an export of a node's log, or has several of its lines. */
     public static boolean holdsLog(InputStream in) throws IOException {
         byte[] head = in.readNBytes(SECOND_LOOK);

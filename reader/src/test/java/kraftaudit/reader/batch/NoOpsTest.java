@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -41,8 +42,8 @@ class NoOpsTest {
             }
         }
         Path file = Files.write(folder.resolve(NAME), log.toByteArray());
-        Scan scan = LogScan.scan(new CapturedFile(file, NAME, FileKind.SEGMENT, log.size(), ""), Schemas.builtIn(),
-            Scans.PROFILE);
+        Scan scan = new LogScan(Schemas.builtIn(), Scans.PROFILE, Optional.empty(), Optional.empty())
+                .scan(new CapturedFile(file, NAME, FileKind.SEGMENT, log.size(), ""));
         long from = random.nextInt(10_000);
         others.removeIf(offset -> offset < from);
 

@@ -40,8 +40,8 @@ class RecordDetailsTest {
     }
 
     private static Scan scan(Path file, FileKind kind) throws Exception {
-        return LogScan.scan(new CapturedFile(file, file.getFileName().toString(), kind, Files.size(file), ""), Schemas.builtIn(),
-            PROFILE);
+        return new LogScan(Schemas.builtIn(), PROFILE, Optional.empty(), Optional.empty())
+                .scan(new CapturedFile(file, file.getFileName().toString(), kind, Files.size(file), ""));
     }
 
     private static Scan sample(String folder) throws Exception {
@@ -91,7 +91,8 @@ class RecordDetailsTest {
                     }
                 }
                 for (RecordDetail.Bytes bytes : record.bytes()) {
-                    assertEquals(HexFormat.of().formatHex(file, (int) bytes.position(), (int) bytes.end()), bytes.hex());
+                    assertEquals(HexFormat.of().formatHex(file, (int) bytes.position(),
+                            (int) (bytes.position() + bytes.length())), bytes.hex());
                 }
                 Field last = record.fields().get(record.fields().size() - 1);
                 assertEquals("headers", last.name());

@@ -8,11 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import kraftaudit.reader.batch.LogScan;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
-import kraftaudit.reader.batch.LogScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.record.Profile;
@@ -30,7 +31,8 @@ public final class ScanText {
         String name = file.getFileName().toString();
         FileKind kind = name.endsWith(".log") ? FileKind.SEGMENT : name.startsWith("bootstrap") ? FileKind.BOOTSTRAP_CHECKPOINT
                 : name.startsWith("0".repeat(20)) ? FileKind.ZERO_CHECKPOINT : FileKind.CHECKPOINT;
-        Scan scan = LogScan.scan(new CapturedFile(file, name, kind, Files.size(file), ""), Schemas.builtIn(), profile);
+        Scan scan = new LogScan(Schemas.builtIn(), profile, Optional.empty(), Optional.empty())
+                .scan(new CapturedFile(file, name, kind, Files.size(file), ""));
         assertFalse(scan.events().stream().anyMatch(event -> event instanceof Event.Undecodable
             || event instanceof Event.UnknownRecord));
         return scan;

@@ -78,11 +78,6 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
         }
     }
 
-    /** Requests that the authorizer refused. */
-    public record Denial(String principal, String host, String operation, String resource, LogTime first, LogTime last,
-        long count, LogLine line) {
-    }
-
     /**
      * The process that shows the state of the node at the end of its logs. That is the last one, unless it failed to start
      * beside an earlier one that never ended. It is empty if the log is {@link #continuedIn continued in} another cluster.
@@ -117,13 +112,5 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
         return events.stream().filter(event -> event.is("TRUNCATED_BELOW_HIGH_WATERMARK") && !event.fields().isEmpty())
             .map(event -> new Truncation(event.fields().get(Field.PARTITION), Long.parseLong(event.fields().get(Field.OFFSET)),
                 Long.parseLong(event.fields().get(Field.HIGH_WATERMARK)), event.first(), event.line())).toList();
-    }
-
-    /** Denied requests, folded. */
-    public List<Denial> denials() {
-        return events.stream().filter(event -> event.is("DENIED") && !event.fields().isEmpty())
-            .map(event -> new Denial(event.fields().get(Field.PRINCIPAL), event.fields().get(Field.ADDRESS),
-                event.fields().get(Field.NAME), event.fields().get(Field.RESOURCE), event.first(), event.last(), event.count(),
-                event.line())).toList();
     }
 }

@@ -78,7 +78,7 @@ final class ControlRecordStateMachine {
 
     /** Other records, such as a LeaderChange, change none of the values. */
     private void handle(Effective record) {
-        Event event = record.event();
+        Event event = record.record().event();
         if (event instanceof Event.Voters votersRecord) {
             apply(votersRecord, record);
         } else if (event instanceof Event.KRaftVersion versionRecord) {

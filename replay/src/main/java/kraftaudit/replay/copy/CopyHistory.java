@@ -55,4 +55,9 @@ public record CopyHistory(CopyId id, DirectoryScan scan, HeldOffsets held, List<
     public int hashCode() {
         return id.hashCode();
     }
+
+    /** The end offset of the newest checkpoint that Kafka could start from; 0 if there is none. */
+    public long checkpointEnd() {
+        return checkpoints.stream().filter(CheckpointFacts::startable).mapToLong(c -> c.id().endOffset()).max().orElse(0);
+    }
 }

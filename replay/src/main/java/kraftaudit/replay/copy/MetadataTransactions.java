@@ -20,9 +20,6 @@ final class MetadataTransactions {
 
     /** @param at the record itself, or the end of its transaction */
     record Effective(Sourced record, Sourced at) {
-        Event event() {
-            return record.event();
-        }
 
         long offset() {
             return at.event().at().offset();

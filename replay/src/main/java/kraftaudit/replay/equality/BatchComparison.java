@@ -21,20 +21,12 @@ import kraftaudit.replay.traces.StrayElection;
  * Compares the batches that two copies hold at the same offsets and epochs. The sums in {@link Fingerprints} compare all windows
  * that both hold completely. The rest at the edges, and the window in which they differ, is compared using only the headers.
  */
-public final class BatchComparison {
+public record BatchComparison(CopyHistory one, CopyHistory other) {
 
     private static final int OFFSETS_AT_ONCE = 1 << 16;
 
-    private final CopyHistory one;
-    private final CopyHistory other;
-
     /** @param one empty if no batch of the first copy begins where that of the other does */
     public record Difference(Optional<Batch> one, Batch other) {
-    }
-
-    public BatchComparison(CopyHistory one, CopyHistory other) {
-        this.one = one;
-        this.other = other;
     }
 
     /**

@@ -13,17 +13,14 @@ import kraftaudit.replay.lives.LoggedLists;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.traces.RaftMessage;
 
-/** Gives each generation its part of the text logs, and joins what they show with what the copies show. */
-final class LineageBuilder {
+/**
+ * Gives each generation its part of the text logs, and joins what they show with what the copies show.
+ *
+ * @param copied what the copies with this cluster id show, in any of their histories. A text log does not report these again
+ */
+record LineageBuilder(List<Break> copied) {
     /** The nodes of a restore log their first lines this long before or after the first record. */
     private static final long SLACK_MS = 5000;
-
-    /** What the copies with this cluster id show, in any of their histories. A text log does not report these again. */
-    private final List<Break> copied;
-
-    LineageBuilder(List<Break> copied) {
-        this.copied = copied;
-    }
 
     Lineage of(CaptureHistory present, List<SortedCopies.Found> found, TextLogs logs) {
         List<Generation> generations = new ArrayList<>();

@@ -115,7 +115,7 @@ final class LoggedBreaks {
         Event.LeaderChange election = firstSince(committed, latest);
         long logged = line.time().millis();
         long next = places.offsetAt(logged);
-        Optional<Break> atElection = restore(election, reached, line);
+        Optional<Break> atElection = restore(election, reached, line.line().toString());
         if (places.covers(logged) || next >= election.at().offset()) {
             return atElection;
         }
@@ -153,16 +153,13 @@ final class LoggedBreaks {
                 Event.LeaderChange election = elections.get(now.epoch());
                 NavigableMap<Long, NodeLog.RaftLine> gone = beforeStart.tailMap(election.at().offset(), true);
                 if (gone.size() > 1 && Math.abs(line.time().millis() - election.at().timestamp()) <= AT_ONCE_MS) {
-                    restore(election, gone.lowerKey(gone.lastKey()) + 1, gone.lastEntry().getValue()).ifPresent(found::add);
+                    restore(election, gone.lowerKey(gone.lastKey()) + 1, gone.lastEntry().getValue().line().toString())
+                            .ifPresent(found::add);
                 }
                 beforeStart.clear();
             }
         }
         return found;
-    }
-
-    private Optional<Break> restore(Event.LeaderChange election, long reached, NodeLog.RaftLine line) {
-        return restore(election, reached, line.line().toString());
     }
 
     private Optional<Break> restore(Event.LeaderChange election, long reached, String source) {
@@ -227,7 +224,7 @@ final class LoggedBreaks {
         }
         Optional<Break> restore = election.filter(own -> back.leads())
             .filter(own -> Math.abs(back.time() - own.at().timestamp()) <= AT_ONCE_MS)
-            .flatMap(own -> restore(firstSince(passed, own), back.reached(), back.line()));
+            .flatMap(own -> restore(firstSince(passed, own), back.reached(), back.line().line().toString()));
         if (restore.isPresent()) {
             return restore;
         }

@@ -15,19 +15,9 @@ import kraftaudit.replay.traces.RaftMessage;
 import kraftaudit.replay.traces.StaticList;
 
 /** Finds the leaders in the text logs that led another log, at a time that the copied one covers. */
-final class LoggedSplits {
+record LoggedSplits(Branch main, LogPlaces places, Map<Integer, Event.LeaderChange> elections) {
     /** A log begins with a LeaderChange record, and in a dynamic quorum with its kraft.version and its voters. */
     private static final int FIRST_BATCH = 3;
-
-    private final Branch main;
-    private final LogPlaces places;
-    private final Map<Integer, Event.LeaderChange> elections;
-
-    LoggedSplits(Branch main, LogPlaces places, Map<Integer, Event.LeaderChange> elections) {
-        this.main = main;
-        this.places = places;
-        this.elections = elections;
-    }
 
     Stream<Break> in(NodeLog node) {
         return node.raftLines().stream().filter(line -> !line.mayBeForged() && line.time().utc().orElse(-1) >= places.start())

@@ -415,7 +415,8 @@ public final class Absences {
     private Absence left(Absence open, NodeLog log) {
         long earliest = open.notice().time() - SLACK_MS;
         boolean fenced = open.notice().isOfFencing() && open.notice().isLate();
-        return endsIn(log).left(open, fenced ? Math.min(earliest, terms.earliestLeave(open.notice().time())) : earliest);
+        return endsIn(log).left(open, fenced
+                ? Math.min(earliest, terms.earliestLeave(open.notice().time(), Absences.FENCED_WITHIN_MS)) : earliest);
     }
 
     /** The term that can have broken off when the node went away. */

@@ -7,23 +7,13 @@ import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.NodeLog;
 
-/** Dates an absence whose cause is known. The metadata log only shows when the node was missed, or when it came back. */
-final class Onsets {
-    private final Terms terms;
-    private final Contacts contacts;
-    private final Map<Integer, Sighting> sightings;
-    private final List<Interval> undone;
-
-    /**
-     * @param sightings by node id
-     * @param undone    the times whose records a restore has taken back
-     */
-    Onsets(Terms terms, Contacts contacts, Map<Integer, Sighting> sightings, List<Interval> undone) {
-        this.undone = undone;
-        this.terms = terms;
-        this.contacts = contacts;
-        this.sightings = sightings;
-    }
+/**
+ * Dates an absence whose cause is known. The metadata log only shows when the node was missed, or when it came back.
+ *
+ * @param sightings by node id
+ * @param undone the times whose records a restore has taken back
+ */
+record Onsets(Terms terms, Contacts contacts, Map<Integer, Sighting> sightings, List<Interval> undone) {
 
     /** @param log the text log that shows its cause */
     Absence date(Absence absence, NodeLog log) {
@@ -129,6 +119,6 @@ final class Onsets {
 
     /** A broker that had failed any earlier would have been fenced earlier. A controller never is. */
     private boolean isInLastSession(long time, Absence absence) {
-        return !absence.notice().isOfFencing() || time >= terms.earliestLeave(absence.notice().time());
+        return !absence.notice().isOfFencing() || time >= terms.earliestLeave(absence.notice().time(), Absences.FENCED_WITHIN_MS);
     }
 }

@@ -15,8 +15,13 @@ import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 
-/** Explains why a node was not heard although its text log shows no end of its process. */
-final class Stalls {
+/**
+ * Explains why a node was not heard although its text log shows no end of its process.
+ *
+ * @param voters the nodes that were copied and may have a vote
+ * @param whySilent says why the leader of a term that broke off was no longer heard
+ */
+record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voters, Function<Term, CauseKind> whySilent) {
     static final String LOST_LEAD = "LOST_LEAD";
     static final String STOOD_STILL = "STOOD_STILL";
 
@@ -28,24 +33,6 @@ final class Stalls {
     private static final long STRUGGLE_MS = 30_000;
     /** From Kafka 3.7 on, which is Confluent's 7.7, a leader that is cut off resigns by itself. */
     private static final Pattern NEVER_RESIGNS = Pattern.compile("[37]\\.[0-6]\\..*");
-
-    private final Terms terms;
-    private final TextLogs logs;
-    private final Contacts contacts;
-    private final List<Integer> voters;
-    private final Function<Term, CauseKind> whySilent;
-
-    /**
-     * @param voters    the nodes that were copied and may have a vote
-     * @param whySilent says why the leader of a term that broke off was no longer heard
-     */
-    Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voters, Function<Term, CauseKind> whySilent) {
-        this.voters = voters;
-        this.whySilent = whySilent;
-        this.terms = terms;
-        this.logs = logs;
-        this.contacts = contacts;
-    }
 
     /** A broker was fenced, and the same process came back. */
     Absence ofBroker(Absence open, NodeLog log) {

@@ -41,7 +41,7 @@ public record Term(int leader, int epoch, long elected, long last, OptionalLong 
         }
         // No leader wrote forced voters, so its term ended before them.
         Map<Long, Long> leaderEnds = new HashMap<>();
-        ForcedVoters.in(branch.copies().stream().flatMap(name -> history.copy(name).stream()).toList())
+        ForcedVoters.in(history.named(branch.copies()).toList())
             .forEach(forced -> leaderEnds.put(forced.endOffset(), forced.leaderEnd()));
         List<Term> terms = new ArrayList<>();
         for (Event.LeaderChange change : branch.state().events().only(Event.LeaderChange.class).toList()) {

@@ -42,11 +42,6 @@ record Terms(List<Term> all) {
         return at(Long.MAX_VALUE).filter(Term::paced).isPresent();
     }
 
-    /** When a broker that was fenced at a time went away, at the earliest. Each new leader gives it a new session. */
-    long earliestLeave(long fenced) {
-        return earliestLeave(fenced, Absences.FENCED_WITHIN_MS);
-    }
-
     /** @param session the time within which a silent broker is fenced */
     long earliestLeave(long fenced, long session) {
         long watchedUntil = fenced;

@@ -58,15 +58,10 @@ final class BranchHistory {
             long exposed = isReached ? highWatermark : Math.min(highWatermark, branch.exposedEnd());
             Optional<Change> change = pending.at(highWatermark, voters);
             Optional<List<Integer>> currentVoters = change.map(Change::to).or(voters::ids);
-            return new QuorumAnswer(Asked.HIGH_WATERMARK, Optional.of(branch), committed(voters), change,
+            return new QuorumAnswer(Asked.HIGH_WATERMARK, Optional.of(branch), committed(voters, voters.certainty()), change,
                 currentVoters, leaderOf(branch.held().epochAt(highWatermark - 1)),
                 HighWatermark.exactly(highWatermark, exposed), clusterIdCheck(highWatermark));
         });
-    }
-
-    /** The committed voters, if the high watermark was one of those that have this answer. */
-    private Committed committed(VoterAnswer voters) {
-        return committed(voters, voters.certainty());
     }
 
     /**

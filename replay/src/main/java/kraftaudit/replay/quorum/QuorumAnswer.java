@@ -62,11 +62,6 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
             return new HighWatermark(proven, range.atLeast(), range.atMost(), logEnd,
                 range.reaching(Math.max(1, range.atLeast())));
         }
-
-        /** Whether the lower bound assumes something. */
-        public boolean isAssumed() {
-            return restsOn.filter(bound -> bound.restsOn().isAssumed()).isPresent();
-        }
     }
 
     /**

@@ -154,4 +154,9 @@ public abstract sealed class Entity permits NamedEntity, PartitionEntity {
     public String toString() {
         return kind() + " " + name();
     }
+
+    /** Whose settings these are: its name, or "all brokers" for the defaults of the cluster. */
+    public String ownerName() {
+        return resource().equals(Optional.of(ConfigResource.ALL_BROKERS)) ? "all brokers" : name();
+    }
 }

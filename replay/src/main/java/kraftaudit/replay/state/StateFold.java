@@ -178,13 +178,9 @@ public final class StateFold implements AutoCloseable {
         }
     }
 
-    /** The first checkpoint that ends at or after an offset. */
-    private Optional<CheckpointFacts> checkpointFrom(long offset) {
-        return CheckpointFacts.firstFrom(checkpoints, offset);
-    }
-
     private long endOfCheckpointAfter(long offset) {
-        return offset == Long.MAX_VALUE ? offset : checkpointFrom(offset + 1).map(next -> next.id().endOffset())
+        return offset == Long.MAX_VALUE ? offset : CheckpointFacts.firstFrom(checkpoints, offset + 1)
+                .map(next -> next.id().endOffset())
             .orElse(Long.MAX_VALUE);
     }
 
@@ -243,7 +239,7 @@ public final class StateFold implements AutoCloseable {
 
     /** Takes the state from the next checkpoint, if that ends here or the log leads to it without a gap. */
     private void restore(Change.Listener listener) throws IOException {
-        CheckpointFacts checkpoint = checkpointFrom(position).orElse(null);
+        CheckpointFacts checkpoint = CheckpointFacts.firstFrom(checkpoints, position).orElse(null);
         if (checkpoint != null && checkpoint.id().endOffset() == position) {
             replace(read(checkpoint), checkpoint, origin(checkpoint), listener);
         } else if (checkpoint != null && checkpoint != unfit && leadsTo(checkpoint)

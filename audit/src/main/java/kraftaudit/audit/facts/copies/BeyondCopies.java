@@ -15,11 +15,6 @@ public final class BeyondCopies {
     private BeyondCopies() {
     }
 
-    /** The clearest sign, as a clause; empty if there is none. */
-    public static Optional<String> of(CaptureHistory history, Recovery recovery) {
-        return of(history, recovery, ids -> Names.nodes("node", ids));
-    }
-
     /** The same without the signs that a copy is cut short: only those of a leader whose records no copy has. */
     public static Optional<String> laterEpoch(CaptureHistory history, Recovery recovery) {
         return epoch(history).or(() -> led(history, recovery, ids -> Names.nodes("node", ids)));

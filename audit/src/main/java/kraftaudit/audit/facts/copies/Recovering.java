@@ -21,7 +21,6 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
@@ -219,11 +218,7 @@ public final class Recovering {
         long start = copy.held().startOffset();
         boolean covered = copy.held().isEmpty() || start == 0
             || copy.checkpoints().stream().anyMatch(c -> c.startable() && c.id().endOffset() >= start);
-        return covered ? OptionalLong.empty() : OptionalLong.of(newestEnd(copy));
-    }
-
-    private static long newestEnd(CopyHistory copy) {
-        return copy.checkpoints().stream().filter(CheckpointFacts::startable).mapToLong(c -> c.id().endOffset()).max().orElse(0);
+        return covered ? OptionalLong.empty() : OptionalLong.of(copy.checkpointEnd());
     }
 
     // ---- what only observers hold ----

@@ -39,11 +39,6 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
         return isStillAhead || isOverwritten ? Optional.of(new Reformatted(old, anew, controllers, holder)) : Optional.empty();
     }
 
-    /** What to do at once, as one sentence with a full stop. */
-    public String advice() {
-        return advice(ids -> Names.nodes(holder.id().nodeId().stream().anyMatch(ids::contains) ? "node" : "controller", ids));
-    }
-
     /** @param names says what to call some nodes */
     public String advice(Function<List<Integer>, String> names) {
         List<Integer> ids = controllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).distinct().sorted().boxed()

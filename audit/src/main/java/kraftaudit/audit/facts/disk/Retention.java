@@ -11,22 +11,12 @@ import kraftaudit.reader.space.LargestTimestamp;
  * Which segments of a partition Kafka deletes. It goes from the oldest segment on and stops at the first that must stay: once
  * for the log start, once for the size and once for the time.
  */
-final class Retention {
+record Retention(PartitionLog log, RetentionSettings settings, StartTime now) {
     /** A time in seconds that is read as milliseconds lies before this, in 1973. */
     private static final long ANCIENT = 100_000_000_000L;
 
-    private final PartitionLog log;
-    private final RetentionSettings settings;
-    private final StartTime now;
-
     /** How to take what the capture does not show. */
     enum Bound { AT_LEAST, AT_MOST }
-
-    Retention(PartitionLog log, RetentionSettings settings, StartTime now) {
-        this.log = log;
-        this.settings = settings;
-        this.now = now;
-    }
 
     /** How many of the oldest segments go. */
     int segments(Bound bound) {

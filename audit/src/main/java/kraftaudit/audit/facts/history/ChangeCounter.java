@@ -17,7 +17,6 @@ import kraftaudit.audit.facts.history.ChangeSummary.UndoneChange;
 import kraftaudit.audit.facts.replicas.Import;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
-import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Value;
@@ -81,13 +80,8 @@ final class ChangeCounter {
             track.wasCreated |= action == Action.CREATED;
             track.isDeleted = action == Action.DELETED;
         } else if (isSetting || subject == Subject.QUOTA) {
-            change.differences().forEach(difference -> addValue(subject, owner(change), difference));
+            change.differences().forEach(difference -> addValue(subject, change.entity().ownerName(), difference));
         }
-    }
-
-    private static String owner(Change change) {
-        return change.entity().resource().equals(Optional.of(ConfigResource.ALL_BROKERS)) ? "all brokers" : change.entity()
-            .name();
     }
 
     private void addValue(Subject subject, String name, Difference difference) {

@@ -14,7 +14,6 @@ import kraftaudit.audit.facts.replicas.Import;
  */
 public record ChangeSummary(List<ChangeCount> counts, List<UndoneChange> undone, List<RepeatedStops> repeatedStops,
                             List<RetentionChange> retention) {
-    public static final ChangeSummary NONE = new ChangeSummary(List.of(), List.of(), List.of(), List.of());
 
     public ChangeSummary {
         counts = List.copyOf(counts);

@@ -148,7 +148,7 @@ public final class CapturedNodes {
     private static List<CaptureHistory> withAllDisks(List<CaptureHistory> clusters, List<CapturedFile> others) {
         CapturedNodes nodes = new CapturedNodes(clusters, others);
         List<CaptureHistory> parts = clusters.stream().filter(one -> one.copies().isEmpty() && nodes.all(one).isEmpty()
-            && scans(one).allMatch(scan -> scan.directory().one(FileKind.BROKER_CHECKPOINT).isPresent())).toList();
+            && one.scans().allMatch(scan -> scan.directory().one(FileKind.BROKER_CHECKPOINT).isPresent())).toList();
         return clusters.stream().filter(one -> !parts.contains(one)).map(one -> {
             List<CaptureHistory.OtherDirectory> more = parts.stream().flatMap(part -> part.others().stream())
                 .filter(other -> nodes.all(one).stream().flatMap(node -> node.disks().stream())
@@ -183,7 +183,7 @@ public final class CapturedNodes {
     private CaptureHistory clusterOf(NodeCopy node) {
         Optional<DirectoryScan> first = node.disks().stream().flatMap(disk -> disk.scan().stream()).findFirst();
         return Stream.concat(clusters.stream(), earlier.stream())
-            .filter(cluster -> scans(cluster).anyMatch(scan -> scan == first.orElse(null))).findFirst()
+            .filter(cluster -> cluster.scans().anyMatch(scan -> scan == first.orElse(null))).findFirst()
             .orElse(clusters.get(0));
     }
 
@@ -226,7 +226,7 @@ public final class CapturedNodes {
 
     /** Which settings files are used, in any of the clusters. */
     public SettingsUse settingsUse() {
-        List<CapturedFile> files = Stream.concat(others.stream(), clusters.stream().flatMap(CapturedNodes::scans)
+        List<CapturedFile> files = Stream.concat(others.stream(), clusters.stream().flatMap(CaptureHistory::scans)
             .flatMap(scan -> scan.directory().files().stream())).toList();
         return new SettingsUse(files, names(clusters.stream().flatMap(this::usedFiles)), names(found().loose().stream()));
     }
@@ -249,11 +249,6 @@ public final class CapturedNodes {
         return Stream.of(Stream.of(file.file().name()), ofVariables, referenced).flatMap(names -> names).distinct().toList();
     }
 
-    private static Stream<DirectoryScan> scans(CaptureHistory cluster) {
-        return Stream.concat(cluster.copies().stream().map(CopyHistory::scan),
-            cluster.others().stream().map(CaptureHistory.OtherDirectory::scan));
-    }
-
     /** A collected folder does not stand in for a disk that was copied without its metadata log. */
     private static Stream<DirectoryScan> ofDisks(CaptureHistory cluster) {
         List<DirectoryScan> withoutLog = cluster.others().stream().map(CaptureHistory.OtherDirectory::scan).toList();
@@ -265,7 +260,7 @@ public final class CapturedNodes {
     /** Every copy of every node of a cluster. */
     public List<NodeCopy> all(CaptureHistory cluster) {
         Set<DirectoryScan> own = Collections.newSetFromMap(new IdentityHashMap<>());
-        scans(cluster).forEach(own::add);
+        cluster.scans().forEach(own::add);
         return found().nodes().stream().filter(node -> node.disks().stream().flatMap(disk -> disk.scan().stream()).findFirst()
             .map(own::contains).orElse(cluster == clusters.get(0))).toList();
     }

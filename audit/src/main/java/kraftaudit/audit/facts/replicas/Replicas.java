@@ -121,11 +121,6 @@ public final class Replicas {
         return states().liveness(node);
     }
 
-    /** The nodes whose files could be those of a crash that left no sign, or of running nodes that were copied all at once. */
-    public List<Integer> perhapsCrashed() {
-        return states().perhapsCrashed();
-    }
-
     /** The states of all nodes at the end. */
     public synchronized NodeStates states() {
         if (states == null) {

@@ -39,8 +39,8 @@ final class ValueChecks {
         String value = values.written(key);
         Optional<String> fault = fault(definition, value);
         if (fault.isPresent()) {
-            throw Values.wrong(key, Shape.isWithheld(value) ? misfit(definition, fault.get())
-                : key + " is " + Values.shown(value) + ", " + fault.get());
+            throw Values.refusal(Refusal.Kind.WRONG, key, Shape.isWithheld(value) ? misfit(definition, fault.get())
+                    : key + " is " + Values.shown(value) + ", " + fault.get());
         }
         if (Shape.isWithheld(value)) {
             throw Values.doubt(Doubt.Kind.NOT_CHECKED, key);

@@ -62,17 +62,13 @@ final class Values {
         return new Stop(Optional.of(new Refusal(kind, key, what)), Optional.empty());
     }
 
-    static Stop wrong(String key, String what) {
-        return refusal(Refusal.Kind.WRONG, key, what);
-    }
-
     static Stop doubt(Doubt.Kind kind, String key) {
         return new Stop(Optional.empty(), Optional.of(new Doubt(kind, key)));
     }
 
     static void require(boolean holds, String key, String otherwise) throws Stop {
         if (!holds) {
-            throw wrong(key, otherwise);
+            throw refusal(Refusal.Kind.WRONG, key, otherwise);
         }
     }
 

@@ -73,7 +73,7 @@ public record Split(long offset, Side main, Side other) {
     }
 
     private static SortedSet<Integer> holders(CaptureHistory cluster, Branch branch, long fork) {
-        return branch.holders().stream().flatMap(name -> cluster.copy(name).stream())
+        return cluster.named(branch.holders())
             .filter(copy -> copy.held().endOffset() > fork).flatMapToInt(copy -> copy.id().nodeId().stream()).boxed()
             .collect(Collectors.toCollection(TreeSet::new));
     }

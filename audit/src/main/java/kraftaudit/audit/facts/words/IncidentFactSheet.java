@@ -27,7 +27,7 @@ public final class IncidentFactSheet {
         outage(facts, "Below min ISR", incident, incident.belowMinIsr(), Episode.Type.BELOW_MIN_ISR, most);
         reach(facts, "Unclean leader", incident.unclean(), most);
         if (!incident.unclean().isEmpty()) {
-            facts.add(List.of("Messages", LossWords.of(incident, analysis.replicas())));
+            facts.add(List.of("Messages", LossWords.of(incident.of(Episode.Type.UNCLEAN_ELECTION), analysis.replicas())));
         }
         reach(facts, "Out of sync", incident.reach(Episode.Type.OUT_OF_SYNC), most);
         reach(facts, "Moving", incident.reach(Episode.Type.REASSIGNMENT), most);

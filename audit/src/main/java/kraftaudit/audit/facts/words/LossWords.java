@@ -13,16 +13,10 @@ import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.health.Incident;
 
 /** What the partition folders show about lost messages. Clauses have no full stop. */
 public final class LossWords {
     private LossWords() {
-    }
-
-    /** What the unclean elections of an incident cost. */
-    public static String of(Incident incident, Replicas replicas) {
-        return of(incident.of(Episode.Type.UNCLEAN_ELECTION), replicas);
     }
 
     /** What some unclean elections cost, from the partition folders and the text logs together. */

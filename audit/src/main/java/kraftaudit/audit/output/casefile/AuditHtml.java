@@ -92,11 +92,6 @@ public final class AuditHtml {
         return new VerdictHtml(verdicts, caseFile).document(picture, evidence);
     }
 
-    /** The columns.html of a case folder, given the names of its other files. */
-    public static String columns(Set<String> files) {
-        return ColumnsHtml.render(files);
-    }
-
     private String document(List<Timeline> timelines, CaseFile caseFile, List<PeriodSection> periods, Set<String> files,
         Optional<String> evidence) {
         String ids = String.join(", ", clusters.stream().map(cluster -> PageOneHtml.name(cluster.report())).toList());

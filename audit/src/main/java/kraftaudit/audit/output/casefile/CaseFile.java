@@ -15,8 +15,6 @@ import java.util.Optional;
  */
 public record CaseFile(Optional<String> name, Optional<String> examiner, List<String> captures, Optional<LocalDate> date,
     List<String> options) {
-    /** Nothing is known. */
-    public static final CaseFile NONE = new CaseFile(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of());
 
     public CaseFile {
         captures = List.copyOf(captures);

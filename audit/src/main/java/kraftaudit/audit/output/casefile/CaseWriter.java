@@ -39,26 +39,17 @@ import kraftaudit.reader.capture.Hashes;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 
-/** Writes the files of a report's folder together with what {@code verify} needs: the list of evidence and the manifest. */
-final class CaseWriter {
+/**
+ * Writes the files of a report's folder together with what {@code verify} needs: the list of evidence and the manifest.
+ *
+ * @param capture read with hashes
+ */
+record CaseWriter(OutputFolder folder, String prefix, CaptureInput capture, RunFacts facts) {
     static final String MANIFEST = "manifest.json";
-
-    private final OutputFolder folder;
-    private final String prefix;
-    private final CaptureInput capture;
-    private final RunFacts facts;
 
     /** Text that is produced in parts. */
     interface Parts {
         void write(Consumer<String> out) throws IOException;
-    }
-
-    /** @param capture read with hashes */
-    CaseWriter(OutputFolder folder, String prefix, CaptureInput capture, RunFacts facts) {
-        this.folder = folder;
-        this.prefix = prefix;
-        this.capture = capture;
-        this.facts = facts;
     }
 
     /** Writes the table of the evidence, and then its checksums. */
@@ -73,7 +64,7 @@ final class CaseWriter {
     }
 
     Manifest.Output write(String name, byte[] bytes) throws OutputRefused {
-        folder.write(prefix + name, bytes);
+        folder.write(prefix + name, out -> out.write(bytes));
         return new Manifest.Output(name, bytes.length, Hashes.sha256(bytes));
     }
 
@@ -118,7 +109,7 @@ final class CaseWriter {
 
     private Manifest manifest(String verdict, int exitCode, List<Manifest.Output> outputs) {
         Manifest.RuleSet rules = new Manifest.RuleSet(Rules.ALL.size(),
-            Hashes.sha256(RulesReport.csv(true).getBytes(StandardCharsets.UTF_8)));
+            Hashes.sha256(RulesReport.TABLE.csv(CsvForm.of(true), Rules.ALL.stream()).getBytes(StandardCharsets.UTF_8)));
         List<Manifest.Input> inputs = facts.inputs().stream()
             .map(path -> input(path, Optional.ofNullable(facts.archives().get(path)))).toList();
         Manifest.Run run = new Manifest.Run(facts.commandLine(), Path.of("").toAbsolutePath().toString(), time(facts.started()),

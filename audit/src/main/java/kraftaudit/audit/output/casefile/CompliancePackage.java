@@ -149,7 +149,7 @@ public final class CompliancePackage {
         }
         Map<String, String> outputs = new LinkedHashMap<>();
         outputs.put("report.txt", period.sections().stream().map(PeriodSection::text).collect(Collectors.joining())
-            + AuditText.render(report, NextCommand.paths(List.of(), caseFile.options()), Style.PLAIN));
+            + AuditText.render(report, Answers.of(report), NextCommand.paths(List.of(), caseFile.options()), Style.PLAIN));
         CheckDocument check = CheckDocument.of(ClusterCase.counting(clusters).stream().map(Checked::of).toList());
         outputs.put("controls.csv", check.controlsCsv(form));
         outputs.put("quorum-history.csv", check.historyCsv(form));
@@ -158,11 +158,12 @@ public final class CompliancePackage {
         if (!quorum.otherBranches().isEmpty()) {
             outputs.put("quorum-branches.csv", QuorumDocument.TABLE.csv(form, quorum.otherBranches().stream()));
         }
-        outputs.put("voter-changes.csv", ChangesDocument.of(clusters.stream().map(ClusterCase::table).toList()).csv(form));
+        outputs.put("voter-changes.csv", ChangesDocument.TABLE.csv(form,
+                ChangesDocument.of(clusters.stream().map(ClusterCase::table).toList()).changes().stream()));
         outputs.put("access-changes.csv", AccessChangesCsv.render(clusters, form));
         Triage triage = Answers.of(report).readWith(caseFile.options()).triage();
         outputs.put("diagnoses.csv", TriageTables.diagnosesCsv(triage, form));
-        outputs.put("plan.csv", TriageTables.planCsv(triage, form));
+        outputs.put("plan.csv", TriageTables.PLAN.csv(form, triage.plan().stream()));
         if (capture.analyses().stream().anyMatch(analysis -> analysis.upgrade().isPresent())) {
             triage.script().ifPresent(script -> outputs.put(Script.NAME, script));
         }
@@ -181,8 +182,8 @@ public final class CompliancePackage {
         outputs.put("report.sarif", Sarif.render(report, caseFile.options()));
         outputs.put("timeline.svg",
             TimelineSvg.svg(timelines, Axis.OFFSET, TIMELINE_WIDTH, Palette.LIGHT, form.isOfRedactedCopy()));
-        outputs.put("columns.html", AuditHtml.columns(Stream.concat(outputs.keySet().stream(), otherFiles.stream())
-            .collect(Collectors.toSet())));
+        outputs.put("columns.html", ColumnsHtml.render(Stream.concat(outputs.keySet().stream(), otherFiles.stream())
+                .collect(Collectors.toSet())));
         Set<String> files = Stream.concat(outputs.keySet().stream(), otherFiles.stream()).collect(Collectors.toSet());
         outputs.put("report.html", AuditHtml.ofCaseFolder(report, timelines, caseFile, period.sections(), clusters, files,
             Optional.of(evidenceHash)));

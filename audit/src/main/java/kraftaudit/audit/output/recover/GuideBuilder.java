@@ -13,6 +13,7 @@ import kraftaudit.audit.output.recover.Guide.Kind;
 import kraftaudit.audit.output.recover.Guide.Part;
 import kraftaudit.audit.output.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.output.recover.RecoveryPlan.Node;
+import kraftaudit.audit.print.English;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Attachment;
 import kraftaudit.audit.remedy.Script;
@@ -52,7 +53,7 @@ final class GuideBuilder {
     }
 
     private static String majority(List<Integer> voters) {
-        return voters.size() / 2 + 1 + " of the controllers " + Sentences.ids(voters);
+        return voters.size() / 2 + 1 + " of the controllers " + English.and(voters);
     }
 
     private List<Part> before() {

@@ -31,20 +31,7 @@ import kraftaudit.replay.state.Partitions;
  * Finds what a recovery from one copy loses. A committed record is on a majority of the voters, so sound copies of a majority
  * together hold all of them. The copy that would win an election among these holds all of them by itself.
  */
-final class Losses {
-    private final CaptureInput whole;
-    private final CaptureHistory cluster;
-    private final Recovery recovery;
-    private final CopyHistory source;
-    private final KeptLog kept;
-
-    private Losses(CaptureInput whole, CaptureHistory cluster, Recovery recovery, CopyHistory source, KeptLog kept) {
-        this.whole = whole;
-        this.cluster = cluster;
-        this.recovery = recovery;
-        this.source = source;
-        this.kept = kept;
-    }
+record Losses(CaptureInput whole, CaptureHistory cluster, Recovery recovery, CopyHistory source, KeptLog kept) {
 
     static Loss of(CaptureInput whole, CaptureHistory cluster, Recovery recovery, CopyHistory source, KeptLog kept,
         KeptState state, boolean abandons) throws IOException {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Recovery;
-import kraftaudit.audit.views.changes.ChangeWords;
+import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -158,7 +158,7 @@ final class LostChanges {
     /** The words for a single record would read an election or a reassignment into the sum of several. */
     private static String words(Change change) {
         if (!isPartition(change) || change.action() != Action.CHANGED) {
-            return ChangeWords.of(change);
+            return ChangeSentences.of(change);
         }
         List<Difference> shown = change.differences().stream().filter(one -> !one.attribute().endsWith("Epoch")).toList();
         return "partition " + change.entity().name() + ": " + (shown.isEmpty() ? change.differences() : shown).stream()

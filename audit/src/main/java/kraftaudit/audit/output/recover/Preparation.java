@@ -46,9 +46,6 @@ record Preparation(Obstacles obstacles, Corrections corrections, SortedMap<Strin
     ClusterAtEnd cluster, RepairBatch repair, List<OffsetTable.Row> offsets, Map<Integer, List<Content>> segments,
     boolean hasCollected, Optional<BrokerStop> brokerStop, Optional<OtherCluster> givenUp) {
 
-    static final Preparation NONE = new Preparation(Obstacles.NONE, Corrections.NONE, new TreeMap<>(), new TreeMap<>(), List.of(),
-        true, false, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of(), false, Optional.empty(), Optional.empty());
-
     /** The nodes that have to be emptied, because they were formatted for another cluster. */
     List<Integer> emptied() {
         return givenUp.map(OtherCluster::nodes).orElse(List.of());

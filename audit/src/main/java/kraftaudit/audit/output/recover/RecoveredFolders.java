@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -266,7 +265,7 @@ public final class RecoveredFolders {
     }
 
     private void file(String name, OutputFolder.Content content) throws OutputRefused {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Hashes.digest();
         long[] length = new long[1];
         folder.write(name, out -> {
             DigestOutputStream counted = new DigestOutputStream(out, digest) {
@@ -282,14 +281,6 @@ public final class RecoveredFolders {
         });
         files.add(new RecoveryManifest.File(name.replace("/" + UNFINISHED + "/", "/" + METADATA_FOLDER + "/"), length[0],
             HexFormat.of().formatHex(digest.digest())));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException(missing);
-        }
     }
 
     // ---- the manifest ----

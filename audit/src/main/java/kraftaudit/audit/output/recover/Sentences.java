@@ -34,7 +34,7 @@ public final class Sentences {
         RecoveryPlan.Source source = plan.source();
         List<Integer> ids = plan.voters().stream().map(NewVoter::voter).map(Voter::id).toList();
         return (ids.size() == 1 ? "The new voter is controller %s. It starts" : "The new voters are controllers %s. They start")
-            .formatted(ids(ids))
+            .formatted(English.and(ids))
             + " from the log of %s%s up to offset %s (epoch %s%s). ".formatted(quote.apply(source.copy()),
                 source.chosen() ? ", as you chose," : "",
                 source.endOffset(), source.lastEpoch(), Times.local(source.timestamp()).map(time -> ", " + time).orElse(""))
@@ -80,7 +80,8 @@ public final class Sentences {
             lines.add("""
                 STOP THE CONTROLLERS NOW. Another history with this cluster id is on %s, as after formatting again. While
                 its quorum runs, it can overwrite the log of %s. Every change in that other history is LOST."""
-                .formatted((circumstances.abandoned().size() == 1 ? "node " : "nodes ") + ids(circumstances.abandoned()), copy));
+                .formatted((circumstances.abandoned().size() == 1 ? "node " : "nodes ") + English.and(circumstances.abandoned()),
+                        copy));
         }
         if (circumstances.migrating()) {
             lines.add("""
@@ -155,7 +156,7 @@ public final class Sentences {
                 MAY BE LOST: any metadata change after %s. There is no intact copy of %s %s, which may have newer
                 committed records. If %s can still be read, copy it and run `recover` again.""".formatted(
                 Times.local(source.timestamp()).orElse("offset " + source.endOffset()), one ? "controller" : "controllers",
-                ids(loss.unseen().stream().map(Voter::id).toList()), one ? "its disk" : "one of their disks"));
+                English.and(loss.unseen().stream().map(Voter::id).toList()), one ? "its disk" : "one of their disks"));
         }
         if (!loss.unread().isEmpty()) {
             UnreadLog first = new UnreadLog(loss.unread().get(0));
@@ -230,10 +231,5 @@ public final class Sentences {
             return "waiting";
         }
         return change.status() == Status.PROVEN ? "yes" : "unknown";
-    }
-
-    /** Such as {@code 1, 2 and 3}. */
-    static String ids(List<Integer> ids) {
-        return English.and(ids);
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -51,7 +52,7 @@ final class LeakSearch {
         finder.forEachIn(Removals.asBytes(name), found::add);
         byte[] block = new byte[overlap + BLOCK + 1];
         int end = 0;
-        try (InputStream in = Decompressed.of(file)) {
+        try (InputStream in = Decompressed.of(Files.newInputStream(file))) {
             for (int count = in.read(block, 0, BLOCK); count >= 0; count = in.read(block, end, BLOCK)) {
                 end += count;
                 // A digit stands at each cut, so that a part of a word is not taken for a short value.

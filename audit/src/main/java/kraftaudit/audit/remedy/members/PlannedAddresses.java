@@ -12,11 +12,6 @@ public record PlannedAddresses(Addresses today, Map<Integer, List<Endpoint>> cho
         chosen = Map.copyOf(chosen);
     }
 
-    /** On the listener on which the controllers call each other. */
-    Optional<Endpoint> of(int id) {
-        return of(id, today.listener());
-    }
-
     Optional<Endpoint> of(int id, String listener) {
         return chosen.getOrDefault(id, List.of()).stream().filter(address -> address.name().equalsIgnoreCase(listener))
             .findFirst().or(() -> today.of(id, listener));

@@ -213,7 +213,7 @@ public final class RouteSteps {
     }
 
     private Optional<Endpoint> address(int id) {
-        return planned.of(id);
+        return planned.of(id, planned.today().listener());
     }
 
     /** A voter that works before and after a move, and if possible one that stays. */

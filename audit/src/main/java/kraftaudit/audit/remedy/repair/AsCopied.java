@@ -54,7 +54,7 @@ public final class AsCopied {
             return folder.log().exact() ? lengths.endingAt(folder.log().end()) : lengths;
         }
         try {
-            return lengths.with(LogRecovery.of(folder.file().path(), folder.segments(), lengths.last()));
+            return lengths.with(LogRecovery.of(any -> folder.file().path(), folder.segments(), lengths.last()));
         } catch (IOException unreadable) {
             return lengths;
         }

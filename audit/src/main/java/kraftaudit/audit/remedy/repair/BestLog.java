@@ -18,7 +18,6 @@ import kraftaudit.audit.remedy.Attachment;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
@@ -138,16 +137,11 @@ public final class BestLog {
         HeldOffsets held = copy.held();
         boolean readable = copy.scan().readWholeLog() && !held.isEmpty() && log.endOffset() == held.endOffset();
         return new Continuation.Log(readable, held.isEmpty() ? 0 : held.startOffset(), log.endOffset(), log.lastEpoch(),
-            checkpointEnd(copy), offset -> upTo(copy, offset).endOffset() == offset);
-    }
-
-    private static long checkpointEnd(CopyHistory copy) {
-        return copy.checkpoints().stream().filter(CheckpointFacts::startable).mapToLong(facts -> facts.id().endOffset()).max()
-            .orElse(0);
+            copy.checkpointEnd(), offset -> upTo(copy, offset).endOffset() == offset);
     }
 
     MetadataLog status(int node) {
-        if (copies.containsKey(node) && checkpointEnd(copies.get(node)) > end()) {
+        if (copies.containsKey(node) && copies.get(node).checkpointEnd() > end()) {
             return MetadataLog.AHEAD;
         } else if (!agreed.containsKey(node)) {
             return MetadataLog.UNFIT;

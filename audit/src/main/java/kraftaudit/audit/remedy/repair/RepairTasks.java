@@ -26,18 +26,10 @@ import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.Step;
 
 /** The calls of the repair program for the steps of a repair, one for each log directory. */
-final class RepairTasks implements RepairSteps.Calls {
+record RepairTasks(Analysis analysis, RestartModel model) implements RepairSteps.Calls {
     private static final Content NO_SEGMENT = new Content(SegmentHeaders.name(0, ".log"), 0, 0);
     /** With the longest names, their entries just fit into 1 MiB of arguments. A much longer command also crashes dash. */
     private static final int PARTITIONS_IN_CALL = 2000;
-
-    private final Analysis analysis;
-    private final RestartModel model;
-
-    RepairTasks(Analysis analysis, RestartModel model) {
-        this.analysis = analysis;
-        this.model = model;
-    }
 
     @Override
     public List<OnController> onControllers(Repair repair) {

@@ -22,15 +22,9 @@ import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.traces.ControllerRegistration;
 
 /** Begins the command lines for one cluster: the tool, the address that its release takes, and the client's settings. */
-public final class KafkaTools {
+public record KafkaTools(Analysis analysis) {
     public static final String QUORUM = "kafka-metadata-quorum.sh";
     private static final String PLAINTEXT = "PLAINTEXT";
-
-    private final Analysis analysis;
-
-    public KafkaTools(Analysis analysis) {
-        this.analysis = analysis;
-    }
 
     /** Such as {@code kafka-1:9093}. */
     public static String hostAndPort(Endpoint endpoint) {

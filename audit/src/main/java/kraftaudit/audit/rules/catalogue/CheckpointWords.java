@@ -113,7 +113,6 @@ public final class CheckpointWords {
     private static String settings(Change change) {
         return change.differences().stream().map(Difference::attribute).collect(Collectors.joining(" and ")) + " of "
             + (change.entity().kind() == Kind.CLUSTER ? "the cluster"
-            : change.entity().resource().equals(Optional.of(ConfigResource.ALL_BROKERS)) ? "all brokers"
-            : change.entity().name());
+            : change.entity().ownerName());
     }
 }

@@ -134,7 +134,7 @@ final class CopyRules {
             return Optional.empty();
         }
         // A repair with which a branch ends had no leader, so nobody went on from it.
-        long led = other.copies().stream().flatMap(name -> cluster.copy(name).stream()).mapToLong(Traces::startOfRepairs).max()
+        long led = cluster.named(other.copies()).mapToLong(Traces::startOfRepairs).max()
             .orElse(Long.MAX_VALUE);
         return ranges.get(first).baseOffset() < led ? Optional.of(ranges.get(first)) : Optional.empty();
     }
@@ -274,7 +274,7 @@ final class CopyRules {
             List<Integer> here = recovery.present().stream().map(Voter::id).distinct().sorted().toList();
             verdict.broken(Where.nowhere(), "voters " + VoterSets.ids(set.get()),
                 "copies of " + set.get().majority() + " of them, a majority", (here.isEmpty() ? "copies of none of them"
-                : "copies of only " + here.stream().map(String::valueOf).collect(Collectors.joining(", ")))
+                : "copies of only " + English.list(here))
                     + ": records may have been committed that no copy here holds; before you recover from these, get the disks "
                     + "of "
                     + missing(recovery));

@@ -102,7 +102,7 @@ final class ElectionRules {
             .collect(Collectors.toCollection(TreeSet::new));
         return "; quorum-state of " + by.stream().map(r -> r.id().name()).collect(Collectors.joining(", ")) + (leaders.isEmpty()
             ? " names no leader for it" : " knows leader "
-            + leaders.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " of it");
+            + English.list(leaders) + " of it");
     }
 
     // ---- E10 ----

@@ -50,16 +50,8 @@ import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
 
 /** How urgent an incident is, and what it needs. All findings about one incident share it as their root cause. */
-final class IncidentAssessments {
+record IncidentAssessments(Analysis analysis, Incident incident) {
     private static final Set<CauseKind> CAN_RECUR = Set.of(CauseKind.KILLED, CauseKind.POWER_LOSS, CauseKind.DISK_FULL);
-
-    private final Analysis analysis;
-    private final Incident incident;
-
-    private IncidentAssessments(Analysis analysis, Incident incident) {
-        this.analysis = analysis;
-        this.incident = incident;
-    }
 
     /** The incident as a whole, without what its unclean elections cost. */
     static Assessment of(Analysis analysis, Incident incident) {
@@ -334,13 +326,8 @@ final class IncidentAssessments {
 
     private Optional<String> changeBefore() {
         return incident.before().stream().findFirst().filter(this::isRelated).map(change -> "Someone changed "
-            + Names.some(change.differences().stream().map(Difference::attribute)) + " on " + resource(change) + " at "
+            + Names.some(change.differences().stream().map(Difference::attribute)) + " on " + change.entity().ownerName() + " at "
             + Times.second(change.at().timestamp()) + ", shortly before the incident began. That may be a coincidence.");
-    }
-
-    private static String resource(Change change) {
-        boolean ofAll = change.entity().resource().filter(ConfigResource.ALL_BROKERS::equals).isPresent();
-        return ofAll ? "all brokers" : change.entity().name();
     }
 
     /** If the worst outage has a single partition, the story has already named it. */

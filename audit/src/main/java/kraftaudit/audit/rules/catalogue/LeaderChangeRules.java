@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.voters.Split;
+import kraftaudit.audit.print.English;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Verdict;
 import kraftaudit.reader.event.Event;
@@ -38,7 +39,7 @@ final class LeaderChangeRules {
     }
 
     private static String shown(SortedSet<Integer> ids) {
-        return ids.isEmpty() ? "nobody" : ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return ids.isEmpty() ? "nobody" : English.list(ids);
     }
 
     private static String subject(Event.LeaderChange change) {
@@ -112,9 +113,6 @@ final class LeaderChangeRules {
 
     /** The voters that decided an election, and where they come from. */
     private record Expected(SortedSet<Integer> ids, String source, Severity severity) {
-        Expected(SortedSet<Integer> ids, String source) {
-            this(ids, source, IRREGULAR);
-        }
     }
 
     static void votersListed(ClusterInput input, Verdict verdict) {
@@ -136,7 +134,8 @@ final class LeaderChangeRules {
         Event.LeaderChange change = change(sourced);
         Step<VoterSet> step = branch.state().voters().at(change.at().baseOffset() - 1);
         Expected beside = besides.get(change.at().baseOffset());
-        List<Expected> expected = step.value().isPresent() ? List.of(new Expected(step.value().get().ids(), recorded(step)))
+        List<Expected> expected = step.value().isPresent()
+                ? List.of(new Expected(step.value().get().ids(), recorded(step), Severity.IRREGULAR))
             : step.known() ? fixed(branch, changes, index) : beside == null ? List.of() : List.of(beside);
         if (expected.isEmpty() && !step.known()) {
             verdict.undecided("which voters the LeaderChange record at " + change.at().offset()
@@ -164,7 +163,8 @@ final class LeaderChangeRules {
     private static Map<Long, Expected> besides(Branch branch) {
         Map<Long, Expected> besides = new HashMap<>();
         branch.state().events().only(Event.Voters.class).forEach(voters -> besides.putIfAbsent(voters.at().baseOffset(),
-            new Expected(new VoterSet(voters.voters()).ids(), "as recorded in the same batch at " + voters.at().offset())));
+            new Expected(new VoterSet(voters.voters()).ids(), "as recorded in the same batch at " + voters.at().offset(),
+                    Severity.IRREGULAR)));
         return besides;
     }
 
@@ -180,7 +180,8 @@ final class LeaderChangeRules {
         }
         if (index == changes.size() - 1) {
             branch.staticVoters().claim().ifPresent(
-                claim -> expected.add(new Expected(new TreeSet<>(claim.ids()), "the static voters by " + claim.source())));
+                claim -> expected.add(new Expected(new TreeSet<>(claim.ids()), "the static voters by " + claim.source(),
+                        Severity.IRREGULAR)));
         }
         if (index > 0) {
             LogState.Sourced last = changes.get(index - 1);

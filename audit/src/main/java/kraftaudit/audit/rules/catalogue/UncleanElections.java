@@ -20,14 +20,7 @@ import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
 
 /** What the unclean elections of an incident cost. Known losses stand apart from possible ones. */
-final class UncleanElections {
-    private final Analysis analysis;
-    private final Incident incident;
-
-    private UncleanElections(Analysis analysis, Incident incident) {
-        this.analysis = analysis;
-        this.incident = incident;
-    }
+record UncleanElections(Analysis analysis, Incident incident) {
 
     static List<Assessment> of(Analysis analysis, Incident incident) {
         return new UncleanElections(analysis, incident).assessments();

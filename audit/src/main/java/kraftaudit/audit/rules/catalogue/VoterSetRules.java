@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import kraftaudit.audit.print.English;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Verdict;
 import kraftaudit.reader.event.Endpoint;
@@ -176,7 +177,7 @@ final class VoterSetRules {
                     verdict.brokenBy(List.copyOf(ids), recorded.where(), "address "
                         + (address.host().indexOf(':') < 0 ? address.host() : "[" + address.host() + "]") + ":"
                         + address.port(), "one voter", "voters "
-                        + ids.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+                        + English.list(ids));
                 }
             });
         }

@@ -10,6 +10,7 @@ import kraftaudit.audit.facts.settings.ClusterSettings;
 import kraftaudit.audit.facts.settings.NodeSettings;
 import kraftaudit.audit.facts.settings.Releases;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.rules.RuleId;
@@ -122,7 +123,7 @@ final class AdmissionChecks {
             .flatMap(topic -> end.topic(topic.name()).stream()).filter(topic -> end.partitions(topic).stream()
                 .anyMatch(partition -> partition.partitionState().replicas().has(node.id()))).toList();
         if (!tiered.isEmpty()) {
-            String topics = Problem.some(tiered.stream().map(Entity::name));
+            String topics = Names.some(tiered.stream().map(Entity::name));
             found.add(Problem.of(RULE, Effect.AT_RISK, node, Clause.it("has replicas of " + topics
                 + " with remote.storage.enable, but " + TIERING + " is off, so it cannot serve what is in remote storage, and "
                 + "can refuse to start"), Action.of(Type.CHANGE_SETTING, "Give it the settings for tiered storage that "

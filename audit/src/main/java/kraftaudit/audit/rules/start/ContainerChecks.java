@@ -11,8 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.settings.ClusterSettings;
 import kraftaudit.audit.facts.settings.NodeSettings;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.rules.RuleId;
@@ -34,11 +32,6 @@ final class ContainerChecks {
     private ContainerChecks(ContainerNode container) {
         this.container = container;
         node = container.node();
-    }
-
-    /** Once a cluster has run, its metadata log is the better judge of all but the volumes. */
-    static List<Problem> of(Analysis analysis) {
-        return of(ClusterSettings.of(analysis).byId().values(), analysis.last().offset() >= 0);
     }
 
     static List<Problem> of(Collection<NodeSettings> nodes, boolean hasRun) {

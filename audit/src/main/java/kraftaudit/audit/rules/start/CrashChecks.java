@@ -264,7 +264,7 @@ final class CrashChecks {
 
     /** A crash can erase its own signs, and the files then look like those of running nodes. */
     private static Optional<Problem> ifAllAreDown(Analysis analysis) {
-        List<Integer> unsure = analysis.replicas().perhapsCrashed();
+        List<Integer> unsure = analysis.replicas().states().perhapsCrashed();
         if (unsure.isEmpty()) {
             return Optional.empty();
         }

@@ -52,8 +52,8 @@ final class DirectoryChecks {
         }
         DiskCommands commands = new DiskCommands(node, disk);
         names.forEach(commands::moveOut);
-        return Optional.of(Problem.of(RuleId.N04, Effect.REFUSES, node, Problem.some(names.stream()
-            .map(name -> disk.label() + "/" + name)) + Names.verb(names.size(), "is", "are") + " not named like a partition",
+        return Optional.of(Problem.of(RuleId.N04, Effect.REFUSES, node, Names.some(names.stream().map(name -> disk.label() + "/"
+                + name)) + Names.verb(names.size(), "is", "are") + " not named like a partition",
             commands.repair("Move every folder that is not a partition out of the log directory")
                 .about(Purpose.Simple.MISNAMED_FOLDERS)));
     }
@@ -77,7 +77,7 @@ final class DirectoryChecks {
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Problem.of(RuleId.N08, Effect.AT_RISK, node, Problem.some(names.stream())
+        return Optional.of(Problem.of(RuleId.N08, Effect.AT_RISK, node, Names.some(names.stream())
             + Names.verb(names.size(), "is", "are") + " in UTF-16, which makes Kafka take the log directory offline",
             Action.of(Action.Type.CHECK, "Check whether the files are in UTF-16 on the node too: PowerShell's > converts "
                 + "text while copying. If they are, save them as UTF-8 without a byte order mark.")));

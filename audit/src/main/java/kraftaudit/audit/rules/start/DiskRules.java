@@ -61,7 +61,7 @@ final class DiskRules {
     private static void report(Analysis analysis, List<Blocked> replicas, Verdict verdict) {
         Blocked largest = replicas.stream().max(Comparator.comparingLong(blocked -> blocked.obstacle().bytes())).orElseThrow();
         List<String> names = replicas.stream().map(blocked -> blocked.obstacle().partition()).toList();
-        String kept = Problem.some(names.stream()) + " ("
+        String kept = Names.some(names.stream()) + " ("
             + Names.bytes(replicas.stream().mapToLong(blocked -> blocked.obstacle().bytes()).sum()) + ")";
         String what;
         Assessment assessment;

@@ -60,7 +60,7 @@ final class FolderChecks {
                     () -> misnamed.add(folder));
         }
         if (!misnamed.isEmpty()) {
-            found.add(Problem.of(RuleId.N04, Effect.REFUSES, node, Problem.some(misnamed.stream().map(Replica::place))
+            found.add(Problem.of(RuleId.N04, Effect.REFUSES, node, Names.some(misnamed.stream().map(Replica::place))
                 + Names.verb(misnamed.size(), "is", "are") + " not named like a partition",
                 DiskCommands.forEach(Action.Type.REPAIR_FILES, node, misnamed,
                     "Move every folder that is not a partition out of the log directory",
@@ -110,7 +110,7 @@ final class FolderChecks {
     }
 
     private Problem takesOffline(Disk disk, List<String> files, Action repair) {
-        String what = "Kafka cannot parse " + Problem.some(files.stream()) + ", and takes " + disk.label() + " offline";
+        String what = "Kafka cannot parse " + Names.some(files.stream()) + ", and takes " + disk.label() + " offline";
         if (duplicates.needShutdown()) {
             return Problem.of(RuleId.N04, Effect.AT_RISK, node, what);
         }
@@ -148,7 +148,7 @@ final class FolderChecks {
             }
         }
         if (!unread.isEmpty()) {
-            unread(Problem.some(unread.stream()));
+            unread(Names.some(unread.stream()));
         }
     }
 }

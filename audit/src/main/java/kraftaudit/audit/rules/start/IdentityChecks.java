@@ -377,7 +377,7 @@ final class IdentityChecks {
             List<String> unseen = partitions(disk).filter(name -> !seen.contains(name)).toList();
             if (!unseen.isEmpty()) {
                 found.add(Problem.of(RuleId.N01, Effect.ENDANGERS, node, "the directory " + disk.label()
-                    + " is missing from log.dirs, so Kafka would not find " + Problem.some(unseen.stream()),
+                    + " is missing from log.dirs, so Kafka would not find " + Names.some(unseen.stream()),
                     Action.of(Type.CHANGE_SETTING,
                     "Put the original path of " + disk.label() + " back into log.dirs. Skip this step if the directory was "
                         + "removed on purpose and other brokers have its partitions.")));

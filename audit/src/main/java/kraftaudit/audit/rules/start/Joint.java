@@ -56,7 +56,7 @@ public record Joint(CopyHistory copy, long offset, CaptureHistory first, Capture
         return "from offset " + offset + " on, the log of " + copy.id().name() + " continues with the new history of "
             + names(second) + (topics.isEmpty() ? "" : ", and only " + names(first) + Names.verb(first.copies().size(),
             "still has", "still have") + " the old topics ("
-                + Problem.some(topics.stream()) + ")");
+                + Names.some(topics.stream()) + ")");
     }
 
     private static String names(CaptureHistory history) {

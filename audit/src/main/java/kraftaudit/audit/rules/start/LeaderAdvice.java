@@ -29,7 +29,7 @@ public final class LeaderAdvice {
         List<Step> steps = new ArrayList<>();
         byAwaitedBroker(analysis, partitions).forEach((broker, offline) -> {
             steps.add(new Step("Start broker " + broker + " with its data, but only when the plan says so. It was in sync for "
-                + Problem.some(offline.stream().map(Outlook::name)) + ", and Kafka elects it by itself.", ""));
+                + Names.some(offline.stream().map(Outlook::name)) + ", and Kafka elects it by itself.", ""));
             steps.addAll(Step.of(without(analysis, broker, offline)));
         });
         return steps;

@@ -26,13 +26,11 @@ import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.health.Episode;
 
 /** N12: messages that an earlier capture shows, and that are gone. What unclean elections cost is told with those elections. */
-final class LostMessages {
+record LostMessages(Analysis analysis) {
     static final RuleId RULE = RuleId.N12;
     private static final int NAMED = 3;
     private static final Action KEEP_EARLIER = Action.of(Action.Type.FOLLOW_UP, "Keep the earlier capture. It holds lost "
         + "messages, which `kafka-dump-log.sh` reads so that they can be produced again.");
-
-    private final Analysis analysis;
 
     /**
      * Offsets {@code [from, to)} that a high watermark shows to be committed.
@@ -41,10 +39,6 @@ final class LostMessages {
      * @param held    whether the witness is from an earlier capture, and holds some of them
      */
     private record Loss(Outlook outlook, long from, long to, Replica witness, boolean held) {
-    }
-
-    private LostMessages(Analysis analysis) {
-        this.analysis = analysis;
     }
 
     static List<Problem> of(Analysis analysis) {

@@ -142,7 +142,7 @@ final class MessageChecks {
         byCause.values().forEach(told::addAll);
         List<Replica> rest = rows.where(one -> (one.why() == Why.NO_TOPIC_ID || one.why() == Why.WRONG_NAME
             || one.why() == Why.UNKNOWN_PARTITION) && one.log().hasRecords() && !told.contains(one));
-        add(RuleId.N05, Effect.AT_RISK, rest, "the next start leaves " + Problem.some(rest.stream().map(Replica::place))
+        add(RuleId.N05, Effect.AT_RISK, rest, "the next start leaves " + Names.some(rest.stream().map(Replica::place))
             + " unused, because the name or the topic id is wrong",
             Action.of(Type.CHECK, "Check that another replica leads these partitions, and that the disk has room for a second "
                 + "copy of them. Kafka fetches them again from their leaders. " + StrayFolders.of(analysis, node.id()).advice()));
@@ -151,7 +151,7 @@ final class MessageChecks {
     private void startsEmpty(Why why, List<Replica> spare) {
         String loss = (spare.size() == 1 ? "partition " : "partitions ") + Names.some(spare.stream().map(Replica::partition))
             + " would start empty and lose " + count(spare);
-        String places = Problem.some(spare.stream().map(Replica::place));
+        String places = Names.some(spare.stream().map(Replica::place));
         String cause = switch (why) {
             case NO_TOPIC_ID -> "Kafka would set aside " + places + ", where partition.metadata is missing";
             case MARKED_DELETED -> "Kafka would delete " + places;
@@ -159,7 +159,7 @@ final class MessageChecks {
                 : "the partitions' folders were renamed, so Kafka ignores them: ") + places;
         };
         String repair = why == Why.NO_TOPIC_ID ? "Write partition.metadata with the topic id from the log ("
-            + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
+            + Names.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
             + "), unless the folder is left from an earlier topic of that name"
             : "Restore the original folder " + (spare.size() == 1 ? "name" : "names") + " of " + BrokerRows.names(spare)
                 + ". The script also moves the old index files aside, so that Kafka rebuilds them. A stale index could make "
@@ -199,7 +199,7 @@ final class MessageChecks {
                 || cut.from() == one.log().start()).isPresent()
             && rows.outlook(one).replicas().stream().noneMatch(MessageChecks::leadsBadly));
         boolean keepsStrays = StrayFolders.of(analysis, node.id()) == StrayFolders.RENAMED;
-        String places = Problem.some(aside.stream().map(Replica::place));
+        String places = Names.some(aside.stream().map(Replica::place));
         String deleted = keepsStrays ? "" : ", and may delete one that the metadata does not assign to the broker";
         add(RuleId.N06, aside.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted()) ? Effect.LOST
                 : Effect.AT_RISK,
@@ -276,7 +276,7 @@ final class MessageChecks {
         List<Replica> left = rows.where(one -> one.why() == Why.NOT_IN_LOG_DIRS && one.log().hasRecords()
             && rows.outlook(one).replicas().stream()
                 .noneMatch(other -> other.isServed() && other.log().end() >= one.log().end()));
-        add(RuleId.N05, Effect.AT_RISK, left, "the messages in " + Problem.some(left.stream().map(Replica::place))
+        add(RuleId.N05, Effect.AT_RISK, left, "the messages in " + Names.some(left.stream().map(Replica::place))
             + " are not served, because that directory is not in log.dirs and Kafka has created " + BrokerRows.names(left)
             + " again elsewhere",
             Action.of(Type.FOLLOW_UP, "Keep that directory. To serve its messages again, stop the broker and move the newer "

@@ -123,7 +123,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         problems.addAll(SettingsChecks.withoutCopy(analysis));
         problems.addAll(WorkChecks.of(analysis));
         problems.addAll(PeerChecks.of(analysis));
-        problems.addAll(ContainerChecks.of(analysis));
+        problems.addAll(ContainerChecks.of(ClusterSettings.of(analysis).byId().values(), analysis.last().offset() >= 0));
         betweenNodes.stream().filter(problem -> problem.node() < 0).forEach(problems::add);
         QuorumChecks.withoutVoters(analysis).ifPresent(problems::add);
         analysis.looseSettings().stream().filter(NextStart::isRefused).forEach(file -> problems.add(unread(file)));

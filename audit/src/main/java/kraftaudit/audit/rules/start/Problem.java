@@ -12,7 +12,6 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.words.IncidentWords;
-import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
@@ -154,10 +153,5 @@ public record Problem(RuleId rule, Effect effect, int node, Where where, String 
 
     Problem affecting(List<Replica> replicas) {
         return assessed(one -> one.affecting(replicas.stream().map(Replica::partition).distinct().toList()));
-    }
-
-    /** Such as {@code orders-0, orders-1 and 7 more}. */
-    static String some(Stream<String> names) {
-        return Names.some(names);
     }
 }

@@ -19,6 +19,7 @@ import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.MigrationWords;
 import kraftaudit.audit.facts.words.RegistrationWords;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.AclWords;
 import kraftaudit.audit.remedy.Action;
@@ -177,7 +178,7 @@ public final class UpgradeChecks {
             .toList();
         if (!dormant.isEmpty()) {
             blocks("Kafka " + release + " activates " + English.count(dormant.size(), "ACL") + " for an address range, which "
-                + "earlier releases ignore: " + Problem.some(dormant.stream().map(AclWords::of)), Action.of(Type.FOLLOW_UP,
+                + "earlier releases ignore: " + Names.some(dormant.stream().map(AclWords::of)), Action.of(Type.FOLLOW_UP,
                 "Before the upgrade, review the ACLs for address ranges, which kraft-audit access lists. Each ALLOW will begin "
                     + "to grant access, and each DENY to refuse clients that work today."));
         }
@@ -264,7 +265,7 @@ public final class UpgradeChecks {
             }
         });
         if (!small.isEmpty()) {
-            blocks("Kafka " + release + " does not start with " + Problem.some(refused.stream()), Action.of(Type.ADMINISTER,
+            blocks("Kafka " + release + " does not start with " + Names.some(refused.stream()), Action.of(Type.ADMINISTER,
                 "Before an upgrade, raise segment.bytes to " + Release.LEAST_SEGMENT
                     + " with kafka-configs.sh, while the brokers still run the old release.")
                     .with(ClusterCommands.set(small, "segment.bytes=" + Release.LEAST_SEGMENT)));
@@ -282,7 +283,7 @@ public final class UpgradeChecks {
                 + "message.timestamp.before.max.ms and message.timestamp.after.max.ms replace "
                 + "message.timestamp.difference.max.ms.");
             Problem note = Problem.ofCluster(RULE, Effect.NOTE, "Kafka " + release + " drops " + English.and(dropped.entrySet()
-                .stream().map(key -> key.getKey() + " (" + Problem.some(key.getValue().stream()) + ")").toList()), check);
+                .stream().map(key -> key.getKey() + " (" + Names.some(key.getValue().stream()) + ")").toList()), check);
             found.add(asked ? note.pressing(check) : note);
         }
     }

@@ -68,13 +68,14 @@ final class CalmFacts {
         List<Lag> lags = Lag.of(analysis);
         Nodes nodes = Nodes.of(analysis);
         return row("Behind when copied", lags.stream().map(lag -> nodes.name(List.of(lag.node())) + " by " + lag.amount())
-            .toList(), MOST_NODES, rest -> rest + " more by at most " + lags.get(MOST_NODES).amount()
-            + ", see `kraft-audit describe`");
+                .toList(), item -> item, MOST_NODES, rest -> rest + " more by at most " + lags.get(MOST_NODES).amount()
+                + ", see `kraft-audit describe`");
     }
 
     /** @param all whether to list every setting, for {@code --details} */
     static Optional<NodeAnswer> settings(Analysis analysis, boolean all) {
-        return row("Settings differ", NodeFacts.unequalSettings(analysis), all ? Integer.MAX_VALUE : MOST, CalmFacts::inDetails);
+        return row("Settings differ", NodeFacts.unequalSettings(analysis), item -> item, all ? Integer.MAX_VALUE
+                : MOST, CalmFacts::inDetails);
     }
 
     /** Kafka never moves replicas to a new broker by itself. */
@@ -92,15 +93,12 @@ final class CalmFacts {
     /** What the settings rule out, such as transactions on a single broker. Many healthy clusters have such notes. */
     static Optional<NodeAnswer> notes(ClusterReport report, Triage triage) {
         return row("Notes", report.findings().stream().filter(finding -> finding.rule().family() == Family.N)
-            .filter(triage.notes()::contains).map(FindingWords::what).distinct().toList(), MOST, CalmFacts::inDetails);
+                .filter(triage.notes()::contains).map(FindingWords::what).distinct().toList(), item -> item, MOST,
+                CalmFacts::inDetails);
     }
 
     private static String inDetails(int rest) {
         return rest + " more with --details";
-    }
-
-    private static Optional<NodeAnswer> row(String name, List<String> items, int most, IntFunction<String> rest) {
-        return row(name, items, item -> item, most, rest);
     }
 
     private static <T> Optional<NodeAnswer> row(String name, List<T> items, Function<T, String> words, int most,

@@ -2,28 +2,23 @@ package kraftaudit.audit.verdict.answers;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.Reformatted;
-import kraftaudit.audit.facts.history.ChangeSummary;
 import kraftaudit.audit.facts.nodes.Nodes;
-import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Unread;
-import kraftaudit.audit.rules.start.NextStart;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.audit.verdict.table.CheckedLog;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -43,16 +38,6 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
     public ClusterAnswers {
         voters = List.copyOf(voters);
         findings = List.copyOf(findings);
-    }
-
-    /** For a cluster whose history was not examined. */
-    public ClusterAnswers(String clusterId, int copies, CommittedVoters committedVoters, LastChange lastChange,
-        RecoverFrom recoverFrom, PartitionLeaders partitionLeaders, Readiness kip1262, Undecided undecided,
-        List<VotersSince> voters, List<FindingLine> findings) {
-        this(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, voters, findings,
-            new Overview(Coverage.none(Coverage.Reason.NO_LOG), English.count(copies, "copy"), List.of(), Optional.empty(),
-            List.of(committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided), List.of(), NextStart.NONE,
-            Map.of(), List.of(), List.of(), ChangeSummary.NONE), false);
     }
 
     /**

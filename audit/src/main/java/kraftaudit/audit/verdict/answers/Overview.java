@@ -18,6 +18,7 @@ import kraftaudit.audit.rules.start.MemberRows;
 import kraftaudit.audit.rules.start.NextStart;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -66,7 +67,8 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
             analysis.unplanned(), RoutineWords.besideNodeStates(analysis.incidents()),
             List.of(), ofNodes, NextStart.of(analysis),
             analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(
-                Collectors.toUnmodifiableMap(incident -> incident, incident -> LossWords.of(incident, analysis.replicas()))),
+                Collectors.toUnmodifiableMap(incident -> incident,
+                        incident -> LossWords.of(incident.of(Episode.Type.UNCLEAN_ELECTION), analysis.replicas()))),
             ClusterFacts.of(analysis), MemberRows.table(analysis).entries(), ChangeSummary.of(analysis));
     }
 

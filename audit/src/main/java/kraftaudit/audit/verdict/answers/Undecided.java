@@ -9,6 +9,7 @@ import java.util.function.Function;
 import kraftaudit.audit.facts.copies.BeyondCopies;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -93,7 +94,7 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
             return (recovery.missing().size() == 1 ? "a copy of " : "copies of ")
                 + names.apply(recovery.missing().stream().map(Voter::id).distinct().toList()) + " may settle that";
         }
-        if (BeyondCopies.of(history, recovery).isPresent()) {
+        if (BeyondCopies.of(history, recovery, ids -> Names.nodes("node", ids)).isPresent()) {
             return "complete copies may settle that";
         }
         Branch main = history.main().get();
@@ -126,16 +127,6 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
 
     private static String words(List<String> rules) {
         return (rules.size() == 1 ? "rule " : "rules ") + English.and(rules);
-    }
-
-    /** The things that are about the log, without the rules. */
-    public List<String> unproven() {
-        return rules.isEmpty() ? things : things.subList(0, things.size() - 1);
-    }
-
-    /** Such as {@code rules F14 and R07}; empty if every rule was decided. */
-    public Optional<String> rulesInWords() {
-        return rules.isEmpty() ? Optional.empty() : Optional.of(words(rules));
     }
 
     @Override

@@ -98,7 +98,8 @@ final class ClusterIdRecorded implements PeriodControl {
         // The period can begin or end within the gap.
         long first = whole.at(stretch.first().getAsLong()).get(0).first().orElseThrow();
         long last = whole.at(stretch.last().orElseThrow()).get(0).last().orElseThrow();
-        ClusterIdSpans spans = new ClusterIdSpans(cluster, cluster.main().orElseThrow(), profile);
+        ClusterIdSpans spans = new ClusterIdSpans(cluster, cluster.main().orElseThrow(), ClusterIdRequirement.of(profile,
+                cluster));
         return switch (spans.across(first, last).result()) {
             case PASS -> Optional.of(Judgement.supportedBy("the same recorded id on both sides of a gap"));
             case NOT_APPLICABLE -> Optional.of(Judgement.notApplicable("No record is needed even at a later metadata.version."));

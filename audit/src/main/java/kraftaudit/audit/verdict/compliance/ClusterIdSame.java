@@ -10,7 +10,6 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.table.ClusterIdSentences;
-import kraftaudit.audit.verdict.table.ClusterIdWords;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.QuorumRow;
@@ -46,7 +45,7 @@ final class ClusterIdSame implements PeriodControl {
 
     /** Empty if the copies have at most one id. */
     static Optional<Judgement> failure(AuditReport capture) {
-        List<CopyId> all = capture.clusters().stream().flatMap(report -> ClusterIdWords.directories(report.cluster())).toList();
+        List<CopyId> all = capture.clusters().stream().flatMap(report -> report.cluster().directories()).toList();
         if (all.stream().flatMap(copy -> copy.clusterId().stream()).distinct().count() < 2) {
             return Optional.empty();
         }

@@ -29,21 +29,9 @@ import kraftaudit.replay.copy.MissingRecords.Weight;
  * The control {@code files-intact}: the files that hold the period are whole. The rules find damage within a file. This class
  * decides whether a segment has lost its end, which the rules only note because a crash or a running node can look the same.
  */
-final class FilesIntact implements PeriodControl {
+record FilesIntact(CaptureHistory cluster, FileExtents files, Extents log, CollectedEvidence collected) implements PeriodControl {
     /** An idle quorum writes two records a second. This dates the records that no copy has. */
     private static final long IDLE_RECORD_MS = 500;
-
-    private final CaptureHistory cluster;
-    private final FileExtents files;
-    private final Extents log;
-    private final CollectedEvidence collected;
-
-    FilesIntact(CaptureHistory cluster, FileExtents files, Extents log, CollectedEvidence collected) {
-        this.cluster = cluster;
-        this.files = files;
-        this.log = log;
-        this.collected = collected;
-    }
 
     /** Whether a finding is about the end of a log, which {@link #objections} decides. */
     static boolean isAboutEnd(Finding finding, CaptureHistory cluster) {

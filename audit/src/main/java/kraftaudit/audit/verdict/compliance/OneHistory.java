@@ -23,19 +23,9 @@ import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.traces.Silences;
 
 /** The control {@code one-history}: a majority of the voters has every stretch, and nothing shows a second history. */
-final class OneHistory implements PeriodControl {
+record OneHistory(QuorumTable whole, Majorities majorities, Extents log) implements PeriodControl {
     /** Running nodes are copied one after another, so the records of this long after a majority's last one need no majority. */
     private static final Duration TOLERANCE = Duration.ofMinutes(10);
-
-    private final QuorumTable whole;
-    private final Majorities majorities;
-    private final Extents log;
-
-    OneHistory(QuorumTable whole, Majorities majorities, Extents log) {
-        this.whole = whole;
-        this.majorities = majorities;
-        this.log = log;
-    }
 
     @Override
     public List<Ruling> objections() throws IOException {

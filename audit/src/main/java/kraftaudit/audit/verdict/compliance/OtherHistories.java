@@ -59,7 +59,7 @@ final class OtherHistories {
     static Extent extentOf(Branch other, CaptureHistory cluster) {
         List<String> onMain = cluster.main().orElseThrow().copies();
         long fork = other.forkOffset().orElseThrow();
-        long end = other.holders().stream().flatMap(name -> cluster.copy(name).stream())
+        long end = cluster.named(other.holders())
             .mapToLong(holder -> FileExtents.laterCopies(holder, cluster).filter(later -> onMain.contains(later.id().name()))
                 .mapToLong(later -> later.held().endOffset()).filter(last -> last > fork).findFirst().orElse(Long.MAX_VALUE))
             .max().orElse(Long.MAX_VALUE);
@@ -87,7 +87,7 @@ final class OtherHistories {
     /** Records that are only possibly committed cast no doubt on the time after all their holders were shut down. */
     private Extent extentOfRival(Branch rival) {
         Extent extent = extentOf(rival, cluster);
-        long stopped = rival.holders().stream().flatMap(name -> cluster.copy(name).stream())
+        long stopped = cluster.named(rival.holders())
             .mapToLong(copy -> lastShutdown(copy.id().nodeId().orElse(-1)).map(ending -> ending.at().utc().orElse(Long.MAX_VALUE))
                 .orElse(Long.MAX_VALUE)).max().orElse(Long.MAX_VALUE);
         return new Extent(extent.first(), extent.last(), new Interval(Long.MIN_VALUE, stopped));

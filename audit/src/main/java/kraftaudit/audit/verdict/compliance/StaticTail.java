@@ -35,7 +35,7 @@ final class StaticTail {
         cluster = analysis.cluster();
         main = cluster.main().orElseThrow();
         fork = tail.forkOffset().orElseThrow();
-        holders = tail.holders().stream().flatMap(name -> cluster.copy(name).stream()).toList();
+        holders = cluster.named(tail.holders()).toList();
     }
 
     /** Whether it was never committed, and no node that had it can commit it now. */

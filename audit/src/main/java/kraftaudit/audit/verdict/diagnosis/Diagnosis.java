@@ -40,14 +40,6 @@ public record Diagnosis(Urgency urgency, String clusterId, String summary, List<
         causeNodes = List.copyOf(causeNodes);
     }
 
-    /** A diagnosis whose explanation has no shorter form. */
-    public Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time, List<Integer> nodes,
-                     List<String> partitions, List<String> evidence, List<Finding> findings, Optional<Incident> incident,
-                     String causeKind, List<Integer> causeNodes) {
-        this(urgency, clusterId, summary, why, time, nodes, partitions, evidence, findings, incident, causeKind, causeNodes, why,
-            List.of(), false);
-    }
-
     /** All of {@link #why} as one text. */
     public String cause() {
         return String.join(" ", why);

@@ -28,9 +28,6 @@ import kraftaudit.replay.crash.Step;
 public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
                      Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects,
                      Map<String, List<Integer>> newVoters, Optional<Diagnosis> question) {
-    /** Nothing was examined. */
-    public static final Triage NONE = new Triage(List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of(),
-            Map.of(), Map.of(), Optional.empty());
 
     public Triage {
         diagnoses = List.copyOf(diagnoses);

@@ -20,11 +20,7 @@ import kraftaudit.replay.quorum.watermark.VoterAnswer;
  * @param then          the answers of the branches, if a time was asked for
  */
 public record AskedFor(OptionalLong highWatermark, List<QuorumAnswer> then, OptionalLong time) {
-    public static final AskedFor ALL = new AskedFor(OptionalLong.empty());
-
-    public AskedFor(OptionalLong highWatermark) {
-        this(highWatermark, List.of(), OptionalLong.empty());
-    }
+    public static final AskedFor ALL = new AskedFor(OptionalLong.empty(), List.of(), OptionalLong.empty());
 
     /** @param highWatermark where the main branch ended then, or one within the gap that has the time */
     public static AskedFor time(ClusterReport generation, long time, long highWatermark) throws IOException {

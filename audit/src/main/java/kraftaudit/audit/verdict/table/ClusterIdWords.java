@@ -13,8 +13,6 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.reader.event.Event;
-import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck.Result;
@@ -64,7 +62,7 @@ public final class ClusterIdWords {
 
     /** What meta.properties says on the nodes of a cluster that has at most one id. */
     public static String agreement(Analysis analysis) {
-        List<CopyId> own = directories(analysis.cluster()).toList();
+        List<CopyId> own = analysis.cluster().directories().toList();
         long all = nodes(own.stream());
         long named = nodes(own.stream().filter(copy -> copy.clusterId().isPresent()));
         if (named == 0) {
@@ -83,19 +81,14 @@ public final class ClusterIdWords {
 
     /** Names the nodes with another id. Such a node never joins, and so can count as a cluster of its own. */
     public static Optional<String> disagreement(Analysis analysis) {
-        List<CopyId> own = directories(analysis.cluster()).toList();
-        Stream<CopyId> beside = analysis.neighbours().stream().flatMap(other -> directories(other.cluster()))
+        List<CopyId> own = analysis.cluster().directories().toList();
+        Stream<CopyId> beside = analysis.neighbours().stream().flatMap(other -> other.cluster().directories())
             .filter(copy -> own.stream().noneMatch(ours -> ours.nodeId().equals(copy.nodeId())));
         List<Integer> strangers = Stream.concat(own.stream(), beside)
             .filter(copy -> copy.clusterId().filter(id -> !analysis.cluster().clusterIds().contains(id)).isPresent())
             .flatMapToInt(copy -> copy.nodeId().stream()).distinct().sorted().boxed().toList();
         return strangers.isEmpty() ? Optional.empty()
             : Optional.of(Names.nodes("node", strangers) + Names.verb(strangers.size(), "has", "have") + " another id");
-    }
-
-    public static Stream<CopyId> directories(CaptureHistory cluster) {
-        return Stream.concat(cluster.copies().stream().map(CopyHistory::id),
-            cluster.others().stream().map(CaptureHistory.OtherDirectory::id));
     }
 
     private static long nodes(Stream<CopyId> directories) {
@@ -158,7 +151,7 @@ public final class ClusterIdWords {
             return undecided ? Optional.of(whyUndecided(table)) : Optional.empty();
         }
         List<String> rules = table.brokenClusterIdRules();
-        String otherwise = rules.isEmpty() ? ClusterIdSentences.differentIds(directories(table.cluster().cluster()))
+        String otherwise = rules.isEmpty() ? ClusterIdSentences.differentIds(table.cluster().cluster().directories())
             : whyBroken(RuleId.valueOf(rules.get(0))) + " (" + English.list(rules) + ")";
         return failures(table).or(() -> rules.stream().findFirst()
                 .flatMap(rule -> ClusterIdSentences.ofRule(RuleId.valueOf(rule), table)).map(ClusterIdSentences::why))

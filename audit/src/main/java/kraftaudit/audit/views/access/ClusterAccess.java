@@ -2,7 +2,6 @@ package kraftaudit.audit.views.access;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,16 +100,12 @@ public record ClusterAccess(Analysis analysis, AccessQuery query, Authorizer aut
         List<String> sentences = new ArrayList<>();
         List<String> principals = table.knownPrincipals();
         query.principalAmong(principals).filter(name -> !principals.contains(name))
-            .ifPresent(name -> sentences.add("No ACL names '" + name + "'" + nearest(name, principals)));
+            .ifPresent(name -> sentences.add("No ACL names '" + name + "'" + Suggestions.endOfSentence(name, principals)));
         Set<String> topics = analysis.acls().topics();
         query.resources().stream().filter(resource -> resource.type() == ResourceType.TOPIC).map(Resource::name)
             .filter(name -> topics.stream().noneMatch(Resource.glob(name).asMatchPredicate()))
-            .forEach(name -> sentences.add("These copies have no topic '" + name + "'" + nearest(name, topics)));
+            .forEach(name -> sentences.add("These copies have no topic '" + name + "'" + Suggestions.endOfSentence(name,
+                    topics)));
         return sentences;
-    }
-
-    private static String nearest(String name, Collection<String> known) {
-        String meant = Suggestions.didYouMean(name, known);
-        return meant.isEmpty() ? "." : meant;
     }
 }

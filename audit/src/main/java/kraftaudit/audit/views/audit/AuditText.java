@@ -36,11 +36,6 @@ public final class AuditText {
     private AuditText() {
     }
 
-    /** @param paths the audited PATHs, quoted for a shell */
-    public static String render(AuditReport report, String paths, Style style) {
-        return render(report, Answers.of(report), paths, style);
-    }
-
     /** The same with the answers of that report, if they are at hand. */
     public static String render(AuditReport report, Answers answers, String paths, Style style) {
         Page page = new Page(style);

@@ -206,11 +206,6 @@ public final class Documents {
             Words.filesNotUsed(report.capture()).stream().map(Documents::file).toList());
     }
 
-    /** The document of {@code voters}; branches without a span at {@code at} are left out. */
-    public static VotersDocument voters(CaptureInput input, OptionalLong at) {
-        return voters(input, at, branch -> at);
-    }
-
     /** The same, with a high watermark for each branch. */
     public static VotersDocument voters(CaptureInput input, OptionalLong at, Function<Branch, OptionalLong> onBranch) {
         return new VotersDocument(Product.SCHEMA_VERSION, Product.THIS, at, Rules.checkStrains(input).stream().map(report ->

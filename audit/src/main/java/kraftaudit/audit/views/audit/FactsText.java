@@ -18,10 +18,6 @@ record FactsText(List<NodeFact> shown, int left) {
 
     private static final int MOST = 6;
 
-    static FactsText all(Answers answers) {
-        return new FactsText(answers.nodeFacts(), 0);
-    }
-
     /**
      * The choices for a first screen, from the longest to the shortest. Each has the first facts of every kind about the first
      * node, and every fatal error up to a limit. What a headline has said is left out.

@@ -3,7 +3,6 @@ package kraftaudit.audit.views.audit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
 import kraftaudit.audit.print.Table;
@@ -37,11 +36,6 @@ public final class RulesReport {
             page.table(2, rows);
         }
         return page.toString();
-    }
-
-    /** The list as CSV. */
-    public static String csv(boolean raw) {
-        return TABLE.csv(CsvForm.of(raw), Rules.ALL.stream());
     }
 
     /** The page of a rule in Markdown, with its severity and needs below the title; empty if the build has no page. */

@@ -72,10 +72,6 @@ public final class TriageTables {
             IntStream.range(0, triage.diagnoses().size()).mapToObj(i -> new Within<>(i + 1, triage.diagnoses().get(i))));
     }
 
-    public static String planCsv(Triage triage, CsvForm form) {
-        return PLAN.csv(form, triage.plan().stream());
-    }
-
     /** @param rows by cluster id */
     public static String offsetsCsv(Map<String, List<OffsetTable.Row>> rows) {
         return OFFSETS.csv(CsvForm.of(false),

@@ -36,7 +36,8 @@ public final class TriageText {
      * @param details whether to list every diagnosis, each with its cause
      */
     public static void write(Page page, Answers answers, String paths, boolean details) {
-        upToPlan(page, answers, paths, details, details ? FactsText.all(answers) : FactsText.choices(answers).get(0));
+        upToPlan(page, answers, paths, details, details ? new FactsText(answers.nodeFacts(), 0)
+                : FactsText.choices(answers).get(0));
         further(page, answers, details, FURTHER);
     }
 

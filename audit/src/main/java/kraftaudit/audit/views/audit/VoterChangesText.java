@@ -95,11 +95,6 @@ public final class VoterChangesText {
             + ", " + Times.shown(record.timestamp());
     }
 
-    /** What proves the status of a change, and how long the quorum was in transition. */
-    public static String proven(Transition change) {
-        return String.join(" ", evidence(change));
-    }
-
     private static List<String> evidence(Transition change) {
         String holders = English.and(change.holders());
         List<String> sentences = new ArrayList<>();

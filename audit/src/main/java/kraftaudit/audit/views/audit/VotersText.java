@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
 import kraftaudit.audit.rules.ClusterReport;
@@ -204,7 +205,7 @@ public final class VotersText {
             : entry.getKey().directoryId().toString(),
             entry.getValue().stream().map(r -> r[0] - shift + (r[0] == r[1] ? "" : " to " + (r[1] - shift)))
             .collect(Collectors.joining(", ")),
-            entry.getKey().endpoints().stream().map(Object::toString).collect(Collectors.joining(", ")))));
+            English.list(entry.getKey().endpoints()))));
         return rows;
     }
 }

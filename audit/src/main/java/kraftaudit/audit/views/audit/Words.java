@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.facts.Locator;
@@ -133,7 +132,7 @@ public final class Words {
 
     /** Ids of a set such as {@code 1, 2, 3}; {@code none} for an empty one. */
     public static String ids(VoterSet set) {
-        return set.voters().isEmpty() ? "none" : set.ids().stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return set.voters().isEmpty() ? "none" : English.list(set.ids());
     }
 
     /** Names of copies in the order of the cluster's copies. */

@@ -20,14 +20,14 @@ public final class ChangeWords {
 
     /** What a group of changes amounts to, on one line. */
     public static String of(ChangeGroup group) {
-        return of(group, group.cause().map(cause -> of(cause.change())).orElse(""));
+        return of(group, group.cause().map(cause -> ChangeSentences.of(cause.change())).orElse(""));
     }
 
     /** @param head the words for its cause */
     static String of(ChangeGroup group, String head) {
         List<Change> effects = group.effects().stream().map(LoggedChange::change).toList();
         if (group.cause().isEmpty()) {
-            return effects.size() == 1 ? of(effects.get(0)) : PartitionSentences.summary(effects);
+            return effects.size() == 1 ? ChangeSentences.of(effects.get(0)) : PartitionSentences.summary(effects);
         }
         Change cause = group.cause().get().change();
         String settings = effects.stream().filter(effect -> effect.entity().kind() == Kind.CONFIG
@@ -41,17 +41,12 @@ public final class ChangeWords {
             return Stream.of(size, settings).filter(part -> !part.isEmpty()).reduce((first, then) -> first + ", " + then)
                 .map(parts -> head + ": " + parts).orElse(head);
         }
-        return head + (partitions.isEmpty() ? "" : partitions.size() == 1 ? ": " + of(partitions.get(0))
+        return head + (partitions.isEmpty() ? "" : partitions.size() == 1 ? ": " + ChangeSentences.of(partitions.get(0))
             : ": " + PartitionSentences.summary(partitions));
     }
 
     private static String copies(Change partition) {
         return partition.action() == Action.CREATED && partition.of(Partitions.REPLICAS).after() instanceof Value.Ids replicas
             ? ", " + English.count(replicas.count(), "replica") : "";
-    }
-
-    /** One change of one entity. */
-    public static String of(Change change) {
-        return ChangeSentences.of(change);
     }
 }

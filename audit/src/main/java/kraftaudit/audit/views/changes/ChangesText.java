@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.facts.replicas.Import;
+import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
@@ -72,7 +73,7 @@ public final class ChangesText implements Consumer<ChangeGroup> {
 
     private void effects(ChangeGroup group, int indent, Page page) {
         if (details && group.effects().size() > 1) {
-            group.effects().forEach(effect -> page.line(indent, indent + 2, ChangeWords.of(effect.change())));
+            group.effects().forEach(effect -> page.line(indent, indent + 2, ChangeSentences.of(effect.change())));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.words.StallWords;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.StalledMoments;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -61,7 +62,7 @@ public record KnownMoment(long highWatermark, OptionalLong time, Optional<String
         }
         Branch main = cluster.main().get();
         HeldOffsets held = main.held();
-        List<CheckpointFacts> checkpoints = main.copies().stream().flatMap(name -> cluster.copy(name).stream())
+        List<CheckpointFacts> checkpoints = cluster.named(main.copies())
             .flatMap(copy -> copy.checkpoints().stream()).filter(CheckpointFacts::usable).toList();
         long log = held.isEmpty() || asked <= held.startOffset() ? 0 : Math.min(asked, held.endBelow(asked - 1));
         if (!held.isEmpty() && asked == held.startOffset() && time.stream().allMatch(t -> t + 1000 >= new LogClock(cluster, main)
@@ -76,7 +77,7 @@ public record KnownMoment(long highWatermark, OptionalLong time, Optional<String
         long known = before > 0 ? before : !held.isEmpty() && !checkpoints.isEmpty() ? held.startOffset()
             : checkpoints.stream().mapToLong(facts -> facts.id().endOffset()).filter(end -> end > 0).min().orElse(asked);
         String moment = time.isPresent()
-            ? OutageText.time(time.getAsLong()) + " is not known, because no copy holds the records of that time"
+            ? Times.second(time.getAsLong()) + " is not known, because no copy holds the records of that time"
             : "high watermark " + asked + " is not known, because no copy holds offset " + (asked - 1);
         return new KnownMoment(known, OptionalLong.empty(), Optional.of("The state at " + moment
             + ". This is the state at high watermark " + known + ", the "

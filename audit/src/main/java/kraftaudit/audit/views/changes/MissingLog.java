@@ -10,6 +10,7 @@ import kraftaudit.audit.facts.replicas.Import;
 import kraftaudit.audit.facts.replicas.Migration;
 import kraftaudit.audit.facts.words.MigrationWords;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
@@ -93,10 +94,10 @@ public final class MissingLog {
             if (to.isPresent() && from.orElse(0) >= to.getAsLong()) {
                 sentences.add("This period ends before it begins.");
             } else if (to.isPresent() && to.getAsLong() <= begins - Math.floorMod(begins, SECOND)) {
-                sentences.add("The log begins at " + OutageText.time(begins) + ", which is later.");
+                sentences.add("The log begins at " + Times.second(begins) + ", which is later.");
                 sentences.add(Period.covered(cluster));
             } else if (to.orElse(0) - SECOND > ends && to.getAsLong() < Long.MAX_VALUE || from.orElse(0) > ends) {
-                sentences.add("The log ends at " + OutageText.time(ends) + ": what happened later is not in these copies.");
+                sentences.add("The log ends at " + Times.second(ends) + ": what happened later is not in these copies.");
                 sentences.add(Period.covered(cluster));
             }
         }
@@ -110,12 +111,12 @@ public final class MissingLog {
             || to.orElse(Long.MAX_VALUE) <= begins.getAsLong()) {
             return List.of();
         }
-        return List.of("The log begins at " + OutageText.time(begins.getAsLong()) + ": the period before that is not in these "
+        return List.of("The log begins at " + Times.second(begins.getAsLong()) + ": the period before that is not in these "
             + "copies.");
     }
 
     private static boolean firstCheckpoint(CaptureHistory cluster, Branch main, long to) {
-        return main.copies().stream().flatMap(name -> cluster.copy(name).stream()).flatMap(copy -> copy.checkpoints().stream())
+        return cluster.named(main.copies()).flatMap(copy -> copy.checkpoints().stream())
             .anyMatch((CheckpointFacts facts) -> facts.usable() && facts.id().endOffset() <= to
             && facts.id().endOffset() >= main.held().startOffset());
     }

@@ -68,8 +68,8 @@ public final class OutageText implements Consumer<Outage> {
         partitions.entrySet().stream().sorted(ORDER).forEach(fate -> {
             Fate what = fate.getKey();
             List<String> names = fate.getValue().stream().sorted(BY_NUMBER).toList();
-            String times = time(what.from()) + what.to()
-                .map(to -> " to " + time(to)
+            String times = Times.second(what.from()) + what.to()
+                .map(to -> " to " + Times.second(to)
                 + (what.cut() ? " or later" : " (" + Times.lasted(longest.get(what)) + ")"))
                 .orElse(", and still at the end");
             page.blank().line(2, 4, times + ": " + English.count(names.size(), "partition") + " with "
@@ -94,11 +94,6 @@ public final class OutageText implements Consumer<Outage> {
         return English.count(partitions, "partition") + " got an unclean leader (`partitions` counts the lost messages)";
     }
 
-    /** Such as {@code 2026-12-01 02:13:07Z}. */
-    public static String time(long timestamp) {
-        return Times.second(timestamp);
-    }
-
     /**
      * What still has no leader, then the longest time without one that ended: "21 partitions have no leader at the end, the first
      * since 2026-12-17 09:12:18Z, if the last records were committed" and "earlier, 4 partitions had no leader between 09:08:14Z
@@ -114,7 +109,7 @@ public final class OutageText implements Consumer<Outage> {
         List<String> clauses = new ArrayList<>();
         lasting.ifPresent(spell -> {
             boolean one = spell.last() == 1;
-            String since = time(spell.from().timestamp());
+            String since = Times.second(spell.from().timestamp());
             String lack = English.count(spell.last(), "partition") + (one ? " has no leader " : " have no leader ") + end;
             clauses.add(lack + (one ? ", since " : ", the first since ") + since + condition(spell));
         });
@@ -138,7 +133,7 @@ public final class OutageText implements Consumer<Outage> {
         boolean one = spell.partitions() == 1;
         long from = spell.from().timestamp();
         long to = spell.to().orElseThrow().timestamp();
-        String begun = lasting.map(told -> Times.second(from, told.from().timestamp())).orElseGet(() -> time(from));
+        String begun = lasting.map(told -> Times.second(from, told.from().timestamp())).orElseGet(() -> Times.second(from));
         String longest = Times.lasted(spell.longest());
         if (to == from) {
             // Only a checkpoint shows it, and the records around that are missing.

@@ -27,14 +27,7 @@ import kraftaudit.replay.state.Origin;
 /**
  * The outages of the analysis as {@code changes --outages} shows them: those of some partitions, cut off at the end of a period.
  */
-final class OutageView {
-    private final Analysis analysis;
-    private final long to;
-
-    private OutageView(Analysis analysis, long to) {
-        this.analysis = analysis;
-        this.to = to;
-    }
+record OutageView(Analysis analysis, long to) {
 
     /** @param listener gets the outages in the order in which they end */
     static ClusterChanges.Outages of(Analysis analysis, Wanted wanted, long from, long to, Consumer<Outage> listener) {

@@ -26,8 +26,11 @@ import kraftaudit.replay.state.Value;
 /**
  * The state as text, a table for each kind. Each setting has a row of its own; other entities have one row, with the record that
  * changed them last.
+ *
+ * @param committedEnd values that were set from this offset on are marked
+ * @param details whether every value gets a row of its own
  */
-public final class StateText {
+public record StateText(CaptureHistory cluster, Consumer<String> out, Style style, boolean details, long committedEnd) {
     /** Attributes that most readers do not need; {@code --details} shows them. */
     private static final Set<String> LEFT_OUT = Set.of("incarnationId", "brokerEpoch", "features", "logDirs");
     private static final Pattern RANGE_ABOVE_ZERO = Pattern.compile("(\\S+) (?:\\d+-)?[1-9]\\d*");
@@ -35,22 +38,6 @@ public final class StateText {
     private static final String KRAFT_VERSION = "kraft.version";
     /** How many rows are laid out as one table. */
     private static final int TABLE = 1000;
-
-    private final CaptureHistory cluster;
-    private final Consumer<String> out;
-    private final Style style;
-    private final boolean details;
-    /** Values that were set from this offset on are marked. */
-    private final long committedEnd;
-
-    /** @param details whether every value gets a row of its own */
-    public StateText(CaptureHistory cluster, Consumer<String> out, Style style, boolean details, long committedEnd) {
-        this.cluster = cluster;
-        this.out = out;
-        this.style = style;
-        this.details = details;
-        this.committedEnd = committedEnd;
-    }
 
     /**
      * Writes the wanted part of a state.

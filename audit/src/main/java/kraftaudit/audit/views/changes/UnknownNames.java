@@ -51,17 +51,13 @@ final class UnknownNames {
         }
         List<String> sentences = new ArrayList<>();
         name.ifPresent(given -> sentences.add("These copies know no topic or other resource '" + given + "'"
-            + (setting ? "; that is the key of a setting, which --kind config shows." : nearest(given, names))));
+            + (setting ? "; that is the key of a setting, which --kind config shows."
+                    : Suggestions.endOfSentence(given, names))));
         principal.ifPresent(given -> sentences.add("These copies know no principal '" + given + "'"
-            + nearest(given.substring(given.indexOf(':') + 1), principals)));
+            + Suggestions.endOfSentence(given.substring(given.indexOf(':') + 1), principals)));
         broker.ifPresent(id -> sentences.add("These copies know no broker " + id
             + (brokers.isEmpty() ? "." : "; they know " + English.and(List.copyOf(brokers)) + ".")));
         return sentences;
-    }
-
-    private static String nearest(String given, Set<String> known) {
-        String meant = Suggestions.didYouMean(given, known);
-        return meant.isEmpty() ? "." : meant;
     }
 
     private void search(CaptureInput capture, CaptureHistory cluster, Branch branch) throws IOException {

@@ -13,6 +13,7 @@ import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.Reformatted;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.answers.RecoverFrom;
@@ -38,7 +39,8 @@ public final class CompareText {
     /** All clusters, then cluster ids that several of them share. */
     public static void render(Page page, List<Comparison> clusters, List<Comparison.Unrelated> unrelated) {
         List<CaptureHistory> all = clusters.stream().map(Comparison::cluster).toList();
-        Reformatted.among(all).forEach(pair -> page.line(0, 2, pair.advice()).blank());
+        Reformatted.among(all).forEach(pair -> page.line(0, 2, pair.advice(ids -> Names.nodes(pair.holder().id().nodeId().stream()
+                .anyMatch(ids::contains) ? "node" : "controller", ids))).blank());
         for (int i = 0; i < clusters.size(); i++) {
             if (i > 0) {
                 page.blank();
@@ -240,7 +242,7 @@ public final class CompareText {
     }
 
     private static String voterIds(JsonNode voters) {
-        return numbers(voters.findValues("voterId").stream().map(JsonNode::asInt).sorted().toList());
+        return English.list(voters.findValues("voterId").stream().map(JsonNode::asInt).sorted().toList());
     }
 
     private static String place(String copy, RecordAt at) {
@@ -273,20 +275,16 @@ public final class CompareText {
         for (Comparison.Told told : shared.histories()) {
             page.line(6, 8, String.join(", ", told.folders()) + ": last epoch "
                 + (told.lastEpoch() < 0 ? "none" : told.lastEpoch()) + ", log end "
-                + told.endOffset() + (told.voters().isEmpty() ? "" : ", voters " + numbers(told.voters())));
+                + told.endOffset() + (told.voters().isEmpty() ? "" : ", voters " + English.list(told.voters())));
         }
         for (Comparison.Told told : shared.histories()) {
             shared.histories().stream().filter(other -> other != told && !told.votersGoneTo(other).isEmpty()).forEach(other ->
                 page.line(Page.Mark.BAD, "ONLY HOLDER", 2, 6, ": The voters "
-                    + numbers(told.votersGoneTo(other)) + " of the history in " + String.join(", ", told.folders())
+                    + English.list(told.votersGoneTo(other)) + " of the history in " + String.join(", ", told.folders())
                     + " have a different history here (" + String.join(", ", other.folders())
                     + "). Their log was lost, or they were formatted again. The records up to "
                     + told.endOffset() + " are only in " + String.join(", ", told.folders())
                     + ", and the end of an observer's log does not prove that they were committed."));
         }
-    }
-
-    private static String numbers(List<Integer> numbers) {
-        return numbers.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 }

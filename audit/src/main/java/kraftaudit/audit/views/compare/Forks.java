@@ -92,7 +92,7 @@ record Forks(List<BranchContent> branches, List<TopicClash> clashes) {
         void read(CaptureHistory history, long fork) {
             from = fork;
             next = fork;
-            List<CopyHistory> copies = branch.copies().stream().flatMap(name -> history.copy(name).stream()).toList();
+            List<CopyHistory> copies = history.named(branch.copies()).toList();
             while (next < branch.held().endOffset()) {
                 long at = next;
                 Optional<CopyHistory> copy = copies.stream().filter(c -> c.held().epochAt(at).isPresent()).findFirst();

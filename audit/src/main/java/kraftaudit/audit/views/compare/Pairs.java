@@ -17,6 +17,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.equality.BatchComparison;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 
@@ -75,13 +76,9 @@ final class Pairs {
 
     /** Offsets below the first one with different epochs, where the fingerprints of the same batches differ. */
     private static Optional<PairOfCopies.Unequal> unequal(CopyHistory one, CopyHistory other, long divergence) {
-        return Fingerprints.firstDifference(fingerprints(one), fingerprints(other))
+        return Fingerprints.firstDifference(BatchComparison.fingerprints(one), BatchComparison.fingerprints(other))
             .filter(window -> window.endOffset() <= divergence)
             .map(window -> new PairOfCopies.Unequal(window.offset(), window.endOffset()));
-    }
-
-    private static List<Fingerprints> fingerprints(CopyHistory copy) {
-        return copy.scan().segments().stream().map(Scan::fingerprints).toList();
     }
 
     // ---- the records at a divergence ----

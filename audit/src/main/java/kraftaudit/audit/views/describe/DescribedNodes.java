@@ -27,20 +27,10 @@ import kraftaudit.replay.traces.VoterDisks;
  * Voters and observers of an answer. For a leader, observers are the nodes that fetched from it within five minutes and are not
  * voters. Files show two kinds of them: copies whose node is not a voter, and registered brokers that are not fenced, since a
  * broker stays unfenced only while it follows the metadata log.
+ *
+ * @param logEnd end of the branch if the answer is about the end of the capture; empty for an earlier moment
  */
-final class DescribedNodes {
-    private final CaptureHistory history;
-    private final Branch branch;
-    private final long highWatermark;
-    private final OptionalLong logEnd;
-
-    /** @param logEnd end of the branch if the answer is about the end of the capture; empty for an earlier moment */
-    DescribedNodes(CaptureHistory history, Branch branch, long highWatermark, OptionalLong logEnd) {
-        this.history = history;
-        this.branch = branch;
-        this.highWatermark = highWatermark;
-        this.logEnd = logEnd;
-    }
+record DescribedNodes(CaptureHistory history, Branch branch, long highWatermark, OptionalLong logEnd) {
 
     /**
      * Voters by node id, then observers, then committed voters that are neither; empty if the voters are unknown, since then
@@ -73,7 +63,7 @@ final class DescribedNodes {
     /** Leaves out the observers whose disks were formatted after a time. */
     static List<NodeState> existingAt(long time, List<NodeState> nodes, CaptureHistory history) {
         return nodes.stream().filter(node -> node.role() != NodeState.Role.OBSERVER || node.copies().isEmpty()
-            || node.copies().stream().flatMap(name -> history.copy(name).stream())
+            || history.named(node.copies())
                 .anyMatch(copy -> EmptiedVoters.formatted(copy) <= time)).toList();
     }
 

@@ -2,8 +2,6 @@ package kraftaudit.audit.views.dump;
 
 import java.util.OptionalLong;
 import java.util.Set;
-import kraftaudit.audit.facts.Lookalikes;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 
@@ -60,10 +58,5 @@ public record DumpOptions(Format format, boolean csvRaw, boolean colour, long fr
     /** Whether some records of a file may be left out. */
     boolean filtersRecords() {
         return hasRange() || !epochs.isEmpty() || !keys.isEmpty() || control || withoutNoOp || committed;
-    }
-
-    /** Says in words which other type a record looks like. */
-    String lookalike(Event.Lookalike found) {
-        return Lookalikes.words(found, profile);
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import kraftaudit.audit.facts.Lookalikes;
 import kraftaudit.audit.print.Times;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Damage;
@@ -152,7 +153,7 @@ abstract class Lines {
             return notes;
         }
         List<String> all = new ArrayList<>(notes);
-        all.add(options.lookalike(lookalike.get()));
+        all.add(Lookalikes.words(lookalike.get(), options.profile()));
         return all;
     }
 

@@ -160,7 +160,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
             topics(incident.offline()), topics(incident.belowMinIsr()), topics(incident.unclean()),
             incident.before().stream().map(change -> new EarlierChange(Times.iso(change.at().timestamp()), change.at().offset(),
             ChangeSentences.of(change))).toList(),
-            incident.unclean().isEmpty() ? Optional.empty() : Optional.of(LossWords.of(incident, cluster.analysis().replicas())),
+            incident.unclean().isEmpty() ? Optional.empty()
+                    : Optional.of(LossWords.of(incident.of(Episode.Type.UNCLEAN_ELECTION), cluster.analysis().replicas())),
             StatedCause.of(incident).stream().map(cause -> new LoggedCause(cause.node(),
                 Times.iso(cause.time().millis()), cause.summary(), cause.line().file(), cause.line().number())).toList(),
             Times.iso(incident.began()), topics(Reach.of(felt.leadersDown().episodes(), end)),

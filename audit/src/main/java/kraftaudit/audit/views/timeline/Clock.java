@@ -19,11 +19,6 @@ public final class Clock {
         this.times = times;
     }
 
-    /** Whether a timestamp can be shown on an axis: false if it is missing or absurd. */
-    static boolean isUsable(long timestamp) {
-        return Controllers.isTime(timestamp);
-    }
-
     /** Whether no record has a usable timestamp. */
     public boolean isEmpty() {
         return offsets.length == 0;
@@ -89,7 +84,7 @@ public final class Clock {
         private int count;
 
         void add(long offset, long timestamp) {
-            if (offset < 0 || !isUsable(timestamp)) {
+            if (offset < 0 || !Controllers.isTime(timestamp)) {
                 return;
             }
             if (count == offsets.length) {

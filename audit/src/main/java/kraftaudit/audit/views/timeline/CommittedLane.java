@@ -11,6 +11,7 @@ import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.audit.verdict.table.QuorumLines;
 import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumRow.Place;
@@ -38,7 +39,7 @@ final class CommittedLane {
 
     /** The other side of a split can begin while a change of their common past is still taking effect. */
     private static Item afterChange(Item bar, Lane main) {
-        double from = Clock.isUsable(bar.timestampFrom()) ? bar.timestampFrom() : Double.NEGATIVE_INFINITY;
+        double from = Controllers.isTime(bar.timestampFrom()) ? bar.timestampFrom() : Double.NEGATIVE_INFINITY;
         return main.items().stream().filter(change -> change.fact() instanceof Fact.Changing changing
                 && bar.fact() instanceof Fact.Voters voters && voters.ids().equals(changing.to())
                 && change.offsetFrom() < bar.offsetFrom() && from < change.timestampTo()
@@ -88,7 +89,8 @@ final class CommittedLane {
     /** The present log does not show the voters of a time that a restore took back, or in which another log was in use. */
     private static boolean hidesVoters(Break event, Analysis analysis) {
         long last = event.during().last() - 1;
-        return event.kind() == Break.Kind.INTERLUDE || event.kind().isSuccession() && Clock.isUsable(event.undoneTime().first())
+        return event.kind() == Break.Kind.INTERLUDE || event.kind().isSuccession()
+                && Controllers.isTime(event.undoneTime().first())
             && (analysis.quorum().isUndone(last) || Generations.isOfEarlierLog(analysis, last));
     }
 
@@ -100,7 +102,7 @@ final class CommittedLane {
             Interval undone = isRestore ? event.undoneTime() : event.during();
             long from = Math.max(rest.timestampFrom(), undone.first());
             long until = Math.min(rest.timestampTo(), undone.last());
-            if (from < until && Clock.isUsable(rest.timestampFrom())) {
+            if (from < until && Controllers.isTime(rest.timestampFrom())) {
                 long kept = isRestore ? event.undoneFrom() : (long) clock.offsetAt(from) + 1;
                 long cut = Math.max(rest.offsetFrom(), Math.min(rest.offsetTo(), kept));
                 parts.add(during(rest, cut, rest.timestampFrom(), from));

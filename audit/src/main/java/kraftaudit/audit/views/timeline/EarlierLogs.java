@@ -16,6 +16,7 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.nodes.Interval;
@@ -23,22 +24,10 @@ import kraftaudit.replay.nodes.Interval;
 /**
  * Draws the logs that a restore or a wipe has replaced on the axis of the present one. Their offsets mean nothing in the present
  * log, so their items only have times, and stand at the offset at which the two logs part.
+ *
+ * @param isUndone whether the earlier log had left a common past by then, so that its records were undone
  */
-public final class EarlierLogs {
-    private final Timeline present;
-    private final Timeline earlier;
-    private final Interval time;
-    private final long fork;
-    /** Whether the earlier log had left a common past by then, so that its records were undone. */
-    private final boolean isUndone;
-
-    private EarlierLogs(Timeline present, Timeline earlier, Interval time, long fork, boolean isUndone) {
-        this.present = present;
-        this.earlier = earlier;
-        this.time = time;
-        this.fork = fork;
-        this.isUndone = isUndone;
-    }
+public record EarlierLogs(Timeline present, Timeline earlier, Interval time, long fork, boolean isUndone) {
 
     /**
      * @param timeline that of a generation. Only the present one gets other logs
@@ -152,7 +141,7 @@ public final class EarlierLogs {
 
     private Lane withoutTheTime(Lane lane) {
         return lane.replacing(bar -> {
-            if (bar.kind().isMark() || bar.kind() == Kind.BREAK || !Clock.isUsable(bar.timestampFrom())
+            if (bar.kind().isMark() || bar.kind() == Kind.BREAK || !Controllers.isTime(bar.timestampFrom())
                     || bar.timestampTo() <= time.first()
                 || bar.timestampFrom() >= time.last()) {
                 return Stream.of(bar);

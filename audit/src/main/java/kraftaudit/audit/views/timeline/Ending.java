@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.audit.print.English;
 import kraftaudit.replay.Status;
@@ -85,7 +84,7 @@ public record Ending(Map<String, List<Last>> byRow) {
 
     private static String ids(Item set) {
         return set.fact() instanceof Fact.Voters voters
-            ? voters.ids().stream().map(String::valueOf).collect(Collectors.joining(", ")) : "unknown";
+            ? English.list(voters.ids()) : "unknown";
     }
 
     /** A voter change without a time and an offset has no other place. */

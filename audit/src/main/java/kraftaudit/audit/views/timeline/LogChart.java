@@ -13,6 +13,7 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
+import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.audit.rules.controllers.LostRecords;
 import kraftaudit.audit.rules.controllers.LostTail;
 import kraftaudit.audit.rules.controllers.Shortfall;
@@ -112,7 +113,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
         sides.addAll(truncated(analysis));
         List<Drop> drops = new ArrayList<>();
         for (Break event : Generations.breaksOf(analysis)) {
-            if (event.kind().isSuccession() && Clock.isUsable(event.time())) {
+            if (event.kind().isSuccession() && Controllers.isTime(event.time())) {
                 Optional<Side> undone = undone(event, analysis);
                 undone.ifPresent(sides::add);
                 drops.add(drop(event, undone));
@@ -170,7 +171,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
         HeldOffsets held = branch.held();
         long fork = Math.max(branch.forkOffset().orElse(0), held.startOffset());
         Clock clock = clocks.of(branch);
-        Stream<Integer> holders = branch.holders().stream().flatMap(name -> history.copy(name).stream())
+        Stream<Integer> holders = history.named(branch.holders())
             .filter(copy -> copy.held().endOffset() > fork).flatMapToInt(copy -> copy.id().nodeId().stream()).boxed();
         Stream<Integer> formerHolders = shortfalls.stream().filter(shortfall -> shortfall.tail()
             .filter(tail -> holds(branch, tail)).isPresent()).flatMap(shortfall -> shortfall.holders().stream());
@@ -233,7 +234,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
 
     private static Drop drop(Break event, Optional<Side> undone) {
         long fork = event.fork().map(Break.Fork::offset).orElse(0L);
-        long keptTime = event.fork().map(Break.Fork::keptTime).filter(Clock::isUsable).orElse(event.time());
+        long keptTime = event.fork().map(Break.Fork::keptTime).filter(Controllers::isTime).orElse(event.time());
         long copiedEnd = undone.map(side -> (long) side.log().until().offset()).orElse(0L);
         return new Drop(new Place(event.time(), fork), keptTime, event.reached() > fork ? event.reached() : copiedEnd);
     }

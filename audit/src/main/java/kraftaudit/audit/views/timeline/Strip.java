@@ -29,7 +29,7 @@ public final class Strip {
                 Look look = item.planned() ? Look.STARTING_OR_STOPPING : Look.of(item, index);
                 boolean covers = look == Look.STARTING_OR_STOPPING && cells[(int) Math.max(0, Math.min(cells.length - 1,
                     x1))] != ' ';
-                if (sign(look) != 0 && !covers) {
+                if (look.sign != 0 && !covers) {
                     used.add(look == Look.LOST_CHANGE ? Look.NOTE : look);
                     draw(cells, x1, x2, item, look, count);
                 }
@@ -42,7 +42,7 @@ public final class Strip {
         int from = Math.min(cells.length - 1, Math.max(0, (int) Math.floor(x1)));
         int to = look.form().isMark() ? from + 1 : Math.min(cells.length, Math.max(from + 1, (int) Math.ceil(x2 - 1e-9)));
         boolean epoch = look == Look.EPOCH || look == Look.NEXT_EPOCH;
-        Arrays.fill(cells, from, to, sign(epoch ? Look.LEVEL : look));
+        Arrays.fill(cells, from, to, (epoch ? Look.LEVEL : look).sign);
         boolean says = epoch || look == Look.LEVEL || look == Look.CLUSTER_ID || look == Look.VOTERS || look == Look.PENDING
             && item.kind() == Kind.VOTERS;
         if (!says) {
@@ -63,11 +63,6 @@ public final class Strip {
         }
         return item.fact() instanceof Fact.Voters voters
             ? voters.ids().stream().map(String::valueOf).collect(Collectors.joining(",")) : "";
-    }
-
-    /** The character for a look; 0 if it is not drawn. */
-    public static char sign(Look look) {
-        return look.sign;
     }
 
     /** A ruler of round numbers, each of which begins at its own column. */

@@ -120,7 +120,7 @@ public final class TimelineText {
     private static void legend(Page page, Set<Look> used, boolean hasBorders) {
         Map<String, String> words = new LinkedHashMap<>();
         for (Look look : used) {
-            char sign = Strip.sign(look == Look.EPOCH || look == Look.NEXT_EPOCH ? Look.LEVEL : look);
+            char sign = (look == Look.EPOCH || look == Look.NEXT_EPOCH ? Look.LEVEL : look).sign;
             words.merge(String.valueOf(sign), meaning(look), (a, b) -> a.contains(b) ? a : a + "; " + b);
         }
         if (hasBorders) {

@@ -90,7 +90,7 @@ final class VoterLanes {
         for (int i = 0; i < spans.size(); i++) {
             VoterSpan span = spans.get(i);
             // The axis begins where the log begins.
-            if (to(span) > from(span) && (span.voters().isPresent() || to(span) >= branch.held().startOffset())) {
+            if (span.to() > from(span) && (span.voters().isPresent() || span.to() >= branch.held().startOffset())) {
                 String label = span.voters().isEmpty() ? "unknown: " + span.why() : set(span.voters().get())
                     + (span.source() == VoterSource.STATIC ? " by configuration" : span.isAsFormatted()
                     ? " by the zero checkpoint" : "");
@@ -122,10 +122,6 @@ final class VoterLanes {
         return Math.max(0, span.from() - 1);
     }
 
-    private static long to(VoterSpan span) {
-        return span.to();
-    }
-
     private Item item(Branch branch, int index, Kind kind, String label) {
         return item(branch, branch.spans(), index, kind, label);
     }
@@ -137,7 +133,7 @@ final class VoterLanes {
         long ended = index + 1 < spans.size() ? begun(spans.get(index + 1)) : clocks.end(branch);
         Locator locator = span.record().map(Places::locator)
             .orElse(Locator.offset(span.copies().isEmpty() ? "" : span.copies().get(0), from(span)));
-        return new Item(kind, from(span), Math.max(to(span), from(span)), begun, ended, span.status(), label, locator);
+        return new Item(kind, from(span), Math.max(span.to(), from(span)), begun, ended, span.status(), label, locator);
     }
 
     /** A checkpoint can show the voters for days before its own time. */
@@ -153,7 +149,7 @@ final class VoterLanes {
         VoterSet proven = new VoterSet(List.of());
         for (int i = 0; i < main.spans().size(); i++) {
             VoterSpan span = main.spans().get(i);
-            if (to(span) <= from(span) || span.voters().isEmpty()) {
+            if (span.to() <= from(span) || span.voters().isEmpty()) {
                 continue;
             }
             VoterSet now = span.voters().get();
@@ -192,7 +188,7 @@ final class VoterLanes {
     private void ofOther(Branch main, Branch other) {
         for (int i = 0; i < other.spans().size(); i++) {
             VoterSpan span = other.spans().get(i);
-            if (to(span) <= from(span) || span.voters().isEmpty()) {
+            if (span.to() <= from(span) || span.voters().isEmpty()) {
                 continue;
             }
             VoterSet instead = main.spans().stream().filter(m -> from(m) <= from(span)).reduce((a, b) -> b)

@@ -9,7 +9,6 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.voters.EffectWords;
-import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Table;
@@ -81,9 +80,5 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
 
     private static Optional<List<Integer>> known(List<Integer> ids) {
         return ids.isEmpty() ? Optional.empty() : Optional.of(ids);
-    }
-
-    public String csv(CsvForm form) {
-        return TABLE.csv(form, changes.stream());
     }
 }

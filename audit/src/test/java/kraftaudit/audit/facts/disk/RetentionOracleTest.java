@@ -19,7 +19,7 @@ import kraftaudit.audit.DiskUsage.Kind;
 import kraftaudit.audit.DiskUsage.Row;
 import kraftaudit.audit.DiskUsage.Why;
 import kraftaudit.audit.WrittenCapture;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.NodeFiles;
@@ -99,7 +99,7 @@ class RetentionOracleTest {
 
     private Path collect(Path data) throws Exception {
         StringWriter script = new StringWriter();
-        CommandLineTool.run(new String[] {"collect"}, new PrintWriter(script), new PrintWriter(new StringWriter()));
+        InProcess.run(new String[] {"collect"}, new PrintWriter(script), new PrintWriter(new StringWriter()));
         Path archive = folder.resolve("node.tar");
         assertEquals(0, new ProcessBuilder("sh", Files.writeString(folder.resolve("collect.sh"), script.toString()).toString(),
             data.toString()).redirectOutput(archive.toFile()).start().waitFor());

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.reader.settings.Release;
 import kraftaudit.written.Samples;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -290,7 +290,7 @@ final class FirstStarts {
 
     private static JsonNode answer(String capture, String... command) throws IOException {
         StringWriter out = new StringWriter();
-        CommandLineTool.run(Stream.concat(Stream.of(command), Stream.of("--format=json", capture)).toArray(String[]::new),
+        InProcess.run(Stream.concat(Stream.of(command), Stream.of("--format=json", capture)).toArray(String[]::new),
             new PrintWriter(out, true), new PrintWriter(System.err, true));
         return new ObjectMapper().readTree(out.toString());
     }

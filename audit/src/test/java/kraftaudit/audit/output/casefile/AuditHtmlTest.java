@@ -78,7 +78,7 @@ class AuditHtmlTest {
     @MethodSource("kraftaudit.written.Samples#share")
     void samples(String sample) throws Exception {
         AuditReport report = report(Samples.all().resolve(sample));
-        String html = render(report, CaseFile.NONE);
+        String html = render(report, new CaseFile(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of()));
         List<Element> elements = elements(html);
         assertSelfContained(elements);
         assertFalse(html.replaceAll("(?s)<(pre|svg).*?</\\1>", "").contains("`"), "commands are set as code");
@@ -125,7 +125,8 @@ class AuditHtmlTest {
         WrittenLog log = WrittenLog.of("lead 1 + kraft 1 + voters 1 2; begin + mv 33 + end; noop 2");
         log.node(hostile, 1, 1).write(folder.resolve("a<b onload=x>/n1"));
         log.node("other", 2, 1).write(folder.resolve("a<b onload=x>/n2"));
-        String html = render(report(folder), CaseFile.NONE);
+        String html = render(report(folder), new CaseFile(Optional.empty(), Optional.empty(), List.of(), Optional.empty(),
+                List.of()));
         assertSelfContained(elements(html));
         assertFalse(html.contains("<script") || html.contains("<b onload") || html.indexOf('\u202e') >= 0, html);
         assertTrue(html.contains("&lt;script&gt;alert(&#39;x&#39;)&lt;/script&gt;&quot;&amp;amp;\\u202e"), html);

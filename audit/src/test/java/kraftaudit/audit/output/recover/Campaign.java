@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.Severity;
@@ -349,7 +349,7 @@ public final class Campaign {
         for (int node : cluster.controllers()) {
             StringWriter printed = new StringWriter();
             String[] collect = {"collect", "--into", evidence.resolve("node" + node).toString(), cluster.data(node).toString()};
-            if (CommandLineTool.run(collect, new PrintWriter(printed), new PrintWriter(printed)) != 0) {
+            if (InProcess.run(collect, new PrintWriter(printed), new PrintWriter(printed)) != 0) {
                 throw new IllegalStateException("collect failed: " + printed);
             }
         }
@@ -461,7 +461,7 @@ public final class Campaign {
         CampaignScreens.check(List.of(captured), List.of());
         arguments.add(captured.toString());
         StringWriter printed = new StringWriter();
-        int code = CommandLineTool.run(arguments.toArray(String[]::new), new PrintWriter(printed), new PrintWriter(printed));
+        int code = InProcess.run(arguments.toArray(String[]::new), new PrintWriter(printed), new PrintWriter(printed));
         if (code != 0) {
             throw new IllegalStateException("recover ended with " + code + ": " + printed);
         }

@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.print.Shell;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
@@ -50,7 +50,7 @@ final class PlanStepsTest {
         Path start = Files.createDirectories(folder.resolve("bin")).resolve("kafka-server-start.sh");
         assertTrue(Files.writeString(start, "#!/bin/sh\necho started\n").toFile().setExecutable(true));
         StringWriter printed = new StringWriter();
-        assertEquals(0, CommandLineTool.run(new String[] {"recover", "--voters", voters, "--accept-loss", "--margin", "2010",
+        assertEquals(0, InProcess.run(new String[] {"recover", "--voters", voters, "--accept-loss", "--margin", "2010",
             "--output", folder + "/recovered", folder + "/the nodes"}, new PrintWriter(printed), new PrintWriter(printed)),
             printed::toString);
         plan = PrintedPlan.read(folder.resolve("recovered/PLAN.md"));

@@ -11,19 +11,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.output.OutputFolder;
 import kraftaudit.audit.output.recover.RecoveryPlan.Circumstances;
+import kraftaudit.audit.verdict.diagnosis.Obstacles;
 import kraftaudit.oracle.KafkaReplay;
 import kraftaudit.reader.archive.Access;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
@@ -126,7 +131,9 @@ final class RecoveredLogTest {
             sound.timestamp());
         RecoveryPlan wrong = new RecoveryPlan(plan.clusterId(), true, plan.source(), known, plan.former(), plan.sure(),
             plan.voters(), plan.nodes(), plan.metadataVersion(), plan.loss(), new Circumstances(false, List.of(), false,
-            List.of(), OptionalLong.empty()), Preparation.NONE);
+            List.of(), OptionalLong.empty()), new Preparation(Obstacles.NONE, Corrections.NONE, new TreeMap<>(), new TreeMap<>(),
+                    List.of(), true, false, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of(), false, Optional.empty(),
+                    Optional.empty()));
         try (KafkaReplay leader = kafka(write(wrong).resolve("node1")); KafkaReplay former =
             kafka(Samples.folder("reconfiguration").resolve("node2"))) {
             former.follow(leader);

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.output.recover.Disturbances.Way;
 import kraftaudit.audit.screen.CampaignScreens;
 import org.apache.kafka.clients.admin.Admin;
@@ -114,7 +114,7 @@ final class StartCampaign {
 
     private static String product(String... args) {
         StringWriter out = new StringWriter();
-        CommandLineTool.run(args, new PrintWriter(out, true), new PrintWriter(System.err, true));
+        InProcess.run(args, new PrintWriter(out, true), new PrintWriter(System.err, true));
         return out.toString();
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.reader.capture.Decompressed;
 
 /** A command, and what it printed. */
@@ -24,7 +24,7 @@ record Run(int code, String out, String err) {
     static Run of(Object... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = CommandLineTool.run(Stream.of(arguments).map(String::valueOf).toArray(String[]::new), new PrintWriter(out),
+        int code = InProcess.run(Stream.of(arguments).map(String::valueOf).toArray(String[]::new), new PrintWriter(out),
             new PrintWriter(err));
         return new Run(code, out.toString(), err.toString());
     }
@@ -60,7 +60,7 @@ record Run(int code, String out, String err) {
     private static String content(Path file) throws IOException {
         StringBuilder text = new StringBuilder();
         byte[] block = new byte[1 << 12];
-        try (InputStream in = Decompressed.of(file)) {
+        try (InputStream in = Decompressed.of(Files.newInputStream(file))) {
             for (int count = in.read(block); count >= 0; count = in.read(block)) {
                 text.append(new String(block, 0, count, StandardCharsets.ISO_8859_1));
             }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -89,7 +89,7 @@ class InterruptedFixTest {
         Path machine = folder.resolve("nodes/node2");
         Files.write(machine.resolve("data/" + LOG + "00000000000000000000.log"), new byte[30], StandardOpenOption.APPEND);
         PrintWriter nowhere = new PrintWriter(new StringWriter());
-        CommandLineTool.run(new String[] {"plan", "--stopped", "--accept-loss=" + rescue.equals("cut"), "-o", folder + "/fix",
+        InProcess.run(new String[] {"plan", "--stopped", "--accept-loss=" + rescue.equals("cut"), "-o", folder + "/fix",
             folder + "/nodes"}, nowhere, nowhere);
         List<List<String>> calls = new ArrayList<>(calls(folder.resolve("fix/fix.sh"), "node2"));
         assertTrue(calls.removeIf(call -> call.get(4).equals("holds")));

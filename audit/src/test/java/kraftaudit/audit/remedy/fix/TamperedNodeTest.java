@@ -21,7 +21,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.reader.folder.SoundBatches;
 import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.written.Captures;
@@ -149,7 +149,7 @@ class TamperedNodeTest {
 
     private List<List<String>> plan(String name, String node) throws IOException {
         PrintWriter nowhere = new PrintWriter(new StringWriter());
-        CommandLineTool.run(new String[] {"plan", "--stopped", "-o", folder + "/" + name, folder + "/nodes"}, nowhere, nowhere);
+        InProcess.run(new String[] {"plan", "--stopped", "-o", folder + "/" + name, folder + "/nodes"}, nowhere, nowhere);
         return InterruptedFixTest.calls(folder.resolve(name).resolve("fix.sh"), node);
     }
 

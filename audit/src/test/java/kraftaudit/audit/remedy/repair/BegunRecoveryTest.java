@@ -10,7 +10,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Captures;
@@ -112,7 +112,7 @@ class BegunRecoveryTest {
     private Path recover(Path copies, String option, String name) {
         StringWriter said = new StringWriter();
         Path output = folder.resolve(name);
-        assertEquals(0, CommandLineTool.run(new String[] {"recover", copies.toString(), "--voters=1,2,3", "--accept-loss", option,
+        assertEquals(0, InProcess.run(new String[] {"recover", copies.toString(), "--voters=1,2,3", "--accept-loss", option,
             "--output", output.toString()}, new PrintWriter(said), new PrintWriter(said)), said::toString);
         return output;
     }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Urgency;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.replay.crash.RepairBatch;
@@ -75,7 +75,7 @@ class EarlierRepairTest {
             + "exception during startup. (kafka.Kafka$)\n" + exception + "\n");
         PrintWriter nowhere = new PrintWriter(new StringWriter());
         StringWriter said = new StringWriter();
-        CommandLineTool.run(new String[] {"logs", "--format=json", log.toString()}, new PrintWriter(said), nowhere);
+        InProcess.run(new String[] {"logs", "--format=json", log.toString()}, new PrintWriter(said), nowhere);
         assertTrue(said.toString().contains("BLOCKED_BY_REPAIR"), said::toString);
     }
 
@@ -85,7 +85,7 @@ class EarlierRepairTest {
         Path copies = Planned.unpack("loss-before-unclean-election", folder).resolve("copies");
         Files.move(copies.resolve("node2"), folder.resolve("node2"));
         StringWriter said = new StringWriter();
-        CommandLineTool.run(new String[] {"audit", "--details", copies.toString()}, new PrintWriter(said), new PrintWriter(said));
+        InProcess.run(new String[] {"audit", "--details", copies.toString()}, new PrintWriter(said), new PrintWriter(said));
         assertTrue(Pattern.compile("(?i)N12 +undecided").matcher(said.toString()).find(), said::toString);
     }
 
@@ -162,7 +162,7 @@ class EarlierRepairTest {
     void aHighWatermarkFromBeforeAnUncleanElectionProvesALoss() throws Exception {
         Path copies = Planned.unpack("loss-before-unclean-election", folder).resolve("copies");
         PrintWriter nowhere = new PrintWriter(new StringWriter());
-        CommandLineTool.run(new String[] {"plan", "--stopped", "-o", folder + "/fix", copies.toString()}, nowhere, nowhere);
+        InProcess.run(new String[] {"plan", "--stopped", "-o", folder + "/fix", copies.toString()}, nowhere, nowhere);
         assertEquals(List.of("pay-1,LOST,,40,46"), Files.readAllLines(folder.resolve("fix/offsets.csv")).stream()
             .filter(row -> row.contains("pay-1,LOST")).map(row -> row.substring(row.indexOf("pay-1"))).toList());
     }
@@ -194,7 +194,7 @@ class EarlierRepairTest {
         List<String> called = new ArrayList<>();
         for (String name : List.of("fix", "second")) {
             String[] arguments = {"plan", "--stopped", "-o", folder + "/" + name, copies.toString()};
-            CommandLineTool.run(arguments, nowhere, nowhere);
+            InProcess.run(arguments, nowhere, nowhere);
             Pattern.compile("sh (\\S+)/fix\\.sh").matcher(Files.readString(folder.resolve(name + "/PLAN.md"))).results()
                 .map(found -> found.group(1)).distinct().forEach(called::add);
         }
@@ -209,7 +209,7 @@ class EarlierRepairTest {
     /** Runs the script of the plan for some copies on nodes, and returns what it prints. */
     private String follow(Path copies, Path machines, List<Integer> nodes) throws Exception {
         PrintWriter nowhere = new PrintWriter(new StringWriter());
-        CommandLineTool.run(new String[] {"plan", "-o", folder + "/fix", copies.toString()}, nowhere, nowhere);
+        InProcess.run(new String[] {"plan", "-o", folder + "/fix", copies.toString()}, nowhere, nowhere);
         StringBuilder shell = new StringBuilder();
         for (PlanStep step : Planned.of(copies).triage().plan()) {
             for (String command : step.commands().stream().filter(line -> line.contains("verified.txt")).toList()) {

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.Urgency;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Slow;
@@ -54,7 +54,7 @@ class OddCrashesTest {
     @Test
     void aRecoveryStartsNoEmptyBrokerThatCouldLead() throws Exception {
         StringWriter out = new StringWriter();
-        CommandLineTool.run(new String[] {"recover", "--voters=1", "--plan", "--format=json",
+        InProcess.run(new String[] {"recover", "--voters=1", "--plan", "--format=json",
             Planned.unpack("blank-broker-controller-only", folder).toString()}, new PrintWriter(out),
             new PrintWriter(new StringWriter()));
         Map<String, String> nodes = new HashMap<>();
@@ -83,7 +83,7 @@ class OddCrashesTest {
     @Test
     void aMissingSegmentIsCopiedAgainInsteadOfRecovered() throws Exception {
         StringWriter out = new StringWriter();
-        CommandLineTool.run(new String[] {"audit", Planned.unpack("no-segment-best-choice", folder).toString()},
+        InProcess.run(new String[] {"audit", Planned.unpack("no-segment-best-choice", folder).toString()},
             new PrintWriter(out), new PrintWriter(new StringWriter()));
         assertTrue(out.toString().replaceAll("\\s+", " ").contains("Copy the directory again"), out::toString);
         assertFalse(out.toString().contains("kraft-audit recover"), out::toString);

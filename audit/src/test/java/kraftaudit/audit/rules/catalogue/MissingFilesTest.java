@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.Auditing;
 import kraftaudit.audit.WrittenCapture;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.Finding;
@@ -49,7 +49,7 @@ class MissingFilesTest {
     }
 
     private int exitCode(String command) {
-        return CommandLineTool.run(new String[] {command, folder.toString()}, new PrintWriter(new StringWriter()),
+        return InProcess.run(new String[] {command, folder.toString()}, new PrintWriter(new StringWriter()),
             new PrintWriter(new StringWriter()));
     }
 
@@ -134,7 +134,7 @@ class MissingFilesTest {
         node(1).leaderEpochs(List.of(new long[] {1, 0}, new long[] {2, 40})).write(folder.resolve("node1"));
         assertEquals(Severity.NOTE, Auditing.finding(audit(), "F14").severity());
         StringWriter out = new StringWriter();
-        CommandLineTool.run(new String[] {"audit", "--stopped", "--format", "csv", folder.toString()}, new PrintWriter(out),
+        InProcess.run(new String[] {"audit", "--stopped", "--format", "csv", folder.toString()}, new PrintWriter(out),
             new PrintWriter(new StringWriter()));
         assertTrue(out.toString().lines().anyMatch(line -> line.contains(",F14,") && line.contains(",IRREGULAR,broken,")),
             out.toString());

@@ -22,6 +22,8 @@ import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.voters.DifferenceWords;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.verdict.answers.Answers;
+import kraftaudit.audit.views.audit.AuditText;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.ProofKind;
@@ -158,7 +160,7 @@ class VoterCasesTest {
             .orElseThrow();
         assertEquals("endpoint change of voter 2 from CONTROLLER://c2.example:9093 to CONTROLLER://moved.example:9094",
             DifferenceWords.text(((Transition.Voters) change.change()).difference().orElseThrow()));
-        assertTrue(kraftaudit.audit.views.audit.AuditText.render(report, "COPIES", kraftaudit.audit.print.Style.PLAIN)
+        assertTrue(AuditText.render(report, Answers.of(report), "COPIES", kraftaudit.audit.print.Style.PLAIN)
             .contains("endpoint change"));
     }
 
@@ -176,7 +178,7 @@ class VoterCasesTest {
             + "a leader's later write [EPOCH_DATA] at node2:offset=11", message(lost));
         assertEquals("node1", lost.where().copy());
         assertEquals(11, lost.where().offset().orElseThrow());
-        String text = kraftaudit.audit.views.audit.AuditText.render(report, "COPIES", kraftaudit.audit.print.Style.PLAIN);
+        String text = AuditText.render(report, Answers.of(report), "COPIES", kraftaudit.audit.print.Style.PLAIN);
         assertTrue(text.lines().findFirst().orElseThrow().startsWith("LOST  The change that added controller 4 as a voter was "
             + "lost: "),
             text);

@@ -54,8 +54,6 @@ class AnswersTest {
         Undecided undecided = new Undecided(List.of("record 69"), "at the end of the log", List.of()).with(List.of("F14", "R07"),
                 true);
         assertEquals("record 69, later records, rules F14 and R07", undecided.answer());
-        assertEquals(List.of("record 69", "later records"), undecided.unproven());
-        assertEquals(Optional.of("rules F14 and R07"), undecided.rulesInWords());
     }
 
     /** What fits on a terminal. */

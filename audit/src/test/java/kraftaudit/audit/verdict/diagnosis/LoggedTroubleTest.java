@@ -35,7 +35,7 @@ class LoggedTroubleTest {
 
     /** The directory of the node whose disk was full, with another text log. */
     private Ran auditWith(Path log, UnaryOperator<String> change) throws IOException {
-        try (InputStream in = Decompressed.of(log)) {
+        try (InputStream in = Decompressed.of(Files.newInputStream(log))) {
             Files.writeString(folder.resolve("server.log"), change.apply(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
         }
         return Ran.run("audit", FULL_DISK.resolve("data").toString(), folder.toString());

@@ -183,7 +183,8 @@ class OneAnswerTest {
     }
 
     private static void assertListAgrees(CaptureInput input, List<CSVRecord> listed, QuorumSpan span, long h) throws Exception {
-        List<CSVRecord> asked = new Ran(0, VotersCsv.asked(input, new AskedFor(OptionalLong.of(h)), false), "").csv();
+        List<CSVRecord> asked = new Ran(0, VotersCsv.asked(input, new AskedFor(OptionalLong.of(h), List.of(),
+                OptionalLong.empty()), false), "").csv();
         assertTrue(inList(asked, h).contains(said(span)), () -> "voters --at " + h + ": " + asked + " for " + span);
         assertTrue(inList(listed, h).contains(said(span)), () -> "voters at " + h + ": " + inList(listed, h) + " for " + span);
     }

@@ -117,7 +117,8 @@ class CsvAgainstJsonTest {
     void voters(String sample) throws Exception {
         CaptureInput capture = CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         List<List<String>> told = new ArrayList<>(List.of(VotersCsv.TABLE.header()));
-        for (JsonNode cluster : JSON.readTree(Json.write(Documents.voters(capture, OptionalLong.empty()))).get("clusters")) {
+        for (JsonNode cluster : JSON.readTree(Json.write(Documents.voters(capture, OptionalLong.empty(),
+                branch -> OptionalLong.empty()))).get("clusters")) {
             for (JsonNode branch : cluster.get("branches")) {
                 for (JsonNode span : branch.get("committedVoters")) {
                     List<String> head = List.of(text(cluster.get("clusterId")), text(span.get("highWatermarkFrom")),
@@ -267,7 +268,7 @@ class CsvAgainstJsonTest {
         JSON.readTree(Json.write(Documents.rules(Rules.ALL))).get("rules")
             .forEach(rule -> told.add(List.of(text(rule.get("id")), text(rule.get("title")),
             text(rule.get("severity")), joined(rule.get("needs")), joined(rule.get("explainedBy")))));
-        assertEquals(told, parse(RulesReport.csv(true)));
+        assertEquals(told, parse(RulesReport.TABLE.csv(CsvForm.of(true), Rules.ALL.stream())));
     }
 
     /** Text that a spreadsheet would take for a formula gets a quote before it, numbers and raw tables do not. */

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 
@@ -41,7 +41,7 @@ record LoggedCapture(Path folder) {
     /** What a command prints, on one line. */
     String run(String... command) {
         StringWriter out = new StringWriter();
-        CommandLineTool.run(Stream.concat(Stream.of(command), Stream.of(folder.toString())).toArray(String[]::new),
+        InProcess.run(Stream.concat(Stream.of(command), Stream.of(folder.toString())).toArray(String[]::new),
             new PrintWriter(out), new PrintWriter(new StringWriter()));
         return out.toString().replaceAll("\\s+", " ");
     }

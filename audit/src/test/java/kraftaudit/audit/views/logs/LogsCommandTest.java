@@ -49,7 +49,7 @@ class LogsCommandTest {
     private Path folder;
 
     private static String text(Path file) throws IOException {
-        try (InputStream in = Decompressed.of(file)) {
+        try (InputStream in = Decompressed.of(Files.newInputStream(file))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

@@ -8,7 +8,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.views.dump.Look;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -47,7 +47,7 @@ class ItemLocatorsTest {
         assertEquals("node1:offset=54", item);
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = CommandLineTool.run(new String[] {"dump", Samples.folder("lost-voter-change").toString(), item},
+        int code = InProcess.run(new String[] {"dump", Samples.folder("lost-voter-change").toString(), item},
             new PrintWriter(out), new PrintWriter(err));
         assertEquals(0, code, err.toString());
         assertTrue(out.toString().contains("KRAFT_VOTERS") && out.toString().contains("54"), out.toString());

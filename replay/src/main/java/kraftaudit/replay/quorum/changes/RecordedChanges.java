@@ -103,7 +103,7 @@ final class RecordedChanges {
 
     private boolean isStaleAt(long offset) {
         return StaleVoters.contradiction(branch.state(), branch.state().voters().at(offset),
-            branch.copies().stream().flatMap(name -> cluster.copy(name).stream())).isPresent();
+            cluster.named(branch.copies())).isPresent();
     }
 
     private QuorumChange attempt(Transition transition, Effect effect) {
@@ -181,7 +181,7 @@ final class RecordedChanges {
         if (!main.excludes(at.offset(), at.epoch())) {
             return new Fate.Open(false, List.of());
         }
-        List<Integer> emptied = branch.holders().stream().flatMap(name -> cluster.copy(name).stream())
+        List<Integer> emptied = cluster.named(branch.holders())
             .flatMap(holder -> EmptiedVoters.behind(holder, main.held(), main.state(), cluster.copies()).stream()).distinct()
             .toList();
         return emptied.isEmpty() ? new Fate.Open(false, List.of()) : new Fate.Forgotten(emptied, Optional.empty());

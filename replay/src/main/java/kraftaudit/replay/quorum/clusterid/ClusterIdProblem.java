@@ -3,7 +3,6 @@ package kraftaudit.replay.quorum.clusterid;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
@@ -87,8 +86,7 @@ public record ClusterIdProblem(Kind kind, long first, long last, Optional<Intege
 
     private static List<CopyId> copies(Kind kind, Optional<String> recorded, CaptureHistory cluster) {
         if (kind == Kind.OTHER_ON_NODE) {
-            return Stream.concat(cluster.copies().stream().map(CopyHistory::id),
-                    cluster.others().stream().map(CaptureHistory.OtherDirectory::id))
+            return cluster.directories()
                 .filter(copy -> copy.clusterId().isPresent() && !copy.clusterId().equals(recorded)).toList();
         }
         return kind == Kind.NOT_COMPARED ? UnnamedVoters.of(cluster).stream().map(CopyHistory::id).toList() : List.of();

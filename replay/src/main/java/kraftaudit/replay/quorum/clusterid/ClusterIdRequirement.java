@@ -8,7 +8,6 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 
 /**
@@ -49,8 +48,7 @@ public record ClusterIdRequirement(int firstLevel, boolean guessed) {
     }
 
     private static Stream<Event> events(CaptureHistory cluster) {
-        return Stream.concat(cluster.copies().stream().map(CopyHistory::scan),
-                cluster.others().stream().map(CaptureHistory.OtherDirectory::scan))
+        return cluster.scans()
             .flatMap(directory -> directory.scans().stream()).flatMap(file -> file.events().stream());
     }
 

@@ -61,10 +61,6 @@ public final class ClusterIdSpans {
     public record Missing(long from, long to, Optional<Long> recordedAt) {
     }
 
-    public ClusterIdSpans(CaptureHistory cluster, Branch branch, Profile profile) {
-        this(cluster, branch, ClusterIdRequirement.of(profile, cluster));
-    }
-
     /** For several branches of one cluster, which share the requirement. */
     public ClusterIdSpans(CaptureHistory cluster, Branch branch, ClusterIdRequirement requirement) {
         this.cluster = cluster;

@@ -9,7 +9,6 @@ import kraftaudit.reader.batch.Sorted;
 
 /** The times in which a leader's records were committed later than usual, or may have been. */
 public final class Waits {
-    public static final Waits NONE = new Waits(List.of());
 
     /** Each one begins and ends later than the one before. */
     private final List<Wait> rising = new ArrayList<>();

@@ -131,7 +131,8 @@ class BoundsTest {
         boolean isAlone = millis(words[3]) == 0;
         return new Term(isAlone ? Term.Kind.ONLY_VOTER : Term.Kind.FETCHING, offset,
             words.length > 5 ? Long.parseLong(words[5]) : LOG_END, millis(words[1]), millis(words[2]),
-            isAlone ? 2000 : 3 * millis(words[3]), isAlone ? 2000 : 3 * millis(words[Math.min(4, words.length - 1)]), Waits.NONE);
+            isAlone ? 2000 : 3 * millis(words[3]), isAlone ? 2000 : 3 * millis(words[Math.min(4, words.length - 1)]),
+                    new Waits(List.of()));
     }
 
     private static long logEnd(long time) {
