@@ -16,13 +16,13 @@ module kraftaudit.reader {
     exports kraftaudit.reader.directory;
     exports kraftaudit.reader.event;
     exports kraftaudit.reader.identity;
-    exports kraftaudit.reader.node;
     exports kraftaudit.reader.record;
 
     exports kraftaudit.reader.archive to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.reader.collect to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.reader.deployment to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.reader.folder to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.reader.node to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.reader.settings to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.reader.space to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.reader.stored to kraftaudit.replay, kraftaudit.audit, kraftaudit.gui;

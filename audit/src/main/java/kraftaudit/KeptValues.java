@@ -5,6 +5,7 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.rules.AuditReport;
+import kraftaudit.audit.rules.RuleId;
 
 /** Copies the result of an audit into the values that later releases keep, which have no findings and no rules in them. */
 final class KeptValues {
@@ -20,7 +21,8 @@ final class KeptValues {
 
     private static List<Diagnosis> diagnoses(List<kraftaudit.audit.verdict.diagnosis.Diagnosis> all) {
         return all.stream().map(one -> new Diagnosis(one.urgency(), one.clusterId(), one.summary(), one.why(), one.time(),
-            one.nodes(), one.partitions(), one.evidence(), one.rules(), one.incident(), one.causeKind(), one.causeNodes(),
+            one.nodes(), one.partitions(), one.evidence(), RuleId.names(one.rules()), one.incident(), one.causeKind().name(),
+                    one.causeNodes(),
             one.related())).toList();
     }
 }

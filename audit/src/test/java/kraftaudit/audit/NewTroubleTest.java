@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 class NewTroubleTest {
     private static final String SUMMARY = "The rack of controller 3 is flooded.";
     private static final String STEP = "Carry its disk upstairs.";
-    private static final Rule FLOOD = new Rule(RuleId.H13, "No rack is flooded", Severity.IRREGULAR, Set.of(), List.of(),
+    private static final Rule FLOOD = new Rule(RuleId.H13, "No rack is flooded", Severity.IRREGULAR, Set.of(),
         (Check.OnCluster) (input, verdict) -> verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", "a rack is flooded",
             List.of(Assessment.of(Urgency.ACT_NOW, NewTroubleTest.class, SUMMARY)
                 .needs(Action.of(Action.Type.HOLD, List.of(3), STEP)))));
@@ -65,7 +65,7 @@ class NewTroubleTest {
     /** Without the failure, this plan starts all three nodes. */
     @Test
     void aRuleThatThrowsHoldsEveryNode() throws NothingFound {
-        Rule broken = new Rule(RuleId.N10, "Nothing throws", Severity.IRREGULAR, Set.of(), List.of(),
+        Rule broken = new Rule(RuleId.N10, "Nothing throws", Severity.IRREGULAR, Set.of(),
             (Check.OnCluster) (input, verdict) -> List.of().get(0));
         AuditReport report = Audit.audit(Stream.concat(Rules.ALL.stream(), Stream.of(broken)).toList(),
             CaptureLoader.load(List.of(Captures.folder("orderly-end")), Pipe.Settings.defaults()));

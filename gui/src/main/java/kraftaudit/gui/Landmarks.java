@@ -46,7 +46,7 @@ import kraftaudit.replay.state.Origin;
 /** Connects diagnoses, incidents and rows with their marks on the timeline, in both directions. */
 final class Landmarks {
     /** The rule that no two quorums committed different records. */
-    private static final String SPLIT = RuleId.R01.name();
+    private static final RuleId SPLIT = RuleId.R01;
     /** The least margin around an incident, in milliseconds and in records. */
     private static final double MARGIN_MS = 30_000;
     private static final double MARGIN_RECORDS = 60;

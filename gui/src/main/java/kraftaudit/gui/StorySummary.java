@@ -81,7 +81,7 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
             out.text("This is about another cluster of the capture. Choose it above to see its timeline.", "small");
         }
         // An incident's details lack the sentence that its cause is unknown.
-        boolean isUnexplained = diagnosis.incident().isPresent() && diagnosis.causeKind().equals(CauseKind.NOT_SHOWN.name());
+        boolean isUnexplained = diagnosis.incident().isPresent() && diagnosis.causeKind() == CauseKind.NOT_SHOWN;
         List<String> why = new ArrayList<>(diagnosis.why());
         if (isUnexplained && diagnosis.shortWhy().stream().noneMatch(String.join(" ", why)::contains)) {
             why.addAll(0, diagnosis.shortWhy());

@@ -73,7 +73,7 @@ import org.testfx.framework.junit5.Start;
 class QuestionsTest {
     private static final Path INPUTS = Samples.all().resolveSibling("audit/src/test");
     private static final String FLOODED = "The rack of controller 3 is flooded.";
-    private static final Rule FLOOD = new Rule(RuleId.H13, "No rack is flooded", Severity.IRREGULAR, Set.of(), List.of(),
+    private static final Rule FLOOD = new Rule(RuleId.H13, "No rack is flooded", Severity.IRREGULAR, Set.of(),
         (Check.OnCluster) (input, verdict) -> verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", "a rack is flooded",
             List.of(Assessment.of(Urgency.ACT_NOW, QuestionsTest.class, FLOODED)
                 .needs(Action.of(Action.Type.HOLD, List.of(3), "Carry its disk upstairs.")))));

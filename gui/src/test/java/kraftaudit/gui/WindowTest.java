@@ -18,6 +18,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
 import kraftaudit.audit.Urgency;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.views.audit.RulesReport;
@@ -195,7 +196,7 @@ class WindowTest extends LostVoterChange {
         assertEquals(Optional.of(finding), model().selected().get());
         ListView<?> list = (ListView<?>) opened.node("findings");
         assertTrue(opened.get(() -> list.getSelectionModel().getSelectedItem()) instanceof Entry.Diagnosed diagnosed
-            && diagnosed.diagnosis().rules().contains("R02"));
+            && diagnosed.diagnosis().rules().contains(RuleId.R02));
         opened.follow("summary", "Rule R02");
         assertEquals(RulesReport.page(Rules.find("R02").orElseThrow()).orElseThrow().replaceAll("(?m)^#+ |[`*\\s]", ""),
             opened.shows("rule-page", "R02").replaceAll("[*\\s]", ""), "the page that rules R02 prints");

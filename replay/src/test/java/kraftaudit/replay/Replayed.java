@@ -56,7 +56,6 @@ public final class Replayed {
     }
 
     /** Writes nodes into a new folder, named node1 and so on in the given order, and replays them. */
-    @SuppressWarnings("exports")
     public static CaptureHistory nodes(ReplayOptions options, NodeDirectory... nodes) {
         return folder(options, write(nodes));
     }

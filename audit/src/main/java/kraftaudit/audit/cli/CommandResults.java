@@ -87,6 +87,6 @@ final class CommandResults {
     private static OriginalResult originalOf(Diagnosis diagnosis) {
         return new OriginalResult(diagnosis.clusterId(), diagnosis.urgency(), diagnosis.summary(), diagnosis.findings().stream()
             .map(finding -> new BrokenRule(finding.ruleId(), finding.severity())).distinct().toList(), diagnosis.nodes(),
-            diagnosis.partitions(), diagnosis.causeKind(), diagnosis.causeNodes());
+            diagnosis.partitions(), diagnosis.causeKind().name(), diagnosis.causeNodes());
     }
 }

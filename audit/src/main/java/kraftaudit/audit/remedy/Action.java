@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.members.Move;
 
@@ -123,6 +124,11 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
         /** Whether such an action only stops, holds or examines nodes, and so may stay in a plan that has become a hold. */
         public boolean isHarmless() {
             return compareTo(CHECK) <= 0;
+        }
+
+        /** The type of a step, which has it as text for programs. */
+        public static Type of(PlanStep step) {
+            return valueOf(step.action());
         }
 
         /** Whether the plan must not start the nodes of such an action. */

@@ -31,7 +31,7 @@ public sealed interface RootCause {
     }
 
     /** All findings of a rule that bring no root cause of their own. */
-    record OfRule(String id) implements RootCause {
+    record OfRule(Enum<?> id) implements RootCause {
     }
 
     /** An incident as a whole. */

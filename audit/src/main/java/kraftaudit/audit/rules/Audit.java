@@ -84,8 +84,8 @@ public final class Audit {
      */
     static List<Finding> sorted(List<Finding> findings) {
         List<Finding> bySeverity = bySeverity(findings);
-        Map<String, List<Finding>> byRule = new HashMap<>();
-        bySeverity.forEach(f -> byRule.computeIfAbsent(f.ruleId(), r -> new ArrayList<>()).add(f));
+        Map<RuleId, List<Finding>> byRule = new HashMap<>();
+        bySeverity.forEach(f -> byRule.computeIfAbsent(f.key(), r -> new ArrayList<>()).add(f));
         // Equal findings are still separate findings.
         Set<Finding> done = Collections.newSetFromMap(new IdentityHashMap<>());
         List<Finding> sorted = new ArrayList<>();
@@ -94,11 +94,11 @@ public final class Audit {
     }
 
     /** This ends because explanations never form a circle, which a test checks. */
-    private static void add(Finding finding, Map<String, List<Finding>> byRule, Set<Finding> done, List<Finding> sorted) {
+    private static void add(Finding finding, Map<RuleId, List<Finding>> byRule, Set<Finding> done, List<Finding> sorted) {
         if (!done.add(finding)) {
             return;
         }
-        for (String by : finding.rule().explainedBy()) {
+        for (RuleId by : finding.rule().explainedBy()) {
             // One of many is enough as the cause.
             byRule.getOrDefault(by, List.of()).stream().filter(cause -> cause.where().mayExplain(finding.where())).findFirst()
                 .ifPresent(cause -> add(cause, byRule, done, sorted));
@@ -107,18 +107,18 @@ public final class Audit {
     }
 
     /** How far a broken rule stands from the root of explanations: 0 if no other broken rule explains it. */
-    private static int rank(Rule rule, Map<String, Rule> broken) {
+    private static int rank(Rule rule, Map<RuleId, Rule> broken) {
         return rule.explainedBy().stream().filter(broken::containsKey).mapToInt(by -> rank(broken.get(by), broken) + 1).max()
             .orElse(0);
     }
 
     private static List<Finding> bySeverity(List<Finding> findings) {
-        Map<String, Rule> broken = new HashMap<>();
-        findings.forEach(finding -> broken.put(finding.ruleId(), finding.rule()));
-        Map<String, Integer> ranks = new HashMap<>();
+        Map<RuleId, Rule> broken = new HashMap<>();
+        findings.forEach(finding -> broken.put(finding.key(), finding.rule()));
+        Map<RuleId, Integer> ranks = new HashMap<>();
         broken.forEach((id, rule) -> ranks.put(id, rank(rule, broken)));
         return findings.stream().sorted(Comparator.comparing(Finding::severity)
-            .thenComparingInt(f -> ranks.get(f.ruleId()))
+            .thenComparingInt(f -> ranks.get(f.key()))
             .thenComparing(f -> f.where().copy())
             .thenComparing(f -> f.where().place().map(Place::file).orElse(""))
             .thenComparingLong(f -> f.where().place().map(Place::position).orElse(0L))

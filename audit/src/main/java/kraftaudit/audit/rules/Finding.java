@@ -33,8 +33,12 @@ public record Finding(Rule rule, Severity severity, Where where, String subject,
         return Objects.hash(rule.id(), where, found);
     }
 
+    public RuleId key() {
+        return rule.key();
+    }
+
     public boolean is(RuleId id) {
-        return rule.key() == id;
+        return key() == id;
     }
 
     /** The id of the rule as reports spell it. */

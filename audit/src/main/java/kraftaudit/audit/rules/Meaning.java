@@ -30,8 +30,8 @@ public record Meaning(Subject subject, Optional<Bearing> bearing, List<RuleId> c
         /** Kafka itself has broken this rule, so a violation does not suggest that a file was edited. */
         KNOWN_BUG_OF_KAFKA;
 
-        public boolean isOf(String ruleId) {
-            return RuleId.valueOf(ruleId).meaning().traits().contains(this);
+        public boolean isOf(RuleId rule) {
+            return rule.meaning().traits().contains(this);
         }
     }
 

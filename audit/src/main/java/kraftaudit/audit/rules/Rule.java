@@ -13,16 +13,14 @@ import kraftaudit.audit.facts.Severity;
  * @param title       what is true if the rule holds, without a full stop
  * @param severity    of its findings, unless the rule chooses one for each
  * @param needs       what the capture must contain for the rule to say anything
- * @param explainedBy ids of the rules whose findings explain those of this rule: reports show them first
  * @param check       the function
  */
-public record Rule(RuleId key, String title, Severity severity, Set<Need> needs, List<String> explainedBy, Check check) {
+public record Rule(RuleId key, String title, Severity severity, Set<Need> needs, Check check) {
     /** If the text about what was found begins with one of these verbs, it continues the sentence that the subject begins. */
     private static final Pattern PREDICATE = Pattern.compile("(is|are|was|were|has|have|did|could|diverges?|names?|supports?) ");
 
     public Rule {
         needs = needs.isEmpty() ? Set.of() : java.util.Collections.unmodifiableSet(EnumSet.copyOf(needs));
-        explainedBy = List.copyOf(explainedBy);
     }
 
     /** The id as reports spell it. */
@@ -30,9 +28,13 @@ public record Rule(RuleId key, String title, Severity severity, Set<Need> needs,
         return key.name();
     }
 
-    /** The family that the first letter of the id names. */
     public Family family() {
-        return Family.valueOf(id().substring(0, 1));
+        return key.family();
+    }
+
+    /** The rules whose findings explain those of this rule: reports show them first. */
+    public List<RuleId> explainedBy() {
+        return key.meaning().causes();
     }
 
     /** Whether it is about the whole capture instead of one cluster. */

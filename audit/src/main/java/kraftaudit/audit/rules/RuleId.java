@@ -26,8 +26,10 @@ import static kraftaudit.audit.rules.Subject.VOTER_ENTRIES;
 import static kraftaudit.audit.rules.Subject.WORKING_QUORUM;
 
 import java.util.List;
+import java.util.Optional;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Meaning.Trait;
+import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.nodes.CauseKind;
 
 /**
@@ -179,21 +181,27 @@ public enum RuleId {
         this.meaning = meaning;
     }
 
-    public boolean is(String id) {
-        return name().equals(id);
+    /** The rule that finds in the files what a message of a text log reports. */
+    public static Optional<RuleId> of(KnownMessage message) {
+        return message.rule().map(RuleId::valueOf);
     }
 
     public Meaning meaning() {
         return meaning;
     }
 
-    /** The ids of the rules whose findings can explain those of this one. */
-    public List<String> explainedBy() {
-        return meaning.causes().stream().map(RuleId::name).toList();
+    /** The family that the first letter names. */
+    public Family family() {
+        return Family.valueOf(name().substring(0, 1));
     }
 
     /** What the findings of this rule share, unless they have a root cause of their own. */
     public RootCause rootCause() {
-        return new RootCause.OfRule(name());
+        return new RootCause.OfRule(this);
+    }
+
+    /** The ids as reports spell them. */
+    public static List<String> names(List<RuleId> rules) {
+        return rules.stream().map(RuleId::name).toList();
     }
 }

@@ -1,6 +1,7 @@
 package kraftaudit.audit.rules;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.facts.Severity;
@@ -42,7 +43,7 @@ public record Strain(Assumption assumption, String copy, String why) {
                 .ifPresent(main -> strains.add(new Strain(Assumption.STATIC_VOTERS, "",
                 "known only from " + main.staticVoters().source())));
         }
-        findings.stream().filter(f -> f.severity() == Severity.VIOLATION && mayCome(f.ruleId()))
+        findings.stream().filter(f -> f.severity() == Severity.VIOLATION && mayCome(f.key()))
             .map(f -> new Strain(Assumption.NOT_EDITED, f.where().copy(),
             "rule " + f.ruleId() + " is broken there: " + f.found()))
             .distinct().forEach(strains::add);
@@ -53,8 +54,8 @@ public record Strain(Assumption assumption, String copy, String why) {
      * Whether findings of a rule can weaken an assumption. Leaving out the other rules does not change the order of these
      * findings, since a cause always comes before what it explains.
      */
-    public static boolean mayCome(String ruleId) {
-        return "FOEC".indexOf(ruleId.charAt(0)) >= 0 && !Trait.KNOWN_BUG_OF_KAFKA.isOf(ruleId);
+    public static boolean mayCome(RuleId rule) {
+        return EnumSet.of(Family.F, Family.O, Family.E, Family.C).contains(rule.family()) && !Trait.KNOWN_BUG_OF_KAFKA.isOf(rule);
     }
 
     /** The strains that weaken a proof. */

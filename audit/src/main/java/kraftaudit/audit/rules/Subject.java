@@ -34,8 +34,8 @@ public enum Subject {
     /** Anything else that a node needs in order to start and work. */
     NEXT_START;
 
-    public boolean includes(String ruleId) {
-        return RuleId.valueOf(ruleId).meaning().subject() == this;
+    public boolean includes(RuleId rule) {
+        return rule.meaning().subject() == this;
     }
 
     public Stream<RuleId> rules() {

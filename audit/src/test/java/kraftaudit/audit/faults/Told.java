@@ -33,7 +33,7 @@ public record Told(String kind, List<Integer> nodes, State state, long time) {
             case OVER -> State.OVER;
             case LOST, UNCERTAIN -> State.OPEN;
         };
-        return new Told(diagnosis.causeKind(), diagnosis.causeNodes(), state, diagnosis.time().orElse(-1));
+        return new Told(diagnosis.causeKind().name(), diagnosis.causeNodes(), state, diagnosis.time().orElse(-1));
     }
 
     private static Told of(Absence absence) {

@@ -29,7 +29,7 @@ class AuditTest {
     }
 
     private static Rule rule(String id, Check.OnCluster check) {
-        return new Rule(RuleId.valueOf(id), "Nothing", Severity.IRREGULAR, Set.of(), List.of(), check);
+        return new Rule(RuleId.valueOf(id), "Nothing", Severity.IRREGULAR, Set.of(), check);
     }
 
     @Test
@@ -90,7 +90,7 @@ class AuditTest {
 
     @Test
     void whatARuleNeedsMayBeMissing() throws Exception {
-        Rule needy = new Rule(RuleId.V15, "Voters", Severity.NOTE, Set.of(Need.VOTERS), List.of(),
+        Rule needy = new Rule(RuleId.V15, "Voters", Severity.NOTE, Set.of(Need.VOTERS),
             (Check.OnCluster) (input, verdict) -> verdict.examined());
         assertEquals(new Outcome.NotApplicable("needs a VotersRecord in the log or in a checkpoint"),
             Audit.audit(List.of(needy), capture()).outcomes().get(0).outcome());

@@ -204,8 +204,8 @@ public final class ScreenRules {
     /** Rule 4: every diagnosis has evidence, and a time if the files give one. What asks for action has a rule. */
     private void diagnosisIsFounded(Diagnosis diagnosis) {
         boolean isOutage = diagnosis.urgency() == Urgency.DOWN || diagnosis.urgency() == Urgency.AT_RISK && List.of("H14")
-            .containsAll(diagnosis.rules())
-            && !CauseKind.valueOf(diagnosis.causeKind()).isShown();
+            .containsAll(RuleId.names(diagnosis.rules()))
+            && !diagnosis.causeKind().isShown();
         boolean nodeIsDated = screen.nodes().stream().anyMatch(node -> diagnosis.nodes().contains(node.id()) && node.isDown()
             && node.since() > 0 && screen.analysisOf(diagnosis).equals(Optional.of(node.analysis())));
         boolean isDated = diagnosis.findings().stream().limit(1).anyMatch(finding -> finding.where().timestamp().orElse(-1) > 0);
@@ -247,16 +247,16 @@ public final class ScreenRules {
 
     /** Rule 5: if the details know the cause, the first screen names it. A finding that explains an exception comes first. */
     private void knownCauseIsNamed(Diagnosis first) {
-        boolean isKnown = CauseKind.valueOf(first.causeKind()).isShown();
+        boolean isKnown = first.causeKind().isShown();
         boolean isPartlyKnown = first.incident().stream().flatMap(incident -> incident.absences().stream())
             .anyMatch(absence -> absence.cause().isShown());
         forbid(5, (isKnown || isPartlyKnown) && first.shortWhy().stream().anyMatch(NO_CAUSE.asPredicate()),
             "the cause is denied: " + name(first));
-        boolean isBareException = first.urgency() == Urgency.DOWN && first.rules().equals(List.of("H10")) && !isKnown;
+        boolean isBareException = first.urgency() == Urgency.DOWN && first.rules().equals(List.of(RuleId.H10)) && !isKnown;
         for (Diagnosis other : screen.diagnoses()) {
-            boolean explains = other.urgency().isPressing() && other.causeKind().equals(CauseKind.SETTING.name())
+            boolean explains = other.urgency().isPressing() && other.causeKind() == CauseKind.SETTING
                 && other.causeNodes().equals(first.nodes());
-            boolean isOnSameNode = other.urgency().isPressing() && other.causeKind().equals(CauseKind.SETTING.name())
+            boolean isOnSameNode = other.urgency().isPressing() && other.causeKind() == CauseKind.SETTING
                 && !Collections.disjoint(other.nodes(), first.nodes());
             forbid(5, first.urgency().isPressing() && isOnSameNode && first.shortWhy().stream().anyMatch(NO_CAUSE.asPredicate()),
                 "the cause is denied above " + name(other));
@@ -342,9 +342,9 @@ public final class ScreenRules {
             forbid(11, !faulty.isEmpty() && !faulty.contains(node.id()) && node.leadsOrFollows()
                 && first.summary().matches("\\w+ " + node.id() + " .*"), "a sound node is blamed: " + name(first));
         }
-        boolean isBare = first.rules().equals(List.of("H10"));
+        boolean isBare = first.rules().equals(List.of(RuleId.H10));
         for (Diagnosis other : screen.diagnoses()) {
-            forbid(11, isBare && other.urgency().isPressing() && !Collections.disjoint(other.rules(), explaining),
+            forbid(11, isBare && other.urgency().isPressing() && !Collections.disjoint(RuleId.names(other.rules()), explaining),
                 name(first) + " stands above " + name(other));
         }
     }
@@ -367,7 +367,7 @@ public final class ScreenRules {
             boolean hasOnlyLaterKills = !incident.absences().isEmpty() && incident.absences().stream()
                 .allMatch(absence -> absence.cause() == CauseKind.KILLED && !absence.lasts()
                     && absence.ending().filter(end -> end.at().millis() - effect > LATER_MS).isPresent());
-            forbid(13, hasOnlyLaterKills && diagnosis.causeKind().equals(CauseKind.KILLED.name()), name(diagnosis));
+            forbid(13, hasOnlyLaterKills && diagnosis.causeKind() == CauseKind.KILLED, name(diagnosis));
         }
     }
 

@@ -20,6 +20,7 @@ import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.reader.ArchiveRefused;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
@@ -104,7 +105,7 @@ class ScreenRulesTest {
     @Test
     void aDiagnosisWithoutEvidenceThatDeniesItsCauseIsNoticed() throws Exception {
         Diagnosis bare = new Diagnosis(Urgency.AT_RISK, "", "Controller 1 is down.", List.of("The files do not show the cause."),
-                OptionalLong.empty(), List.of(1), List.of(), List.of(), List.of(), Optional.empty(), "KILLED", List.of(1),
+                OptionalLong.empty(), List.of(1), List.of(), List.of(), List.of(), Optional.empty(), CauseKind.KILLED, List.of(1),
                 List.of("The files do not show the cause."), List.of(), false);
 
         assertEquals(Set.of(4, 5), broken(changed(screen("reconfiguration"), List.of(bare), List.of())));

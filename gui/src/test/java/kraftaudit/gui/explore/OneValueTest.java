@@ -143,7 +143,7 @@ class OneValueTest {
         assertEquals(diagnoses.stream().map(diagnosis -> fields(diagnosis, "urgency", "causeKind", "summary"))
             .collect(Collectors.toSet()),
             window.stream().flatMap(view -> view.explorer().diagnoses().stream())
-                .map(shown -> values(shown.urgency(), shown.causeKind(), shown.summary())).collect(Collectors.toSet()));
+                .map(shown -> values(shown.urgency(), shown.causeKind().name(), shown.summary())).collect(Collectors.toSet()));
         assertEquals(incidents.stream().filter(incident -> !incident.get("planned").asBoolean())
             .map(incident -> fields(incident, "kind", "fromOffset", "partitionsOffline", "summary")).collect(Collectors.toSet()),
             window.stream().flatMap(view -> view.incidents().stream()).map(shown -> values(shown.type(), shown.from().offset(),

@@ -172,7 +172,6 @@ public final class Disk {
     }
 
     /** The folders as {@code collect} listed them; empty if there is no listing, or it is cut or malformed. */
-    @SuppressWarnings("exports")
     public synchronized Optional<List<ListedFolder>> listing() {
         if (listing == null) {
             listing = all(FileKind.PARTITION_LISTING).stream().findFirst().flatMap(PartitionListing::read);
@@ -193,7 +192,6 @@ public final class Disk {
     }
 
     /** What Kafka's recovery makes of a folder; empty if its segments are not here and {@code collect} did not verify them. */
-    @SuppressWarnings("exports")
     public Optional<RecoveredLog> recovered(PartitionFolder folder) {
         return Optional.ofNullable(crashed().logs().get(folder.file().ownName()));
     }

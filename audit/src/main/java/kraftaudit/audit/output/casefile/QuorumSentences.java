@@ -110,10 +110,10 @@ public final class QuorumSentences {
         if (!where(facts -> facts.voters().disputed()).isEmpty()) {
             failures.addAll(Split.sentences(table.cluster().analysis()));
         }
-        if (examined.stream().anyMatch(row -> row.brokenRules().contains(RuleId.E12.name()))) {
+        if (examined.stream().anyMatch(row -> row.brokenRules().contains(RuleId.E12))) {
             failures.add("A leader was elected without a majority of the voters.");
         }
-        List<String> broken = examined.stream().flatMap(row -> row.brokenRules(Family.V).stream()).distinct().toList();
+        List<RuleId> broken = examined.stream().flatMap(row -> row.brokenRules(Family.V).stream()).distinct().toList();
         if (failures.isEmpty() && !broken.isEmpty()) {
             failures.add("The records of the voters break " + English.and(broken) + ".");
         }

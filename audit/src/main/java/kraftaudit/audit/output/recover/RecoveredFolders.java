@@ -108,7 +108,7 @@ public final class RecoveredFolders {
         for (Attachment needed : guide.files()) {
             file(needed.name(), needed::writeTo);
         }
-        boolean saves = guide.steps().stream().anyMatch(step -> step.action().equals(Action.Type.SAVE.name()));
+        boolean saves = guide.steps().stream().anyMatch(step -> Action.Type.of(step) == Action.Type.SAVE);
         if (saves || !plan.preparation().offsets().isEmpty()) {
             file("offsets.csv", text(TriageTables.offsetsCsv(Map.of(plan.clusterId(), plan.preparation().offsets()))));
         }

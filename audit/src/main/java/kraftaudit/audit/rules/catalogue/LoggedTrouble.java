@@ -34,6 +34,7 @@ import kraftaudit.audit.remedy.FirstSentences;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.ClusterInput;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Verdict;
 import kraftaudit.audit.rules.nodefacts.NodeFacts;
 import kraftaudit.audit.rules.start.MemberAdvice;
@@ -42,7 +43,6 @@ import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.catalogue.Listing;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.LogTime;
@@ -59,7 +59,7 @@ import kraftaudit.replay.nodes.Standstill;
 /** H10: Kafka's text logs report no fatal error and no serious trouble. */
 final class LoggedTrouble {
     /** Rules that the catalogue names, and that find the very damage about which Kafka complains. */
-    private static final Set<String> FILE_RULES = Set.of("I02", "I03", "R05");
+    private static final Set<RuleId> FILE_RULES = Set.of(RuleId.I02, RuleId.I03, RuleId.R05);
     private static final String UNCONFIRMED = "The metadata log shows no crash and no unclean election that would explain it. "
         + "A text log alone proves no loss, because a client can forge its lines.";
 
@@ -261,12 +261,12 @@ final class LoggedTrouble {
         }
         if (urgency == Urgency.DOWN) {
             // Findings without an assessment of their own have the id of their rule as root cause.
-            cause(trouble).known().flatMap(KnownMessage::rule).filter(FILE_RULES::contains).map(RootCause.OfRule::new)
+            cause(trouble).known().flatMap(RuleId::of).filter(FILE_RULES::contains).map(RuleId::rootCause)
                 .ifPresent(roots::add);
         }
         // The partition folders show more about a blocked retention than the line does.
-        Optional<String> retention = cause(trouble).known().flatMap(KnownMessage::rule).filter("D02"::equals);
-        retention.filter(rule -> urgency == Urgency.AT_RISK).map(RootCause.OfRule::new).ifPresent(roots::add);
+        Optional<RuleId> retention = cause(trouble).known().flatMap(RuleId::of).filter(RuleId.D02::equals);
+        retention.filter(rule -> urgency == Urgency.AT_RISK).map(RuleId::rootCause).ifPresent(roots::add);
         roots.forEach(root -> heads.putIfAbsent(root, sort));
         // What a process survived happened beside an incident, which does not make it the cause.
         boolean leads = roots.stream().map(heads::get).allMatch(sort::equals) && retention.isEmpty()

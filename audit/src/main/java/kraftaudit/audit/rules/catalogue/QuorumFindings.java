@@ -24,6 +24,6 @@ public final class QuorumFindings {
             return rule;
         }
         Check.OnCluster check = (input, verdict) -> VoterChangeRules.notLost(input, verdict, false);
-        return new Rule(rule.key(), rule.title(), rule.severity(), rule.needs(), rule.explainedBy(), check);
+        return new Rule(rule.key(), rule.title(), rule.severity(), rule.needs(), check);
     }
 }

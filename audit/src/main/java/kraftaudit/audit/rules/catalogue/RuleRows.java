@@ -13,6 +13,6 @@ final class RuleRows {
     }
 
     static Rule rule(RuleId id, String title, Severity severity, Set<Need> needs, Check check) {
-        return new Rule(id, title, severity, needs, id.explainedBy(), check);
+        return new Rule(id, title, severity, needs, check);
     }
 }

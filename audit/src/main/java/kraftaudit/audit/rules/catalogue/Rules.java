@@ -92,8 +92,8 @@ public final class Rules {
 
     /** Only a violation strains a proof. The rules that are left out never find one, and would replay every partition. */
     private static boolean mayStrain(Rule rule) {
-        boolean isCostly = Subject.ELECTION_PACE.includes(rule.id()) || Subject.WORKING_QUORUM.includes(rule.id());
-        return Strain.mayCome(rule.id()) && !isCostly && rule.key() != RuleId.F14;
+        boolean isCostly = Subject.ELECTION_PACE.includes(rule.key()) || Subject.WORKING_QUORUM.includes(rule.key());
+        return Strain.mayCome(rule.key()) && !isCostly && rule.key() != RuleId.F14;
     }
 
     /** The rule with an id, in upper or lower case. */

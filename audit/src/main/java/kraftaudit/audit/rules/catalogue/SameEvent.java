@@ -30,7 +30,6 @@ import kraftaudit.audit.rules.start.StartRules;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
@@ -113,7 +112,7 @@ final class SameEvent {
 
     /** Whether the node's files are here, and the rule that looks for this cause of a failed start does not find it. */
     boolean isNotInFiles(LogTrouble trouble) {
-        Optional<String> rule = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule)
+        Optional<RuleId> rule = trouble.cause().flatMap(LogEvent::known).flatMap(RuleId::of)
             .filter(Subject.DIRECTORIES::includes);
         boolean copied = trouble.node().nodeId().stream().anyMatch(id -> analysis.replicas().node(id).isPresent());
         // The cluster id that a start expects can come from an installer, which the node's files do not show.
@@ -176,7 +175,7 @@ final class SameEvent {
     }
 
     static boolean isAboutOtherLog(LogEvent error) {
-        return error.known().flatMap(KnownMessage::rule).filter(Subject.LINEAGE::includes).isPresent();
+        return error.known().flatMap(RuleId::of).filter(Subject.LINEAGE::includes).isPresent();
     }
 
     /** Whether a node failed on a metadata log that a recovery replaces, or that has been formatted again and not used since. */
@@ -305,10 +304,10 @@ final class SameEvent {
             return ofLevels;
         }
         if (!isVague(trouble)) {
-            Optional<String> named = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule);
+            Optional<RuleId> named = trouble.cause().flatMap(LogEvent::known).flatMap(RuleId::of);
             boolean onSettings = named.filter(Subject.SETTINGS::includes).isPresent() || trouble.blame()
                 .kind() == CauseKind.SETTING;
-            return on(node, Stream.concat(named.map(RuleId::valueOf).stream(), onSettings ? Subject.SETTINGS.rules()
+            return on(node, Stream.concat(named.stream(), onSettings ? Subject.SETTINGS.rules()
                 : Stream.empty()).distinct()
                 .flatMap(rule -> start.of(rule).stream()));
         }

@@ -225,7 +225,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
     public NextStart under(List<PlanStep> plan, CaptureHistory cluster) {
         String clusterId = String.join(";", cluster.clusterIds());
         List<PlanStep> holds = plan.stream()
-            .filter(step -> step.clusterId().equals(clusterId) && Type.valueOf(step.action()).holdsBack()).toList();
+            .filter(step -> step.clusterId().equals(clusterId) && Type.of(step).holdsBack()).toList();
         return new NextStart(nodes.stream().map(node -> isHeld(node, holds)
             ? new NodeStart(node.id(), node.name(), Result.DO_NOT_START, node.unexamined(), node.fates()) : node).toList(),
             problems);

@@ -94,7 +94,7 @@ public final class StartRules {
     }
 
     static Rule rule(RuleId id, String title, Severity severity, Check check) {
-        return new Rule(id, title, severity, Set.of(), id.explainedBy(), check);
+        return new Rule(id, title, severity, Set.of(), check);
     }
 
     private static List<Assessment> assess(Analysis analysis, NextStart start, Problem problem) {

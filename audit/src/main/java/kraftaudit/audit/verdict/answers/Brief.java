@@ -91,7 +91,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
     /** Between two histories, the plan itself offers the choice. */
     private boolean recommendsSource() {
         return !history().conflict() && triage.plan().stream().filter(step -> step.clusterId().equals(answers.clusterId()))
-            .anyMatch(step -> step.action().equals(Action.Type.RECOVER_QUORUM.name()));
+            .anyMatch(step -> Action.Type.of(step) == Action.Type.RECOVER_QUORUM);
     }
 
     private String source() {

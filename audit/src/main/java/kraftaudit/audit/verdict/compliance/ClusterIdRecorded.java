@@ -39,7 +39,7 @@ final class ClusterIdRecorded implements PeriodControl {
     }
 
     private Judgement failure(QuorumRow row) {
-        Optional<RuleId> rule = row.brokenRules(Family.M).stream().map(RuleId::valueOf).filter(id -> id != RuleId.M16)
+        Optional<RuleId> rule = row.brokenRules(Family.M).stream().filter(id -> id != RuleId.M16)
                 .findFirst();
         return row.facts().flatMap(QuorumRow.Facts::problem).filter(problem -> row.facts().get().check().fails())
             .or(() -> ClusterIdSentences.ofRule(rule.orElseThrow(), whole)).map(ClusterIdRecorded::judgement)

@@ -20,7 +20,7 @@ record FindingExtents(CaptureHistory cluster, FileExtents files) {
 
     Extent of(Finding finding) {
         Where where = finding.where();
-        RuleId rule = finding.rule().key();
+        RuleId rule = finding.key();
         Subject subject = rule.meaning().subject();
         if (finding.count() > 1 || cluster.main().isEmpty()) {
             return Extent.ALWAYS;

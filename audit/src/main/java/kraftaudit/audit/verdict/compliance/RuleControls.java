@@ -87,7 +87,7 @@ final class RuleControls {
     }
 
     private static Judgement judgement(Finding finding) {
-        Subject subject = finding.rule().key().meaning().subject();
+        Subject subject = finding.key().meaning().subject();
         String copy = finding.where().copy();
         Optional<String> unread = Unread.sentence(List.of(finding));
         NextStep step = AUDIT;
@@ -113,7 +113,7 @@ final class RuleControls {
     }
 
     private static boolean lacksPart(Finding finding) {
-        return MISSING_PART.contains(finding.rule().key());
+        return MISSING_PART.contains(finding.key());
     }
 
     /** For a reader who does not know the records. The evidence has the technical message. */
@@ -130,7 +130,7 @@ final class RuleControls {
                 + ", as in a forced recovery.";
         }
         if (subject == Subject.CLUSTER_ID && fails(finding)) {
-            return ClusterIdWords.sentence(finding.rule().key());
+            return ClusterIdWords.sentence(finding.key());
         }
         String written = Times.ifKnown(" from ", finding.where().timestamp().orElse(-1));
         String what = switch (subject) {

@@ -29,7 +29,7 @@ final class Corrections {
         if (main.isEmpty() || finding.where().offset().isEmpty()) {
             return OptionalLong.empty();
         }
-        Optional<Step<?>> last = lastStep(finding.ruleId(), main.get());
+        Optional<Step<?>> last = lastStep(finding.key(), main.get());
         if (last.isEmpty() || !last.get().known() || last.get().value().isEmpty()) {
             return OptionalLong.empty();
         }
@@ -37,8 +37,7 @@ final class Corrections {
         // A finding that stands for several has only the offset of the first.
         boolean isSound = finding.is(RuleId.V01) && main.get().lastVoters().filter(set -> set.voters().size()
             == Math.min(set.ids().size(), set.voters().stream().map(Voter::directoryId).distinct().count())).isPresent();
-        boolean allEarlier = isSound || scene.cluster().get().findings().stream().filter(other -> other.ruleId()
-            .equals(finding.ruleId()))
+        boolean allEarlier = isSound || scene.cluster().get().findings().stream().filter(other -> other.is(finding.key()))
             .filter(other -> other.count() > 1 || other.nodes().equals(finding.nodes()))
             .allMatch(other -> other.count() == 1 && other.where().offset().orElse(offset) < offset);
         return allEarlier ? OptionalLong.of(offset) : OptionalLong.empty();
@@ -82,7 +81,7 @@ final class Corrections {
 
     /** A recovery has given a static quorum other voters than its last election had. */
     static boolean isReplacedByRecovery(Scene scene) {
-        return RuleId.E08.is(scene.finding().ruleId())
+        return scene.finding().is(RuleId.E08)
             && scene.cluster().filter(report -> Traces.awaitRecoveredQuorum(report.cluster())).isPresent();
     }
 
@@ -93,11 +92,11 @@ final class Corrections {
             .anyMatch(other -> other.is(RuleId.V22) && other.where().offset().orElse(-1) > offset);
     }
 
-    private static Optional<Step<?>> lastStep(String rule, Branch main) {
+    private static Optional<Step<?>> lastStep(RuleId rule, Branch main) {
         long end = main.held().endOffset();
         if (Subject.VOTER_ENTRIES.includes(rule)) {
             return Optional.of(main.state().voters().at(end));
         }
-        return RuleId.M10.is(rule) ? Optional.of(main.state().clusterId().at(end)) : Optional.empty();
+        return rule == RuleId.M10 ? Optional.of(main.state().clusterId().at(end)) : Optional.empty();
     }
 }

@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.CauseKind;
 
 /**
  * The findings that share a root cause: what is wrong, how urgent it is, why, and how we know.
@@ -18,7 +20,6 @@ import kraftaudit.replay.health.Incident;
  * @param evidence   places in the capture, as {@code dump} takes them or as names of files
  * @param findings   empty for a doubt that breaks no rule
  * @param incident   the incident that it tells, if any
- * @param causeKind  such as {@code KILLED}, {@code DISK_FULL} or {@code NOT_SHOWN}; later releases can add kinds
  * @param causeNodes the nodes at which the cause lies; empty if it lies with the whole cluster, or that is unknown
  * @param shortWhy   the cause alone, in at most three sentences
  * @param related    a sentence for each further effect, and for each other trouble that has the same cause
@@ -27,7 +28,7 @@ import kraftaudit.replay.health.Incident;
 public record Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time,
                         List<Integer> nodes, List<String> partitions, List<String> evidence, List<Finding> findings,
                         Optional<Incident> incident,
-                        String causeKind, List<Integer> causeNodes, List<String> shortWhy, List<String> related,
+                        CauseKind causeKind, List<Integer> causeNodes, List<String> shortWhy, List<String> related,
                         boolean isLook) {
     public Diagnosis {
         shortWhy = List.copyOf(shortWhy);
@@ -46,7 +47,7 @@ public record Diagnosis(Urgency urgency, String clusterId, String summary, List<
     }
 
     /** The ids of the broken rules, the root cause first. */
-    public List<String> rules() {
-        return findings.stream().map(Finding::ruleId).distinct().toList();
+    public List<RuleId> rules() {
+        return findings.stream().map(Finding::key).distinct().toList();
     }
 }

@@ -48,7 +48,7 @@ final class Group {
     record Member(Assessment assessment, Optional<Finding> finding) {
         /** Whether both report one trouble, perhaps on different nodes. To be part of one outage is not enough for that. */
         boolean isLike(Member other) {
-            if (!finding.map(Finding::ruleId).equals(other.finding.map(Finding::ruleId))) {
+            if (!finding.map(Finding::key).equals(other.finding.map(Finding::key))) {
                 return false;
             }
             if (ownRoots().isEmpty() && other.ownRoots().isEmpty()) {
@@ -121,7 +121,7 @@ final class Group {
     /** Whether it is about a quorum that has no leader at the end. Nothing else can recover before that does. */
     boolean stopsQuorum() {
         return members.stream().filter(member -> member.assessment().urgency() == Urgency.DOWN)
-            .flatMap(member -> member.finding().stream()).anyMatch(finding -> Subject.WORKING_QUORUM.includes(finding.ruleId()));
+            .flatMap(member -> member.finding().stream()).anyMatch(finding -> Subject.WORKING_QUORUM.includes(finding.key()));
     }
 
     /** Whether it has the diagnosis of the quorum's members. */
@@ -151,7 +151,7 @@ final class Group {
     /** Such errors can be about another node, which is down. */
     boolean isOnlyLoggedByNodesThatAreUp() {
         boolean isOnlyLogged = !findings().isEmpty()
-            && findings().stream().map(Finding::ruleId).allMatch(Subject.TEXT_LOGS::includes);
+            && findings().stream().map(Finding::key).allMatch(Subject.TEXT_LOGS::includes);
         List<Integer> nodes = lead().nodes();
         return isOnlyLogged && !nodes.isEmpty()
             && cluster.filter(one -> ClusterEnd.of(one.analysis()).in(NodeEnd.State.UP).containsAll(nodes)).isPresent();
@@ -180,7 +180,7 @@ final class Group {
 
     /** The rule of the finding that gives the headline, or else of its first finding. */
     Optional<RuleId> leadingRule() {
-        return findings().stream().findFirst().map(finding -> finding.rule().key());
+        return findings().stream().findFirst().map(finding -> finding.key());
     }
 
     List<Integer> nodes() {
@@ -224,7 +224,7 @@ final class Group {
             + aftermath().flatMap(Aftermath::inSummary).map(sentence -> " " + sentence).orElse("");
         List<String> why = stalls.after(Stream.concat(Reasons.of(ranked).stream(), further.stream()).toList());
         return new Diagnosis(lead.urgency(), clusterId(), summary, why, time(), nodes(), partitions, evidence(blame), findings,
-            incident(), blame.kind().name(), blame.nodes(), stalls.after(shortWhy),
+            incident(), blame.kind(), blame.nodes(), stalls.after(shortWhy),
             Stream.concat(further.stream(), related.stream()).toList(), lead.isLook());
     }
 
@@ -331,7 +331,7 @@ final class Group {
         List<Integer> others = alike.stream().map(Member::assessment).filter(one -> !one.summary().equals(lead.summary()))
             .flatMap(one -> one.nodes().stream())
             .filter(node -> !lead.nodes().contains(node)).distinct().sorted().toList();
-        boolean onlyByRule = first.finding().map(finding -> List.of(new RootCause.OfRule(finding.ruleId())))
+        boolean onlyByRule = first.finding().map(finding -> List.of(finding.key().rootCause()))
             .equals(Optional.of(lead.rootCauses()));
         if (!others.isEmpty() && alike.size() == 2 && lead.urgency() == Urgency.LOST && !onlyByRule) {
             // A second loss is told in full, or it could be taken for one that the plan still prevents.

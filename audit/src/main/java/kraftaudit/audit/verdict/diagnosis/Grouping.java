@@ -37,7 +37,7 @@ final class Grouping {
     private final Map<Finding, ClusterReport> clusterOf = new IdentityHashMap<>();
     private final Map<Key, Group> groups = new LinkedHashMap<>();
     /** The first group of each finding that has one, by rule. */
-    private final Map<String, List<Map.Entry<Finding, Group>>> causes = new HashMap<>();
+    private final Map<RuleId, List<Map.Entry<Finding, Group>>> causes = new HashMap<>();
     private final Map<String, RulePage> pages = new HashMap<>();
     private final List<Finding> notes = new ArrayList<>();
     /** They wait until the pressing diagnoses are known. */
@@ -152,14 +152,14 @@ final class Grouping {
             Optional<Group> under = cause.filter(any -> assessment.role() != Role.CAUSE_OF_ALL);
             Group group = under.orElseGet(() -> group(cluster, worded));
             group.add(new Group.Member(under.isPresent() ? consequence(worded, group) : worded, Optional.of(finding)));
-            causes.computeIfAbsent(finding.ruleId(), id -> new ArrayList<>()).add(Map.entry(finding, group));
+            causes.computeIfAbsent(finding.key(), id -> new ArrayList<>()).add(Map.entry(finding, group));
         }
     }
 
     /** With the message of the finding and the cause of its rule, unless it has its own. */
     private Assessment completed(Assessment assessment, Finding finding) {
         Assessment worded = assessment.summary().isEmpty() ? assessment.saying(FindingWords.sentence(finding)) : assessment;
-        CauseKind cause = finding.rule().key().meaning().causeKind();
+        CauseKind cause = finding.key().meaning().causeKind();
         return assessment.blame().isEmpty() && cause.isShown() ? worded.blaming(new Blame(cause, assessment.nodes())) : worded;
     }
 
@@ -181,7 +181,7 @@ final class Grouping {
     /** From {@link QuorumFaults}, or else from {@link RuleDefaults} and the rule's page. One diagnosis for each rule. */
     private List<Assessment> byDefault(Finding finding, Optional<ClusterReport> cluster) {
         Scene scene = new Scene(finding, cluster);
-        Optional<Assessment> known = QuorumFaults.of(scene, !causes.containsKey(finding.ruleId()));
+        Optional<Assessment> known = QuorumFaults.of(scene, !causes.containsKey(finding.key()));
         if (known.isPresent()) {
             return List.of(known.get());
         }
@@ -191,7 +191,7 @@ final class Grouping {
         }
         RulePage page = page(finding);
         Optional<Headline> headline = RuleDefaults.headline(scene);
-        Assessment assessment = Assessment.of(urgency.get(), new RootCause.OfRule(finding.ruleId()),
+        Assessment assessment = Assessment.of(urgency.get(), finding.key().rootCause(),
             headline.map(Headline::summary).orElse("")).about(scene.node()).at(finding.where().timestamp().orElse(-1))
             .because(headline.map(Headline::evidence).orElse(List.of())).because(page.text().isEmpty() ? List.of()
             : List.of(scene.possibleCauses()));

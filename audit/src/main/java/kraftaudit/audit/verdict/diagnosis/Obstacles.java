@@ -18,7 +18,7 @@ public record Obstacles(List<Diagnosis> diagnoses, List<Action> actions) {
 
     /** A recovery replaces every metadata log and the settings that name the quorum, and so settles what is wrong with those. */
     public static boolean outlastsRecovery(Rule rule) {
-        return EnumSet.of(Family.N, Family.H, Family.D).contains(rule.family()) && !Trait.SETTLED_BY_RECOVERY.isOf(rule.id());
+        return EnumSet.of(Family.N, Family.H, Family.D).contains(rule.family()) && !Trait.SETTLED_BY_RECOVERY.isOf(rule.key());
     }
 
     /** @param report of the cluster as it is after the recovery */

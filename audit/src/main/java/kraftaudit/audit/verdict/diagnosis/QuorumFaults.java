@@ -57,19 +57,19 @@ final class QuorumFaults {
         }
         if (Corrections.isOutlived(scene)) {
             Fault fault = ofElections(scene);
-            return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), fault.what())
+            return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.key()), fault.what())
                 .about(scene.concerned()).at(finding.where().timestamp().orElse(-1))
                 .because("All copied voters now follow one leader.").because(fault.reasons(scene))
                 .needs(finding.is(RuleId.V22) ? fault.steps() : List.of()));
         }
         if (Corrections.isSupersededCheckpoint(scene)) {
-            return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), "An earlier "
+            return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.key()), "An earlier "
                 + "checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or kraft.version.")
                 .about(scene.concerned()).because("Kafka loads only the newest checkpoint, which has the right voters.")
                 .because(scene.evidence()));
         }
         if (Corrections.isReplacedByRecovery(scene)) {
-            return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), "A recovery has "
+            return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.key()), "A recovery has "
                 + "replaced the voters of the last election.").about(scene.concerned())
                 .because("Its PLAN.md says which nodes to start.").because(scene.evidence()));
         }
@@ -78,7 +78,7 @@ final class QuorumFaults {
             return Optional.of(over(scene, corrected.getAsLong()));
         }
         return Optional.ofNullable(ofElections(scene))
-            .map(fault -> Assessment.of(fault.urgency(), new RootCause.OfRule(finding.ruleId()), fault.what())
+            .map(fault -> Assessment.of(fault.urgency(), finding.key().rootCause(), fault.what())
             .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.reasons(scene))
             .needs(fault.steps().stream().filter(step -> first || step.commands().isEmpty()).toList()));
     }
@@ -89,14 +89,14 @@ final class QuorumFaults {
         boolean ofClusterId = finding.is(RuleId.M10);
         String summary = ofClusterId ? ofClusterId(scene).what()
             : ofElections(scene).what() + " That is corrected in the last list, at offset " + corrected + ".";
-        Assessment over = Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), summary)
+        Assessment over = Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.key()), summary)
             .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(scene.evidence());
         return ofClusterId ? over.because(proviso(scene)).needs(ofClusterId(scene).steps()) : over;
     }
 
     private static Assessment observerIsAhead(Scene scene) {
         Finding finding = scene.finding();
-        return Assessment.of(Urgency.UNCERTAIN, new RootCause.OfRule(finding.ruleId()), "The metadata log of " + scene.nodeName()
+        return Assessment.of(Urgency.UNCERTAIN, finding.key().rootCause(), "The metadata log of " + scene.nodeName()
             + " goes much further than those of the controllers.").about(scene.node()).as(Assessment.Role.DETAIL)
             .because("Either the controllers' files were copied much earlier, or the controllers have lost metadata.")
             .because(scene.evidence())

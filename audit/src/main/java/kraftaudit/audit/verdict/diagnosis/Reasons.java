@@ -47,7 +47,7 @@ final class Reasons {
     private static boolean isSettled(Group.Member member, Group.Member lead) {
         return lead.assessment().urgency().isPressing() && member.assessment().urgency() == Urgency.UNCERTAIN
             && member.assessment().nodes().equals(lead.assessment().nodes())
-            && member.finding().map(Finding::ruleId).equals(lead.finding().map(Finding::ruleId));
+            && member.finding().map(Finding::key).equals(lead.finding().map(Finding::key));
     }
 
     /** An error after which the same node started well must not read as a part of its present failure. */

@@ -41,7 +41,7 @@ final class RuleDefaults {
         if (finding.severity() != Severity.NOTE) {
             return Optional.of(Urgency.AT_RISK);
         }
-        return Trait.DOUBT_AS_NOTE.isOf(finding.ruleId()) ? Optional.of(Urgency.UNCERTAIN) : Optional.empty();
+        return Trait.DOUBT_AS_NOTE.isOf(finding.key()) ? Optional.of(Urgency.UNCERTAIN) : Optional.empty();
     }
 
     /** @param evidence sentences on what shows it */
@@ -52,7 +52,7 @@ final class RuleDefaults {
     static Optional<Headline> headline(Scene scene) {
         Finding finding = scene.finding();
         List<String> seeThere = finding.where().place().isPresent() ? List.of(scene.evidence()) : List.of();
-        return switch (finding.rule().key()) {
+        return switch (finding.key()) {
             case F01 -> Optional.of(new Headline("The audit may be incomplete, because it could not rely on "
                 + finding.subject() + ".", List.of(FindingWords.found(finding))));
             case F14 -> Optional.of(new Headline("Part of the metadata log of " + scene.nodeName()

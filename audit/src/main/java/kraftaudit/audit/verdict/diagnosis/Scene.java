@@ -22,7 +22,7 @@ import kraftaudit.replay.copy.CopyHistory;
 /** The nodes that have to do with a finding, and the steps that many diagnoses share. */
 record Scene(Finding finding, Optional<ClusterReport> cluster) {
     RuleId rule() {
-        return finding.rule().key();
+        return finding.key();
     }
 
     private Optional<CopyHistory> copy() {

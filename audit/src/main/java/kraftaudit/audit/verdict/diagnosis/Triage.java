@@ -48,7 +48,7 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
     public boolean needsAttention() {
         List<Examined> logs = examined.stream().filter(one -> one.source() == Examined.Source.METADATA_LOG).toList();
         return urgency().filter(Urgency::isPressing).isPresent() || question.isPresent()
-            || plan.stream().anyMatch(step -> step.action().equals(Action.Type.HOLD.name()))
+            || plan.stream().anyMatch(step -> Action.Type.of(step) == Action.Type.HOLD)
             || !logs.isEmpty() && logs.stream().allMatch(one -> one.extent() == Coverage.Extent.NOT_EXAMINED);
     }
 

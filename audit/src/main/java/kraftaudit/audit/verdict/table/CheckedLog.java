@@ -1,9 +1,11 @@
 package kraftaudit.audit.verdict.table;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 
 /** The rows of a cluster's main branch. */
@@ -36,8 +38,9 @@ public interface CheckedLog {
             || !brokenClusterIdRules().isEmpty() || cluster().cluster().clusterIds().size() > 1;
     }
 
-    default List<String> brokenClusterIdRules() {
-        return cluster().findings().stream().filter(ClusterIdNow::isFailedBy).map(Finding::ruleId).distinct().sorted().toList();
+    default List<RuleId> brokenClusterIdRules() {
+        return cluster().findings().stream().filter(ClusterIdNow::isFailedBy).map(Finding::key).distinct()
+                .sorted(Comparator.comparing(RuleId::name)).toList();
     }
 
     default List<Stretch> stretches() {

@@ -39,8 +39,8 @@ public record ClusterIdNow(Result result, Optional<Integer> level, Optional<Stri
     }
 
     /** The result in the terms of a row. */
-    public ClusterIdCheck check(List<String> brokenRules) {
-        if (brokenRules.contains(RuleId.M13.name())) {
+    public ClusterIdCheck check(List<RuleId> brokenRules) {
+        if (brokenRules.contains(RuleId.M13)) {
             return ClusterIdCheck.PREMATURE;
         }
         return switch (result) {

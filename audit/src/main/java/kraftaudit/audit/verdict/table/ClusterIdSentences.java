@@ -32,9 +32,9 @@ public final class ClusterIdSentences {
     /** The problem that a finding reports. One about a lost record may have none. */
     public static Optional<ClusterIdProblem> problemOf(Finding finding, ClusterReport report) {
         if (finding.is(RuleId.M11) || finding.is(RuleId.M17)) {
-            return ofRule(finding.rule().key(), CheckedLog.undated(report));
+            return ofRule(finding.key(), CheckedLog.undated(report));
         }
-        Set<ClusterIdProblem.Kind> kinds = KINDS.get(finding.rule().key());
+        Set<ClusterIdProblem.Kind> kinds = KINDS.get(finding.key());
         if (kinds == null) {
             return Optional.empty();
         }
@@ -45,7 +45,7 @@ public final class ClusterIdSentences {
 
     /** The problem of a rule that can fail high watermarks although the log has the right id there. */
     public static Optional<ClusterIdProblem> ofRule(RuleId rule, CheckedLog log) {
-        List<QuorumRow> rows = log.rows().stream().filter(row -> row.brokenRules().contains(rule.name())).toList();
+        List<QuorumRow> rows = log.rows().stream().filter(row -> row.brokenRules().contains(rule)).toList();
         if (rows.isEmpty() || rule != RuleId.M11 && rule != RuleId.M17) {
             return Optional.empty();
         }

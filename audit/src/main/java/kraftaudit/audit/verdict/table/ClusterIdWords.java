@@ -31,7 +31,7 @@ public final class ClusterIdWords {
 
     /** Why the check fails, and which rules say more. */
     public static String whyItFails(CheckedLog table) {
-        List<String> rules = table.brokenClusterIdRules();
+        List<RuleId> rules = table.brokenClusterIdRules();
         return (rules.isEmpty() ? "" : "see " + English.and(rules) + "; ") + reason(table).orElseThrow()
             + (isProvisional(table) ? " (provisional)" : "");
     }
@@ -150,11 +150,11 @@ public final class ClusterIdWords {
             boolean undecided = decided(table).isEmpty() && ClusterIdNow.of(table).result() == Result.UNDECIDED;
             return undecided ? Optional.of(whyUndecided(table)) : Optional.empty();
         }
-        List<String> rules = table.brokenClusterIdRules();
+        List<RuleId> rules = table.brokenClusterIdRules();
         String otherwise = rules.isEmpty() ? ClusterIdSentences.differentIds(table.cluster().cluster().directories())
-            : whyBroken(RuleId.valueOf(rules.get(0))) + " (" + English.list(rules) + ")";
+            : whyBroken(rules.get(0)) + " (" + English.list(rules) + ")";
         return failures(table).or(() -> rules.stream().findFirst()
-                .flatMap(rule -> ClusterIdSentences.ofRule(RuleId.valueOf(rule), table)).map(ClusterIdSentences::why))
+                .flatMap(rule -> ClusterIdSentences.ofRule(rule, table)).map(ClusterIdSentences::why))
             .or(() -> Optional.of(otherwise));
     }
 
@@ -204,7 +204,7 @@ public final class ClusterIdWords {
                 : NOT_SHOWN);
         }
         return facts.problem().map(ClusterIdSentences::why)
-            .or(() -> row.brokenRules(Family.M).stream().findFirst().map(RuleId::valueOf).map(ClusterIdWords::whyBroken));
+            .or(() -> row.brokenRules(Family.M).stream().findFirst().map(ClusterIdWords::whyBroken));
     }
 
     /** For a rule that fails the check although the log has the right id in force, such as one about a checkpoint. */

@@ -28,7 +28,7 @@ import kraftaudit.replay.traces.StaticList;
  * @param effect      the interval of the change that made these nodes the voters; empty if it has stalled, or no row precedes it
  */
 public record QuorumRow(long from, long until, OptionalLong first, OptionalLong last, Place place, Optional<Facts> facts,
-    List<String> brokenRules, Optional<TookEffect> effect) {
+    List<RuleId> brokenRules, Optional<TookEffect> effect) {
     public QuorumRow {
         brokenRules = List.copyOf(brokenRules);
         // Each leader has its own clock, and a clock can be set back.
@@ -105,13 +105,13 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
 
     /** Whether the cluster id check fails for more than the nodes' different ids, which fail it under any profile. */
     public boolean failsByProfile() {
-        return facts.filter(known -> known.check().fails()).isPresent() || !List.of(RuleId.M16.name())
+        return facts.filter(known -> known.check().fails()).isPresent() || !List.of(RuleId.M16)
             .containsAll(brokenRules(Family.M));
     }
 
     /** The broken rules about elections (E), the voters (V) or the cluster id (M). */
-    public List<String> brokenRules(Family family) {
-        return brokenRules.stream().filter(id -> id.startsWith(family.name())).toList();
+    public List<RuleId> brokenRules(Family family) {
+        return brokenRules.stream().filter(id -> id.family() == family).toList();
     }
 
     /** The appended voters at the last high watermark, if they are other nodes than the committed ones. */

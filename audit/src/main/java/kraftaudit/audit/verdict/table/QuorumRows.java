@@ -2,6 +2,7 @@ package kraftaudit.audit.verdict.table;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -127,20 +128,20 @@ public final class QuorumRows {
             .mapToLong(CheckpointFacts::timestamp).findFirst().orElse(-1);
     }
 
-    private List<String> brokenRules(QuorumRow row) {
+    private List<RuleId> brokenRules(QuorumRow row) {
         if (row.facts().isEmpty()) {
             return List.of();
         }
         // M16 is a rule of the whole capture, so the report of a cluster need not have its finding.
-        Stream<String> formatted = cluster.clusterIds().size() > 1 ? Stream.of(RuleId.M16.name()) : Stream.empty();
-        Stream<String> found = findings.stream().filter(finding -> isBrokenIn(row, finding)).map(Finding::ruleId);
-        return Stream.concat(formatted, found).distinct().sorted().toList();
+        Stream<RuleId> formatted = cluster.clusterIds().size() > 1 ? Stream.of(RuleId.M16) : Stream.empty();
+        Stream<RuleId> found = findings.stream().filter(finding -> isBrokenIn(row, finding)).map(Finding::key);
+        return Stream.concat(formatted, found).distinct().sorted(Comparator.comparing(RuleId::name)).toList();
     }
 
     /** Some rules point at one record or file, but are broken for as long as its effect lasts. */
     private boolean isBrokenIn(QuorumRow row, Finding finding) {
         Facts facts = row.facts().orElseThrow();
-        boolean lasts = switch (finding.rule().key()) {
+        boolean lasts = switch (finding.key()) {
             case M10 -> facts.check() == ClusterIdCheck.MISSING;
             case M12, M14 -> facts.check() == ClusterIdCheck.DIFFERS;
             case M13 -> facts.check() == ClusterIdCheck.PREMATURE;

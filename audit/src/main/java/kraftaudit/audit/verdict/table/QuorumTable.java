@@ -22,6 +22,7 @@ import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.Need;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.audit.verdict.table.QuorumRow.Place;
 import kraftaudit.replay.Branch;
@@ -291,9 +292,9 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
 
     /** The findings about the voters and the cluster id; for one high watermark, only of the rules that are broken there. */
     public Stream<Finding> findings(AskedFor asked) {
-        Set<String> inRows = allRows().stream().filter(asked::includes).flatMap(row -> row.brokenRules().stream())
+        Set<RuleId> inRows = allRows().stream().filter(asked::includes).flatMap(row -> row.brokenRules().stream())
             .collect(Collectors.toSet());
-        return cluster.findings().stream().filter(finding -> inRows.contains(finding.ruleId()) || asked.highWatermark().isEmpty()
+        return cluster.findings().stream().filter(finding -> inRows.contains(finding.key()) || asked.highWatermark().isEmpty()
             && (finding.rule().family() == Family.V || finding.rule().needs().contains(Need.PROFILE)));
     }
 

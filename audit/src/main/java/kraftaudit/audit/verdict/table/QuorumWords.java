@@ -20,7 +20,6 @@ import kraftaudit.audit.facts.words.SignWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.Family;
-import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.verdict.table.QuorumRow.Facts;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Assumption;
@@ -220,7 +219,7 @@ public final class QuorumWords {
                     : "FAILS: missing";
                 case DIFFERS -> "FAILS: differs";
                 case PREMATURE -> "FAILS: too early";
-                default -> switch (RuleId.valueOf(row.brokenRules(Family.M).get(0))) {
+                default -> switch (row.brokenRules(Family.M).get(0)) {
                     case M16 -> "FAILS: nodes differ";
                     case M17 -> "FAILS: checkpoint";
                     default -> "FAILS " + English.list(row.brokenRules(Family.M));

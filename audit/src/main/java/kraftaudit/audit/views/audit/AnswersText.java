@@ -85,7 +85,7 @@ public final class AnswersText {
 
     static boolean hadIncident(Answers answers) {
         return answers.clusters().stream().anyMatch(cluster -> !cluster.overview().incidents().isEmpty())
-            || answers.triage().diagnoses().stream().anyMatch(diagnosis -> diagnosis.rules().contains(RuleId.R01.name()));
+            || answers.triage().diagnoses().stream().anyMatch(diagnosis -> diagnosis.rules().contains(RuleId.R01));
     }
 
     /** Every diagnosis and every answer, and a line for each incident and finding. */

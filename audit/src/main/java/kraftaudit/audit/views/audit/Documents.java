@@ -20,6 +20,7 @@ import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.Outcome;
 import kraftaudit.audit.rules.Rule;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.RuleOutcome;
 import kraftaudit.audit.rules.Strain;
 import kraftaudit.audit.rules.catalogue.ClusterIdRecords;
@@ -239,7 +240,8 @@ public final class Documents {
     public static RulesDocument rules(List<Rule> rules) {
         return new RulesDocument(Product.SCHEMA_VERSION, Product.THIS,
             rules.stream().map(rule -> new RuleDocument(rule.id(), rule.title(),
-            rule.severity(), rule.needs().stream().map(need -> need.thing()).toList(), rule.explainedBy())).toList());
+            rule.severity(), rule.needs().stream().map(need -> need.thing()).toList(), RuleId.names(rule.explainedBy())))
+                    .toList());
     }
 
     /** A profile. */

@@ -3,6 +3,7 @@ package kraftaudit.audit.views.audit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
 import kraftaudit.audit.print.Table;
@@ -50,7 +51,7 @@ public final class RulesReport {
         String needs = rule.needs().isEmpty() ? ""
             : " Needs " + String.join(" and ", rule.needs().stream().map(need -> need.thing()).toList()) + ".";
         String explained = rule.explainedBy().isEmpty() ? ""
-            : " Findings of " + String.join(", ", rule.explainedBy()) + " come first: they can explain those of this rule.";
+            : " Findings of " + English.list(rule.explainedBy()) + " come first: they can explain those of this rule.";
         return Page.wrap("Severity " + rule.severity() + "." + needs + explained, Style.WIDTH, Style.WIDTH).stream()
             .collect(java.util.stream.Collectors.joining("\n", "", "\n"));
     }

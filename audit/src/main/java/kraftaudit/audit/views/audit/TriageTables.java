@@ -9,6 +9,7 @@ import kraftaudit.audit.print.Escape;
 import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Table.Within;
 import kraftaudit.audit.print.Times;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.OffsetTable;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.DiagnosisEntry;
@@ -42,8 +43,9 @@ public final class TriageTables {
     }
 
     public static List<DiagnosisEntry> entriesOf(List<Diagnosis> diagnoses) {
-        return diagnoses.stream().map(one -> new DiagnosisEntry(one.urgency(), one.summary(), one.cause(), one.rules(),
-            one.nodes(), one.partitions(), one.evidence(), one.clusterId(), Times.iso(one.time()), one.causeKind(),
+        return diagnoses.stream().map(one -> new DiagnosisEntry(one.urgency(), one.summary(), one.cause(),
+                RuleId.names(one.rules()),
+            one.nodes(), one.partitions(), one.evidence(), one.clusterId(), Times.iso(one.time()), one.causeKind().name(),
             one.causeNodes())).toList();
     }
 

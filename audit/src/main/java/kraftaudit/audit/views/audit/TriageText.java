@@ -76,7 +76,8 @@ public final class TriageText {
         boolean several = answers.clusters().stream().filter(cluster -> !cluster.isStray()).map(ClusterAnswers::clusterId)
             .distinct().count() > 1;
         return (several && !diagnosis.clusterId().isEmpty() ? "Cluster " + diagnosis.clusterId() + ": " : "")
-            + diagnosis.summary() + (diagnosis.rules().isEmpty() ? "" : " [" + String.join(" ", diagnosis.rules()) + "]");
+            + diagnosis.summary() + (diagnosis.rules().isEmpty() ? "" : " [" + String.join(" ", RuleId.names(diagnosis.rules()))
+                    + "]");
     }
 
     private static Page.Mark mark(Urgency urgency) {
@@ -131,7 +132,7 @@ public final class TriageText {
     }
 
     private static boolean isLostVoterChange(Diagnosis diagnosis) {
-        return diagnosis.rules().stream().limit(1).anyMatch(RuleId.V10::is);
+        return diagnosis.rules().stream().limit(1).anyMatch(RuleId.V10::equals);
     }
 
     private static void further(Page page, Answers answers, boolean details, int most) {
@@ -168,7 +169,7 @@ public final class TriageText {
         List<Diagnosis> pressing = answers.triage().diagnoses().stream().filter(one -> one.urgency().isPressing()).toList();
         paragraph(text, pressing.isEmpty() ? "" : "**" + pressing.get(0).urgency().label() + "** ", answers.lead());
         for (PlanStep step : answers.triage().plan()) {
-            boolean wroteThis = step.action().equals(Action.Type.WRITE_SCRIPT.name());
+            boolean wroteThis = Action.Type.of(step) == Action.Type.WRITE_SCRIPT;
             paragraph(text, "**" + step.number() + ".** ",
                 step.text() + (wroteThis ? " You are reading that folder now, so you only need to copy it." : ""));
             for (String command : step.commands()) {

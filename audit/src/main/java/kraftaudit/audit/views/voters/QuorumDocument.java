@@ -13,6 +13,7 @@ import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Times;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.verdict.table.AskedFor;
 import kraftaudit.audit.verdict.table.ClusterIdNow;
 import kraftaudit.audit.verdict.table.ClusterIdWords;
@@ -114,7 +115,7 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
             voters.flatMap(VoterAnswer::status),
             voters.map(answer -> answer.proofs(row.last().orElseThrow())).orElse(List.of()), level,
             facts.flatMap(Facts::required), facts.flatMap(Facts::clusterId), row.result(), name(level), facts.map(Facts::check),
-            voters.map(answer -> answer.span().source()), row.brokenRules(), note, voters.map(VoterAnswer::reached),
+            voters.map(answer -> answer.span().source()), RuleId.names(row.brokenRules()), note, voters.map(VoterAnswer::reached),
             voters.stream().flatMap(answer -> answer.branch().holders().stream()).sorted().toList(),
             then.filter(answer -> answer.committed().voters().isPresent()).flatMap(QuorumAnswer::change)
                 .map(QuorumAnswer.Change::to).or(() -> stall.flatMap(any -> voters.flatMap(VoterAnswer::ids))).or(row::appended),
@@ -128,10 +129,10 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
             case FAIL -> QuorumRow.Result.FAIL;
             case UNDECIDED, NOT_APPLICABLE -> row.result();
         };
-        List<String> broken = table.brokenClusterIdRules();
+        List<RuleId> broken = table.brokenClusterIdRules();
         return new Row(table.cluster().clusterId(), Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(),
             Optional.empty(), Optional.empty(), List.of(), now.level(), Optional.empty(), now.id(), result, name(now.level()),
-            Optional.of(now.check(broken)), Optional.empty(), broken,
+            Optional.of(now.check(broken)), Optional.empty(), RuleId.names(broken),
             QuorumWords.NOT_RUN_YET + "; cluster id check: " + ClusterIdWords.summary(table), Optional.empty(), List.of(),
             Optional.empty(), Optional.empty(), Standing.AS_FORMATTED.word(), 1);
     }

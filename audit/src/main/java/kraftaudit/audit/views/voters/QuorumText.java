@@ -21,6 +21,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
 import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Strain;
 import kraftaudit.audit.rules.catalogue.UndoneChanges;
 import kraftaudit.audit.verdict.answers.CommittedVoters;
@@ -212,8 +213,8 @@ public final class QuorumText {
         if (onYourWord) {
             page.line(0, 2, "The proofs rely on the value that you gave with --high-watermark.");
         }
-        List<String> straining = table.cluster().findings().stream().filter(finding -> finding.severity() == Severity.VIOLATION)
-            .map(Finding::ruleId).filter(Strain::mayCome).distinct().toList();
+        List<RuleId> straining = table.cluster().findings().stream().filter(finding -> finding.severity() == Severity.VIOLATION)
+            .map(Finding::key).filter(Strain::mayCome).distinct().toList();
         if (!straining.isEmpty()) {
             page.line(0, 2, "The proofs assume that no file was edited or damaged, but `audit` reports " + English.and(straining)
                 + ".");

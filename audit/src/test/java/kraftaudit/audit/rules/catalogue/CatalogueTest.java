@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.Rule;
+import kraftaudit.audit.rules.RuleId;
 import org.junit.jupiter.api.Test;
 
 /** The table of rules is sorted, and every rule has its page. */
@@ -47,9 +48,10 @@ class CatalogueTest {
     @Test
     void explanationsNameRulesAndNeverGoInACircle() {
         Set<String> open = Rules.ALL.stream().map(Rule::id).collect(Collectors.toSet());
-        Rules.ALL.forEach(rule -> assertTrue(open.containsAll(rule.explainedBy()), rule.id()));
+        Rules.ALL.forEach(rule -> assertTrue(open.containsAll(RuleId.names(rule.explainedBy())), rule.id()));
         // Take away the rules that nothing left explains. A circle would stay.
-        while (open.removeIf(id -> Rules.find(id).orElseThrow().explainedBy().stream().noneMatch(open::contains))) {
+        while (open.removeIf(id -> Rules.find(id).orElseThrow().explainedBy().stream().map(RuleId::name)
+                .noneMatch(open::contains))) {
             assertTrue(open.size() < Rules.ALL.size());
         }
         assertEquals(Set.of(), open);

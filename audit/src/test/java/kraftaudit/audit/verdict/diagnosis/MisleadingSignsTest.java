@@ -227,7 +227,7 @@ class MisleadingSignsTest {
     void aListFitsTheCellOfASpreadsheet() throws Exception {
         List<String> partitions = IntStream.range(0, 5_000).mapToObj(i -> "orders-" + i).toList();
         Triage triage = new Triage(List.of(new Diagnosis(Urgency.OVER, "", "", List.of(), OptionalLong.empty(), List.of(),
-                partitions, List.of(), List.of(), Optional.empty(), CauseKind.NOT_SHOWN.name(), List.of(), List.of(), List.of(),
+                partitions, List.of(), List.of(), Optional.empty(), CauseKind.NOT_SHOWN, List.of(), List.of(), List.of(),
                 false)), List.of(), List.of(),
             List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty());
         String cell = new Ran(0, TriageTables.diagnosesCsv(triage, CsvForm.of(false)), "").csv().get(0).get("partitions");

@@ -32,6 +32,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.screen.AuditedFixtures;
 import kraftaudit.audit.screen.Screen;
@@ -110,9 +111,10 @@ class OnePlanTest {
             return false;
         }
         boolean ofMessages = !doubt.partitions().isEmpty() && doubt.incident().stream().allMatch(Incident::mayLoseData);
-        boolean ofNode = doubt.rules().stream().limit(1).anyMatch(OF_VOTERS_AT_THE_END::contains)
+        boolean ofNode = RuleId.names(doubt.rules()).stream().limit(1).anyMatch(OF_VOTERS_AT_THE_END::contains)
             || doubt.incident().stream().flatMap(incident -> incident.absences().stream()).anyMatch(Absence::lasts);
-        boolean ofFault = CAN_GO_ON.contains(doubt.causeKind()) && doubt.rules().stream().limit(1).anyMatch(OF_FAULTS::contains);
+        boolean ofFault = CAN_GO_ON.contains(doubt.causeKind().name()) && RuleId.names(doubt.rules()).stream().limit(1)
+                .anyMatch(OF_FAULTS::contains);
         return ofMessages || ofNode || ofFault;
     }
 
