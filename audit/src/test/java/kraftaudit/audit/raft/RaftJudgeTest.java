@@ -75,12 +75,13 @@ class RaftJudgeTest {
 
     /**
      * In turn: a follower is cut off right after it has logged a change; a voter gets a new disk while a change waits; the first
-     * checkpoint ends with records that waited for a minute; a change takes more than 1.5 fetch timeouts, twice; and a follower's
-     * answers never arrive in time, which only a late checkpoint shows.
+     * checkpoint ends with records that waited for a minute; a change takes more than 1.5 fetch timeouts, twice; a follower's
+     * answers never arrive in time, which only a late checkpoint shows; a leader freezes right after a change; and a slow
+     * follower gets seconds of records with its last fetch.
      */
     @Slow
     @ParameterizedTest
-    @ValueSource(longs = {38, 720_260, 721_053, 721_191, 721_678, 721_241})
+    @ValueSource(longs = {38, 720_260, 721_053, 721_191, 721_678, 721_241, 722_027, 722_121})
     void noBoundIsTooHighWhileACommitWaits(long seed) throws Exception {
         Score score = RaftCampaign.judge(seed, 1, Kind::of);
         assertEquals(List.of(), score.cases(Result.WRONG));

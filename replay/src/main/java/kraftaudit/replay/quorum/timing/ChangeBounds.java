@@ -69,7 +69,15 @@ final class ChangeBounds {
         // If any write was waiting when those fetches were due, they may not have come.
         long due = arrivals.nextFetches(written).time();
         long waited = new Waits(evidence.waits().asLogged(epoch)).endFor(due);
-        return waited > Math.max(due, leadersLastRecord) ? Optional.empty() : Optional.of(arrivals.nextFetches(waited));
+        return waited > Math.max(due, leadersLastRecord) ? Optional.empty()
+            : Optional.of(arrivals.nextFetches(Math.max(waited, afterPause(due))));
+    }
+
+    /** A leader that was writing steadily and then fell silent can have been frozen. It answers fetches once it writes again. */
+    private long afterPause(long due) {
+        boolean wasWriting = written - evidence.lastRecordBelow(change.offset()).orElse(0) <= Bounds.LONGEST_HEALTHY_WAIT_MS;
+        long resumed = evidence.nextRecordAfter(change).orElse(due);
+        return wasWriting && resumed > due + Bounds.LONGEST_HEALTHY_WAIT_MS ? resumed + Bounds.NEXT_FETCH_MS : due;
     }
 
     /** A follower can fail between its line and its next fetch, and the leader then goes on for one more timeout. */

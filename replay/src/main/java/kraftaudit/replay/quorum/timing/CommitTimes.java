@@ -261,7 +261,7 @@ public final class CommitTimes {
     }
 
     /** The time of the last copied record below an offset. */
-    private OptionalLong lastRecordBelow(long offset) {
+    OptionalLong lastRecordBelow(long offset) {
         boolean hasEarlier = !branch.held().isEmpty() && branch.held().startOffset() < offset;
         return records.at(hasEarlier ? Math.min(offset, branch.held().endBelow(offset)) - 1 : -1);
     }

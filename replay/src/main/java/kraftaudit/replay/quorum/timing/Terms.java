@@ -210,11 +210,15 @@ final class Terms {
             : Optional.empty();
     }
 
+    /** A follower whose copy ends well before the leader's last record can have been slow, and have got more with that fetch. */
     private long beforeLastFetch(CopyHistory follower, int epoch) {
         long held = follower.held().sharedEnd(branch.held());
-        return records.at(held - 1, epoch).stream()
-            .map(lastBatch -> Math.min(held - 1, watermarks.logEnds().orZero(lastBatch - Bounds.LONGEST_HEALTHY_WAIT_MS)))
-            .findFirst().orElse(0);
+        long slowFetch = Term.FETCH_TIMEOUTS_OF_LAG * evidence.waits().timeout(epoch);
+        return records.at(held - 1, epoch).stream().map(lastBatch -> {
+            boolean keptUp = evidence.lastRecordOf(epoch) - lastBatch <= Bounds.SLOWEST_FETCH_MS;
+            long fetched = lastBatch - (keptUp ? Bounds.LONGEST_HEALTHY_WAIT_MS : slowFetch);
+            return Math.min(held - 1, watermarks.logEnds().orZero(fetched));
+        }).findFirst().orElse(0);
     }
 
     private Stream<CopyHistory> copiesOf(Voter voter) {

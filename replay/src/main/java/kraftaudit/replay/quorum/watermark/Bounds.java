@@ -48,7 +48,7 @@ import kraftaudit.reader.batch.Sorted;
  *
  * <p>A record is committed once a lower bound has passed it, and is held up while an upper bound stays at or below it. It took
  * effect between those two times. If a change is known to be committed and its leader kept writing, it was most likely committed
- * within 1.5 fetch timeouts. That dates the change, but never decides it.
+ * within three fetch timeouts. That dates the change, but never decides it.
  *
  * <p>{@link Acknowledgements} has the conditions under which a later batch counts. {@code timing.CommitTimes} collects the bounds
  * and puts them on the leader's clock, and {@code timing.FetchTimeout} finds the timeout. If no file shows it, a range assumes
