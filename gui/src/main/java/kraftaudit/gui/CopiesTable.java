@@ -45,7 +45,7 @@ final class CopiesTable {
             Column.text("Role", copy -> copy.ranked().role().name().toLowerCase(Locale.ROOT).replace('_', ' ')),
             Column.number("Last epoch", copy -> copy.ranked().lastEpoch()),
             Column.number("End offset", copy -> copy.ranked().endOffset()),
-            Column.<Copy>text("Lacks proven", CopiesTable::lacks)
+            Column.<Copy>text("Lacks final", CopiesTable::lacks)
                 .orderedBy(Comparator.comparingLong(copy -> copy.ranked().lacksProven())),
             Column.text("Records after the fork", Copy::holds)), services.background(), services);
         Consumer<Copy> describe = copy -> exploration.inspect(new Focus.OfText("Copy " + copy.ranked().copy(), sentences(copy)));
@@ -85,7 +85,7 @@ final class CopiesTable {
     }
 
     private static List<String> sentences(Copy copy) {
-        List<String> sentences = new ArrayList<>(List.of("Proven records that it lacks: " + lacks(copy) + "."));
+        List<String> sentences = new ArrayList<>(List.of("Final records that it lacks: " + lacks(copy) + "."));
         copy.ranked().brokenAt().ifPresent(offset -> sentences.add("Its log is broken at offset " + offset + "."));
         copy.branch().ifPresent(content -> {
             sentences.add("After the fork, the " + VoterChangesText.named(content.branch()) + " holds " + copy.holds() + ".");

@@ -82,7 +82,7 @@ record EntryWords(String what, String when) {
 
     /** The word for a commit status everywhere in the window. */
     static String word(Status status) {
-        return status == Status.UNPROVEN ? "not proven" : status.name().toLowerCase(Locale.ROOT);
+        return Names.status(status);
     }
 
     /** The word for an urgency everywhere in the window. */

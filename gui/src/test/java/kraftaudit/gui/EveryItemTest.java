@@ -44,7 +44,6 @@ import kraftaudit.replay.Status;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,9 +101,10 @@ class EveryItemTest {
     void agreesWithTheCommand(Path capture) throws Exception {
         copies = Files.isDirectory(capture) ? capture : Captures.unpacked(capture);
         view = opened.open(List.of(copies)).view();
-        Assumptions.assumeTrue(view.exploration().explorer().capture().clusters().size() == 1, "--at takes one cluster");
+        // Each cluster has its own clock, so the command takes no time for several.
+        boolean takesTimes = view.model().whole().hasTimes() && view.exploration().explorer().capture().clusters().size() == 1;
         opened.run(() -> view.model().choice().set(new Layout.Choice(List.of(), List.of(), Set.of(), Set.of())));
-        for (Axis axis : view.model().whole().hasTimes() ? List.of(Axis.TIME, Axis.OFFSET) : List.of(Axis.OFFSET)) {
+        for (Axis axis : takesTimes ? List.of(Axis.TIME, Axis.OFFSET) : List.of(Axis.OFFSET)) {
             opened.run(() -> view.model().axis(axis));
             for (Lane lane : view.model().whole().lanes()) {
                 // The other lanes select the same high watermarks as those of the voters.

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
     header = "the quorum at one moment, with its current and committed voters", synopsisHeading = "Usage: ",
     customSynopsis = "kraft-audit describe [options] PATH...",
     description = {"", "What DescribeQuorum with committed voters (KIP-1204) would have answered, in the layout of",
-        "kafka-metadata-quorum. By default it answers for the end of the log, as far as that is proven.",
+        "kafka-metadata-quorum. By default it answers for the end of the log, as far as that is known to be committed.",
         "Use --at for another moment.", ""},
     footer = {"", "Examples:", "  kraft-audit describe /captures/incident-42",
     "  kraft-audit describe --at 100 --status node1 node2 node3"})

@@ -60,7 +60,7 @@ final class InputOptions {
 
     @Option(names = "--stopped", arity = "0..1", paramLabel = "IDS", fallbackValue = "true",
         preprocessor = StoppedNodes.OnlyIds.class, converter = StoppedNodes.Converter.class,
-        description = "every node was stopped when it was copied, so the plan treats all as down and more can be proven; "
+        description = "every node was stopped when it was copied, so the plan treats all as down and more is known to be final; "
             + "--stopped=1,3 says this of nodes 1 and 3 only")
     private Optional<StoppedNodes> stopped = Optional.empty();
 

@@ -3,6 +3,7 @@ package kraftaudit.audit.print;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.state.Entity;
 
@@ -108,5 +109,14 @@ public final class Names {
     /** Such as {@code the topics audit and orders}. */
     public static String theTopics(List<String> names) {
         return (names.size() == 1 ? "the topic " : "the topics ") + some(names.stream());
+    }
+
+    /** What is known about a record. A final one can also be committed, which only the high watermark shows. */
+    public static String status(Status status) {
+        return switch (status) {
+            case UNPROVEN -> "written";
+            case PROVEN -> "final";
+            case LOST -> "lost";
+        };
     }
 }

@@ -2,7 +2,6 @@ package kraftaudit.gui.explore;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.English;
@@ -66,7 +65,7 @@ public record ItemFacts(Timeline timeline, Lane lane, Item item) {
         fields.add(new Figure.Field("In the log", isOneRecord ? "offset " + Names.number(offset)
             : "offsets " + Names.number(item.offsetFrom()) + " to " + Names.number(item.offsetTo() - 1)));
         item.status().ifPresent(status -> fields.add(new Figure.Field(isOneRecord ? "The record is" : "Its first record is",
-            status == Status.UNPROVEN ? "not proven" : status.name().toLowerCase(Locale.ROOT))));
+            Names.status(status))));
         return fields;
     }
 }

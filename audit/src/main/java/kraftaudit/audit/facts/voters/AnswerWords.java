@@ -136,7 +136,7 @@ public final class AnswerWords {
             return "last known";
         }
         if (answer.asked() == Asked.HIGH_WATERMARK && committed.source().filter(VoterAnswer::nodesAreKnown).isPresent()) {
-            return "unchanged, but not proven this far";
+            return "unchanged, but not known to be committed this far";
         }
         boolean isLogged = committed.timeBasis().equals(Optional.of(TimeBasis.TEXT_LOGS));
         String word = Standing.UNDECIDED.word() + (isLogged ? ": only the text logs show the commit" : "");

@@ -89,7 +89,7 @@ public final class AccessSentences {
     }
 
     private static String doubt(AccessSummary.Change change) {
-        return change.status().filter(status -> status != Status.PROVEN).isPresent() ? " (not proven committed)" : "";
+        return change.status().filter(status -> status != Status.PROVEN).isPresent() ? " (not known to be committed)" : "";
     }
 
     private static String some(List<String> principals) {

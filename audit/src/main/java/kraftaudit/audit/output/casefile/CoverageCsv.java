@@ -38,7 +38,7 @@ final class CoverageCsv {
             + "read or the quorum split; GAP if no copy has these offsets; BEFORE_LOG or AFTER_LOG outside the copied log; "
             + "or NO_LOG.")
         .with("unproven_records", line -> line.row().isHeld() ? line.row().unproven() : "",
-            "How many records at the end of the period are not proven to be final.")
+            "How many records at the end of the period are not known to be final.")
         .with("net_changes", line -> line.row().net().map(List::size), "For a gap, how many things differ before and after "
             + "it.")
         .with("note", line -> PeriodWords.note(line.row()), "What is missing, and why.")

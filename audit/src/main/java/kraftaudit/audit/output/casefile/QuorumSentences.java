@@ -146,7 +146,7 @@ public final class QuorumSentences {
         text += last.effect().filter(effect -> changes.size() > 1 && effect.wasHeldUp())
             .map(effect -> " That change took effect " + EffectWords.interval(effect, last.from()) + ".").orElse("");
         if (examined.get(examined.size() - 1) != known.get(known.size() - 1)) {
-            text += " For the end of the log, the voters are not proven.";
+            text += " For the end of the log, the committed voters are not known.";
         } else if (!isStatic) {
             text += unprovenTail(known.get(known.size() - 1));
         }
@@ -175,8 +175,8 @@ public final class QuorumSentences {
         if (records <= 0) {
             return "";
         }
-        return records == 1 ? " Only the last record of the log is not proven final, and it does not change the voters."
-            : " Only the last " + Names.count(records, "record") + " of the log are not proven final, and they do not change the "
+        return records == 1 ? " Only the last record of the log is not known to be final, and it does not change the voters."
+            : " Only the last " + Names.count(records, "record") + " of the log are not known to be final, and they do not change the "
                 + "voters.";
     }
 

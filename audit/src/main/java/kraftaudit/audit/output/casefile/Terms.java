@@ -19,13 +19,14 @@ public final class Terms {
             + "from committed records, so it proves everything before it."),
         new Term("cluster id record", "cluster id", "A record that writes the cluster's id into its log, so that a node of "
             + "another cluster cannot join by mistake. The proposal KIP-1262 introduces it."),
-        new Term("committed", "committed", "Stored by a majority of the voters, and therefore final."),
+        new Term("committed", "committed", "The leader has seen a majority of the voters store it, so it has taken effect."),
         new Term("controller", "controller", "A server that keeps the metadata log."),
         new Term("copy", "cop(y|ies)", "The files of one node, as they were copied for this audit."),
         new Term("epoch", "epoch", "The term of one leader. Each election raises it."),
         new Term("fails", "fails", "A rule about the voters or the cluster id is broken. The findings say which."),
+        new Term("final", "final", "A record can no longer be lost. Every committed record is final."),
         new Term("high watermark", "high watermark", "The point up to which the log is committed. At high watermark 100, the "
-            + "records 0 to 99 are final."),
+            + "records 0 to 99 are committed."),
         new Term("ISR, min ISR", "ISR", "The replicas of a partition that are up to date. With fewer than the minimum, Kafka "
             + "refuses safe writes."),
         new Term("lost", "lost", "A leader wrote the change, but the quorum continued without it."),
@@ -38,7 +39,8 @@ public final class Terms {
         new Term("partition, replica", "partition", "A topic is split into partitions. Each is stored on several brokers as "
             + "replicas, of which one leads. Without a leader it is offline."),
         new Term("principal", "principal", "A user or an application, as Kafka knows it."),
-        new Term("proven", "proven", "The files themselves show that a record was committed. voters.csv lists the proofs."),
+        new Term("proven", "proven",
+                "The answer follows from the files and the rules of Raft alone. voters.csv lists the proofs."),
         new Term("quorum, voter", "voter", "The voters are the controllers that must agree on each change. Together they are "
             + "the quorum."),
         new Term("split", "split", "Two groups of controllers committed different records."),

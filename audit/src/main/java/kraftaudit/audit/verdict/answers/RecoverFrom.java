@@ -104,7 +104,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         if (history.conflict()) {
             reasons.add("CONFLICT: there are two committed histories, and a recovery keeps only one");
         } else if (recovery.provenEnd() == 0) {
-            reasons.add("the longest log of the latest epoch; nothing is proven");
+            reasons.add("the longest log of the latest epoch; no record is known to be final");
         } else if (!best.holdsProven()) {
             reasons.add("INCOMPLETE: no copy has every record known to be committed");
         } else if (!recovery.holdersOfUndone(best.copy()).isEmpty()) {

@@ -72,14 +72,14 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
                 : given.epoch().isPresent() && !epochs.contains(given.epoch().getAsInt()) ? "record " + last + " is of epoch "
                 + English.and(List.copyOf(epochs))
                 : given.epoch().isEmpty() && epochs.size() > 1 ? "the copies hold different records " + last + "; add @EPOCH"
-                : "it contradicts what is proven";
+                : "it contradicts what is final";
             return given.highWatermark() + (given.epoch().isPresent() ? "@" + given.epoch().getAsInt() : "") + " was not used: "
                 + why;
         });
     }
 
     private static String everything(CaptureHistory history) {
-        return history.main().map(branch -> "everything below offset " + branch.provenEnd() + " is proven")
+        return history.main().map(branch -> "everything below offset " + branch.provenEnd() + " is final")
             .orElse("there is no log");
     }
 

@@ -141,13 +141,13 @@ public final class QuorumLines {
         } else if (standing == Standing.NOT_EXAMINED) {
             outcome += " then";
         } else if (standing == Standing.UNDECIDED && cause.isEmpty() && facts.nodesAreKnown()) {
-            outcome = "same voters, not proven this far";
+            outcome = "same voters, not known to be final";
         } else if (standing == Standing.COMMITTED && cause.isPresent()) {
             outcome += writtenEarlier(cause.get(), from);
         }
         boolean unproven = atBound(first, facts.voters().branch()).orElseThrow().voters().below() != Status.PROVEN;
         if (unproven && (standing == Standing.FAILS || standing == Standing.SPLIT)) {
-            outcome += " (commit not proven)";
+            outcome += " (not known to be committed)";
         }
         return new QuorumLine(from, Optional.of(row), cause, QuorumWords.voters(facts.voters().span()),
             String.join("; ", news(row, cause)), standing, outcome, facts.levelName(), QuorumWords.check(row));

@@ -155,7 +155,7 @@ public final class QuorumWords {
     public static String provenTo(Watermarks watermarks, VoterSpan span) {
         long proven = watermarks.table().provenTo(span).orElse(span.from() - 1);
         boolean known = span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN;
-        return known && proven < span.to() ? ", proven up to " + proven : "";
+        return known && proven < span.to() ? ", final up to " + proven : "";
     }
 
     /** A sentence for a number that no branch has as a high watermark. */
@@ -244,7 +244,7 @@ public final class QuorumWords {
             return "The files do not show whether the last " + (open == 1 ? "record was committed, but it does"
                 : Names.count(open, "record") + " were committed, but they do") + " not change the voters.";
         }
-        return "The log is proven up to "
+        return "The log is final up to "
             + (open == 0 ? "its end" : "high watermark " + Names.number(main.provenEnd()))
             + (open > 0 ? " of " + Names.number(main.held().endOffset()) : "")
             + (whole ? "" : ", except for " + beforeGaps(main)) + ".";

@@ -2,7 +2,6 @@ package kraftaudit.audit.views.audit;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +13,7 @@ import kraftaudit.audit.facts.voters.DifferenceWords;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.Strain;
@@ -170,10 +170,10 @@ public final class VoterChangesText {
         List<String> lines = new ArrayList<>();
         lines.add("If every node was stopped when it was copied, add --stopped. Then "
             + (answer.provenEndThen() > answer.provenEnd()
-            ? "everything below offset " + answer.provenEndThen() + " is proven, not just below "
+            ? "everything below offset " + answer.provenEndThen() + " is final, not just below "
                 + answer.provenEnd() : "the status of records changes"));
         answer.decided().forEach(change -> lines.add("the change at offset " + change.offset() + " (" + what(change.change())
-            + ") is then " + change.status().name().toLowerCase(Locale.ROOT)));
+            + ") is then " + Names.status(change.status())));
         return lines;
     }
 }

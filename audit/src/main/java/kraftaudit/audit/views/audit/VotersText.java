@@ -114,13 +114,12 @@ public final class VotersText {
     /** The offset below which everything on a branch is proven. */
     public static String bound(Branch branch) {
         String exposed = branch.exposedEnd() < branch.provenEnd()
-            ? " (below " + branch.exposedEnd() + " a leader had reported the records as committed; the later ones can no longer "
-                + "be lost)"
+            ? " (below " + branch.exposedEnd() + " it is also shown to be committed)"
             : "";
         return "everything below offset " + branch.provenEnd()
             + (branch.provenEnd() <= branch.held().endOffset() ? " (the log ends at " + branch.held().endOffset() + ")"
                 : ", beyond every log here,")
-            + " is proven" + exposed + (branch.undecidedBeforeGaps().isEmpty() ? "" : ", except "
+            + " is final" + exposed + (branch.undecidedBeforeGaps().isEmpty() ? "" : ", except "
             + QuorumWords.beforeGaps(branch));
     }
 

@@ -102,7 +102,7 @@ public final class ChangesText implements Consumer<ChangeGroup> {
         String place = at.checkpoint() ? "before " + (at.offset() + 1)
             : time.map(iso -> iso.substring(DATE + 1, SECONDS)).orElse("no time ") + "  " + at.offset();
         if (first.status() == Status.UNPROVEN && !unproven) {
-            page.line(INDENT, INDENT, "Not proven to be committed:");
+            page.line(INDENT, INDENT, "Written, but not known to be committed:");
         }
         unproven = first.status() == Status.UNPROVEN || unproven && first.status() == Status.LOST;
         String status = first.status() == Status.LOST ? "LOST: "

@@ -219,9 +219,9 @@ public final class CompareText {
             return "";
         }
         return switch (content.status()) {
-            case PROVEN -> ", proven";
+            case PROVEN -> ", final";
             case LOST -> ", lost";
-            case UNPROVEN -> content.proven() > 0 ? ", " + content.proven() + " of them proven" : ", not proven";
+            case UNPROVEN -> content.proven() > 0 ? ", " + content.proven() + " of them final" : ", not known to be final";
         };
     }
 

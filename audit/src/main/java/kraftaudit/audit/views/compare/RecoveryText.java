@@ -104,7 +104,7 @@ final class RecoveryText {
     private static void voters(Page page, Recovery recovery, CaptureHistory cluster) {
         Optional<VoterSet> set = recovery.lastProven().flatMap(VoterSpan::voters);
         if (set.isEmpty()) {
-            page.line(2, 4, "The voters are not proven, so it is not known whether a majority of them was copied.");
+            page.line(2, 4, "The committed voters are not known, and so neither is whether a majority of them was copied.");
             return;
         }
         String here = recovery.missing().isEmpty() ? "Each has a copy here."

@@ -84,7 +84,7 @@ final class CopyLanes {
     private static void held(List<Item> items, Kind kind, String name, long from, long to, Status status, long last,
         HeldOffsets line) {
         if (to > from) {
-            String label = kind == Kind.LOG ? from + " to " + (to - 1) + (status == Status.PROVEN ? " final" : " not proven")
+            String label = kind == Kind.LOG ? from + " to " + (to - 1) + (status == Status.PROVEN ? " final" : " written")
                 : (status == Status.LOST ? "dead branch from " : "leaves the main branch at ") + from;
             items.add(new Item(kind, from, to, -1, to == line.endOffset() ? last : -1, Optional.of(status), label,
                 Locator.offset(name, from)));

@@ -2,9 +2,9 @@ package kraftaudit.audit.views.timeline;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
 import kraftaudit.replay.Status;
 
 /** An item of the timeline as a sentence. Its label is made for a bar, beside the name of its lane. */
@@ -22,12 +22,13 @@ final class ItemWords {
         } else if (item.kind() == Kind.UNPROVEN && item.status().equals(Optional.of(Status.PROVEN))) {
             return capital(item.label()) + ".";
         } else if (item.kind() == Kind.UNPROVEN) {
-            return item.offsetTo() - item.offsetFrom() == 1 ? "The record at offset " + item.offsetFrom() + " is not proven."
-                : "The records at offsets " + item.offsetFrom() + " to " + (item.offsetTo() - 1) + " are not proven.";
+            return item.offsetTo() - item.offsetFrom() == 1 ? "The record at offset " + item.offsetFrom()
+                    + " is written, but not known to be final."
+                : "The records at offsets " + item.offsetFrom() + " to " + (item.offsetTo() - 1)
+                        + " are written, but not known to be final.";
         }
         List<String> remarks = new ArrayList<>();
-        item.status().map(status -> status == Status.UNPROVEN ? "not proven" : status.name().toLowerCase(Locale.ROOT))
-            .ifPresent(remarks::add);
+        item.status().map(Names::status).ifPresent(remarks::add);
         lane.subject().onlyOn().ifPresent(copies -> remarks.add("only on " + English.and(copies)));
         String statement = statement(lane, item);
         if (remarks.isEmpty()) {

@@ -15,7 +15,7 @@ public enum Kind {
     /** Offsets that are final and committed. */
     PROVEN("committed"),
     /** Offsets that a copy holds but that are not known to be committed. Their status says whether they are final. */
-    UNPROVEN("not proven"),
+    UNPROVEN("not known to be committed"),
     /** A proof: from the high watermark that it proves to the log end at which it first shows. */
     PROOF("proof"),
 

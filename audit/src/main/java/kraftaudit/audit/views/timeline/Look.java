@@ -19,7 +19,7 @@ public enum Look {
     EPOCH(Form.BAR, '0', "leader epoch", "#eaedf1", "#c3ced8", "#252c35", "#46525e"),
     NEXT_EPOCH(Form.BAR, '0', "leader epoch", "#dde2e8", "#c3ced8", "#323b46", "#46525e"),
     PROVEN(Form.BAR, '#', "committed", "#eef2f5", "#8fa6b8", "#1b2229", "#6f8799"),
-    UNPROVEN(Form.BAR, '.', "not proven", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
+    UNPROVEN(Form.BAR, '.', "written", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
     PROOF(Form.HIDDEN, Look.NO_SIGN, "proof", "#8fa6b8", "#8fa6b8", "#6f8799", "#6f8799"),
     LOG(Form.BAR, '*', "final: it can no longer be lost", "#e6eaee", "#cfd6dd", "#2a323b", "#414b56"),
     LOG_UNPROVEN(Form.BAR, ':', "not known to be final", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
