@@ -187,7 +187,7 @@ class IncompleteCapturesTest {
         assertTrue(proofs(0).contains("MAJORITY 8"), proofs(0).toString());
         assertTrue(proofs(0, "--stopped").stream().noneMatch(p -> p.startsWith("WHOLE_QUORUM")));
         String text = flat("audit", "--details", folder);
-        assertTrue(text.contains("everything below offset 8 (the log ends at 15) is proven")
+        assertTrue(text.contains("everything below offset 8 (the log ends at 15) is final")
             && text.contains("whether records 8 to 14 were committed"), text);
         assertTrue(flat("compare", folder).contains("Its log is broken at 8, and a restart would drop what follows"),
             flat("compare", folder));
@@ -212,7 +212,7 @@ class IncompleteCapturesTest {
         assertTrue(compared.contains("node1 voter 1 40 28 committed records from offset 40 on"), compared);
         assertFalse(compared.contains("DIVERGED") || compared.contains("0 records"), compared);
         String voters = flat("voters", "--details", folder);
-        assertTrue(voters.contains("everything below offset 68, beyond every log here, is proven below 68, shown by the "
+        assertTrue(voters.contains("everything below offset 68, beyond every log here, is final below 68, shown by the "
             + "name of checkpoint 68 on node2"), voters);
     }
 
@@ -224,7 +224,7 @@ class IncompleteCapturesTest {
         assertTrue(proofs(0).contains("CHECKPOINT 68"), proofs(0).toString());
         assertFalse(flat("compare", folder).contains("DIVERGED"));
         write("node2", checkpointOnly(2, 69, 2));
-        assertFalse(flat("audit", "--details", folder).contains("everything below offset 10 (the log ends at 10) is proven"),
+        assertFalse(flat("audit", "--details", folder).contains("everything below offset 10 (the log ends at 10) is final"),
             "of a later epoch it may have left this log behind");
     }
 
@@ -235,8 +235,8 @@ class IncompleteCapturesTest {
         write("node1", three.node("id", 1, 1));
         write("node2", three.node("id", 2, 1));
         String text = flat("audit", "--details", folder);
-        assertTrue(text.contains("everything below offset 10 (the log ends at 10) is proven (below 3 a leader had reported "
-            + "the records as committed; the later ones can no longer be lost)"), text);
+        assertTrue(text.contains("everything below offset 10 (the log ends at 10) is final (below 3 it is also shown to be "
+            + "committed)"), text);
         assertTrue(text.contains("below 10, shown by the logs of a majority of the voters (node1 up to offset 10, "
             + "node2 up to offset 10), none of which had moved on to a later epoch (node1/"), text);
         String section = text.substring(text.indexOf("below 10, shown by the logs"),

@@ -147,7 +147,7 @@ public final class QuorumLines {
         }
         boolean unproven = atBound(first, facts.voters().branch()).orElseThrow().voters().below() != Status.PROVEN;
         if (unproven && (standing == Standing.FAILS || standing == Standing.SPLIT)) {
-            outcome += " (not known to be committed)";
+            outcome += " (commit unknown)";
         }
         return new QuorumLine(from, Optional.of(row), cause, QuorumWords.voters(facts.voters().span()),
             String.join("; ", news(row, cause)), standing, outcome, facts.levelName(), QuorumWords.check(row));

@@ -87,7 +87,7 @@ class CaseReportTest {
         "made/other-in-meta-properties | Cluster id check FAILS", "made/missing-in-checkpoint | Cluster id check FAILS",
         "split-quorum | split: controllers 1 and 2 against 3, 4 and 5",
         "night-of-trouble | User:* is now denied",
-        "lost-voter-change/node1 | For the end of the log, the voters are not proven"})
+        "lost-voter-change/node1 | For the end of the log, the committed voters are not known"})
     void theReportSumsUpTheTable(String sample, String words) throws IOException {
         String html = html(sample);
         Audits.assertHas(pageOne(html) + controls(html), words);

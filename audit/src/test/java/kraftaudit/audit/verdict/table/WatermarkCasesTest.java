@@ -116,7 +116,7 @@ class WatermarkCasesTest {
         Ran text = Ran.run("voters", "--fail-on=irregular", folder.toString());
         assertEquals(1, text.code());
         assertTrue(text.out().contains("VIOLATION E12"));
-        assertTrue(Ran.run("voters", "--at=1149", folder.toString()).flat().contains("FAILS E12 (not known to be committed)"));
+        assertTrue(Ran.run("voters", "--at=1149", folder.toString()).flat().contains("FAILS E12 (commit unknown)"));
         assertTrue(Ran.run("voters", "--fail-on=irregular", "--format=json", folder.toString()).err().contains("VIOLATION E12"));
     }
 
