@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -37,8 +36,7 @@ public final class OutageCampaign {
     private static final int CLIENT_PORTS = 20;
     private static final int BEHIND_RELAY = 40;
 
-    private final Installation kafka;
-    private final Path folder;
+    private final LocalNodes cluster;
     private final int firstPort;
     private final Random random;
     private final List<Integer> brokers;
@@ -50,9 +48,8 @@ public final class OutageCampaign {
     private final Map<Integer, Long> lastAccepted = new ConcurrentHashMap<>();
     private volatile boolean isOver;
 
-    private OutageCampaign(Installation kafka, Path folder, int firstPort, long seed) {
-        this.kafka = kafka;
-        this.folder = folder;
+    private OutageCampaign(LocalNodes cluster, int firstPort, long seed) {
+        this.cluster = cluster;
         this.firstPort = firstPort;
         random = new Random(new SplittableRandom(seed).nextLong());
         brokers = seed % 2 == 0 ? VOTERS : List.of(11, 12);
@@ -63,14 +60,14 @@ public final class OutageCampaign {
     public static void main(String[] arguments) throws Exception {
         Path folder = Path.of(arguments[2]).toAbsolutePath();
         boolean isNew = !Files.exists(folder);
-        OutageCampaign campaign = new OutageCampaign(Installation.of(arguments[0], arguments[1], folder.resolve("kafka")), folder,
+        OutageCampaign campaign = new OutageCampaign(new LocalNodes(arguments[0], arguments[1], folder),
             Integer.parseInt(arguments[3]), Long.parseLong(arguments[4]));
         if (isNew) {
             try {
                 campaign.play();
             } finally {
                 campaign.isOver = true;
-                campaign.signal("KILL", campaign.nodes);
+                campaign.cluster.signal("KILL", campaign.nodes);
             }
             Files.write(folder.resolve("accepted.csv"), campaign.accepted);
         }
@@ -78,12 +75,9 @@ public final class OutageCampaign {
                 .map(line -> line.split(","))
             .collect(Collectors.groupingBy(cells -> cells[0], Collectors.mapping(cells -> Long.valueOf(cells[1]),
                     Collectors.toList()))));
-        int wrong = judge.judge(campaign.paths(""), true) + judge.judge(campaign.paths("data", "server.properties"), false);
+        int wrong = judge.judge(campaign.cluster.paths(campaign.nodes, ""), true)
+                + judge.judge(campaign.cluster.paths(campaign.nodes, "data", "server.properties"), false);
         System.exit(wrong == 0 ? 0 : 1);
-    }
-
-    private List<Path> paths(String... parts) {
-        return nodes.stream().flatMap(node -> Stream.of(parts).map(folderOf(node)::resolve)).toList();
     }
 
     private void play() throws Exception {
@@ -91,7 +85,7 @@ public final class OutageCampaign {
             format(node);
         }
         for (int node : nodes) {
-            start(node);
+            cluster.start(node);
         }
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + (firstPort + CLIENT_PORTS + brokers.get(0)),
             "default.api.timeout.ms", 180_000, "client.id", "stand-in"))) {
@@ -118,15 +112,15 @@ public final class OutageCampaign {
             // The client id of a fetcher ends with its own number, 0.
             relay.cut((caller, callee) -> (caller == node || caller == 10 * node) != (callee == node));
         } else {
-            signal(fault, List.of(node));
+            cluster.signal(fault, List.of(node));
         }
         Thread.sleep(millis);
         relay.mend();
         if (fault.equals("KILL")) {
-            start(node);
+            cluster.start(node);
             Thread.sleep(15_000);
         } else {
-            signal("CONT", List.of(node));
+            cluster.signal("CONT", List.of(node));
         }
     }
 
@@ -167,8 +161,7 @@ public final class OutageCampaign {
     private void format(int node) throws Exception {
         List<String> roles = new ArrayList<>();
         List<String> listeners = new ArrayList<>();
-        List<String> settings = new ArrayList<>(List.of("node.id=" + node, "controller.listener.names=CONTROLLER",
-            "log.dirs=" + folderOf(node).resolve("data"), "offsets.topic.replication.factor=2", "controller.quorum.voters="
+        List<String> settings = new ArrayList<>(List.of("offsets.topic.replication.factor=2", "controller.quorum.voters="
             + VOTERS.stream().map(id -> id + "@127.0.0.1:" + (firstPort + id)).collect(Collectors.joining(","))));
         if (brokers.contains(node)) {
             roles.add("broker");
@@ -180,8 +173,7 @@ public final class OutageCampaign {
             listeners.add("CONTROLLER://" + bound(node, firstPort + node));
         }
         settings.addAll(List.of("process.roles=" + String.join(",", roles), "listeners=" + String.join(",", listeners)));
-        Files.write(Files.createDirectories(folderOf(node)).resolve("server.properties"), settings);
-        run(kafka.home() + "/bin/kafka-storage.sh", "format", "-t", new Uuid(1, 1).toString(), "-c", settingsOf(node));
+        cluster.format(node, settings);
     }
 
     private String bound(int node, int port) throws IOException {
@@ -189,30 +181,5 @@ public final class OutageCampaign {
             relay.serve(node, port, port + BEHIND_RELAY);
         }
         return "127.0.0.1:" + (isRelayed ? port + BEHIND_RELAY : port);
-    }
-
-    private void start(int node) throws Exception {
-        run(kafka.home() + "/bin/kafka-server-start.sh", "-daemon", settingsOf(node));
-    }
-
-    private void signal(String name, List<Integer> some) throws Exception {
-        for (int node : some) {
-            Path process = Path.of(folderOf(node) + ".pid");
-            if (Files.exists(process)) {
-                run("sh", "-c", "kill -" + name + " " + Files.readString(process).strip());
-            }
-        }
-    }
-
-    private static void run(String... command) throws Exception {
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
-    }
-
-    private Path folderOf(int node) {
-        return folder.resolve("node" + node);
-    }
-
-    private String settingsOf(int node) {
-        return folderOf(node).resolve("server.properties").toString();
     }
 }

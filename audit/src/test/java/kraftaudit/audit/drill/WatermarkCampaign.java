@@ -9,14 +9,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
@@ -29,8 +27,7 @@ import org.apache.kafka.common.requests.DescribeQuorumRequest;
 public final class WatermarkCampaign {
     private static final List<Integer> NODES = List.of(1, 2, 3);
 
-    private final Installation kafka;
-    private final Path folder;
+    private final LocalNodes cluster;
     private final int firstPort;
     private final List<Poll> polls = new CopyOnWriteArrayList<>();
     private volatile boolean isOver;
@@ -39,21 +36,20 @@ public final class WatermarkCampaign {
     private record Poll(long asked, long answered, int leader, int epoch, long highWatermark) {
     }
 
-    private WatermarkCampaign(Installation kafka, Path folder, int firstPort) {
-        this.kafka = kafka;
-        this.folder = folder;
+    private WatermarkCampaign(LocalNodes cluster, int firstPort) {
+        this.cluster = cluster;
         this.firstPort = firstPort;
     }
 
     public static void main(String[] arguments) throws Exception {
         Path folder = Files.createDirectories(Path.of(arguments[2])).toAbsolutePath();
-        Installation kafka = Installation.of(arguments[0], arguments[1], folder.resolve("kafka"));
-        WatermarkCampaign campaign = new WatermarkCampaign(kafka, folder, Integer.parseInt(arguments[3]));
+        WatermarkCampaign campaign = new WatermarkCampaign(new LocalNodes(arguments[0], arguments[1], folder),
+            Integer.parseInt(arguments[3]));
         try {
             campaign.play();
         } finally {
             campaign.isOver = true;
-            campaign.signal("KILL", NODES);
+            campaign.cluster.signal("KILL", NODES);
         }
         int wrong = campaign.judge("all files", NODES, "");
         wrong += campaign.judge("without text logs", NODES, "data", "server.properties");
@@ -65,17 +61,13 @@ public final class WatermarkCampaign {
     }
 
     private void play() throws Exception {
-        String clusterId = new Uuid(1, 1).toString();
         for (int node : NODES) {
-            Files.createDirectories(folderOf(node));
-            Files.write(settingsOf(node), List.of("node.id=" + node, "process.roles=controller",
-                "controller.listener.names=CONTROLLER", "listeners=CONTROLLER://" + addressOf(node),
-                "log.dirs=" + folderOf(node).resolve("data"), "controller.quorum.voters="
-                    + NODES.stream().map(id -> id + "@" + addressOf(id)).collect(Collectors.joining(","))));
-            run(kafka.home() + "/bin/kafka-storage.sh", "format", "-t", clusterId, "-c", settingsOf(node).toString());
+            cluster.format(node, List.of("process.roles=controller", "listeners=CONTROLLER://" + addressOf(node),
+                "controller.quorum.voters="
+                + NODES.stream().map(id -> id + "@" + addressOf(id)).collect(Collectors.joining(","))));
         }
         for (int node : NODES) {
-            start(node);
+            cluster.start(node);
             new Thread(() -> poll(node)).start();
         }
         freeze(followers().subList(0, 1), 5000);
@@ -84,17 +76,17 @@ public final class WatermarkCampaign {
         freeze(followers(), 12_000);
         freeze(List.of(leader()), 8000);
         int killed = leader();
-        signal("KILL", List.of(killed));
+        cluster.signal("KILL", List.of(killed));
         Thread.sleep(5000);
-        start(killed);
-        signal("STOP", followers());
+        cluster.start(killed);
+        cluster.signal("STOP", followers());
         Thread.sleep(5000);
     }
 
     private void freeze(List<Integer> nodes, long millis) throws Exception {
-        signal("STOP", nodes);
+        cluster.signal("STOP", nodes);
         Thread.sleep(millis);
-        signal("CONT", nodes);
+        cluster.signal("CONT", nodes);
     }
 
     /** Waits until one leader has committed something for ten seconds. */
@@ -137,7 +129,7 @@ public final class WatermarkCampaign {
 
     /** Returns how many answers were outside our range. A leader that has been replaced does not know the high watermark. */
     private int judge(String name, List<Integer> nodes, String... parts) throws Exception {
-        List<Path> paths = nodes.stream().flatMap(node -> Stream.of(parts).map(folderOf(node)::resolve)).toList();
+        List<Path> paths = cluster.paths(nodes, parts);
         QuorumHistory answers = QuorumHistory.of(Rules.checkQuorum(CaptureLoader.load(paths, Pipe.Settings.defaults())).get(0)
             .analysis().quorum());
         int epoch = 0;
@@ -160,37 +152,12 @@ public final class WatermarkCampaign {
         long live = polls.stream().mapToLong(Poll::highWatermark).max().orElseThrow();
         Collections.sort(widths);
         System.out.printf("%s, %s: %d of %d answers are outside our range, whose median width is %d offsets. At the end, it is "
-            + "%d to %d, and the last answer was %d%n", kafka.version(), name, wrong, widths.size(),
+            + "%d to %d, and the last answer was %d%n", cluster.kafka().version(), name, wrong, widths.size(),
             widths.get(widths.size() / 2), present.atLeast(), present.atMost(), live);
         return wrong + (present.atLeast() > live || present.atMost() < live && nodes.size() > 1 ? 1 : 0);
     }
 
-    private void start(int node) throws Exception {
-        run(kafka.home() + "/bin/kafka-server-start.sh", "-daemon", settingsOf(node).toString());
-    }
-
-    private void signal(String name, List<Integer> nodes) throws Exception {
-        for (int node : nodes) {
-            Path process = Path.of(folderOf(node) + ".pid");
-            if (Files.exists(process)) {
-                run("sh", "-c", "kill -" + name + " " + Files.readString(process).strip());
-            }
-        }
-    }
-
-    private static void run(String... command) throws Exception {
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
-    }
-
     private String addressOf(int node) {
         return "127.0.0.1:" + (firstPort + node);
-    }
-
-    private Path folderOf(int node) {
-        return folder.resolve("node" + node);
-    }
-
-    private Path settingsOf(int node) {
-        return folderOf(node).resolve("server.properties");
     }
 }
