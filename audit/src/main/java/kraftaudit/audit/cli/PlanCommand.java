@@ -25,7 +25,6 @@ import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.repair.ChoiceWords;
 import kraftaudit.audit.remedy.repair.RepairSteps;
 import kraftaudit.audit.rules.AuditReport;
-import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.NextCommand;
@@ -102,12 +101,19 @@ final class PlanCommand extends CaptureCommand {
         if (voters.areGiven() && !report.hasDefect()) {
             return changeVoters(answers, voters.plan(report));
         }
-        Optional<Request> recovery = report.hasDefect() || isRedacted ? Optional.empty() : recovery(report, answers.triage());
+        List<Purpose.ChosenRecovery> offered = report.hasDefect() || isRedacted ? List.of()
+            : List.copyOf(answers.triage().recoveries().values());
+        boolean isText = format.format() == FormatOption.Format.TEXT;
+        if (offered.size() == 1 && offered.get(0).from().isPresent() && isText && folder.isEmpty()) {
+            return keepSide(answers, capture.acceptingLossIn(accepted.partitions()), offered.get(0));
+        }
+        Optional<Purpose.ChosenRecovery> recovery = offered.stream()
+            .filter(one -> one.from().isEmpty() && report.clusters().size() == 1).findFirst();
         if (recovery.isPresent() && folder.isPresent() && !untried) {
             PlanFolder.mustBeTried(report.clusters().get(0));
         }
-        if (recovery.isPresent() && (folder.isPresent() || format.format() == FormatOption.Format.TEXT)) {
-            return recover(answers, Planner.plan(capture.acceptingLossIn(accepted.partitions()), recovery.get()));
+        if (recovery.isPresent() && (folder.isPresent() || isText)) {
+            return recover(answers, plan(capture.acceptingLossIn(accepted.partitions()), recovery.get()));
         }
         Set<String> chosen = recovery.isPresent() || acceptLoss.isEmpty() ? Set.of()
             : accepted.among(Repairs.offered(report, answers.triage()));
@@ -147,19 +153,24 @@ final class PlanCommand extends CaptureCommand {
         return plan.isPossible() ? ExitCode.NOTHING : ExitCode.FINDINGS;
     }
 
-    /** Empty unless the plan ends in a recovery that leaves nothing to choose. */
-    private static Optional<Request> recovery(AuditReport report, Triage triage) throws WrongUsage {
-        if (report.clusters().size() != 1) {
-            return Optional.empty();
+    private static RecoveryPlan plan(CaptureInput capture, Purpose.ChosenRecovery recovery) throws WrongUsage, RecoveryRefused {
+        return Planner.plan(capture, new Request(WantedVoter.parse(recovery.voters()), recovery.from(), false,
+            Request.USUAL_MARGIN, DateConverter.now(capture.analyses()), Request::randomId, OptionalLong.empty(), List.of()));
+    }
+
+    /** The other side is given up, so only a command that names this one writes the files. */
+    private int keepSide(Answers answers, CaptureInput capture, Purpose.ChosenRecovery recovery) throws WrongUsage {
+        Page page = new Page(output().style());
+        try {
+            RecoveryPlan made = plan(capture, recovery);
+            page.line(0, 2, "The plan of that recovery follows. When you have read what it loses, write its files with:");
+            page.command(2, Action.PROGRAM + " recover " + NextCommand.paths(input().paths(), readingOptions()) + " "
+                + recovery.options() + (made.loss().none() ? "" : " " + ChoiceWords.OPTION) + " --output recovered");
+            print(answers, "\n" + page + "\n" + PlanText.markdown(made));
+        } catch (RecoveryRefused refused) {
+            print(answers, "\n" + page.line(0, 2, "That recovery cannot be planned yet: " + refused.getMessage()));
         }
-        List<Integer> survivors = triage.newVoters().getOrDefault(report.clusters().get(0).clusterId(), List.of());
-        if (survivors.isEmpty()) {
-            return Optional.empty();
-        }
-        String ids = new Purpose.Recovery(survivors).ids();
-        return Optional.of(new Request(WantedVoter.parse(ids), Optional.empty(), false, Request.USUAL_MARGIN,
-            DateConverter.now(report.clusters().stream().map(ClusterReport::analysis).toList()), Request::randomId,
-                    OptionalLong.empty(), List.of()));
+        return ExitCode.NOTHING;
     }
 
     private int recover(Answers answers, RecoveryPlan made) throws OutputRefused, RecoveryRefused, WrongUsage {

@@ -3,6 +3,7 @@ package kraftaudit.audit.remedy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import kraftaudit.audit.print.Quote;
 import kraftaudit.replay.members.Move;
 
 /** What an action does, beyond its type. Actions with the same type and purpose are one step on all their nodes. */
@@ -58,6 +59,19 @@ public sealed interface Purpose {
         /** The value of {@code --voters}. */
         public String ids() {
             return voters.isEmpty() ? "IDS" : voters.stream().map(String::valueOf).collect(Collectors.joining(","));
+        }
+    }
+
+    /**
+     * A recovery that leaves nothing to choose.
+     *
+     * @param voters the value of {@code --voters}
+     * @param from   the copy with the side to keep; empty for the best one
+     */
+    record ChosenRecovery(String voters, Optional<String> from) implements Purpose {
+        /** The options of {@code recover}. */
+        public String options() {
+            return from.map(copy -> "--from=" + Quote.shell(copy) + " ").orElse("") + "--voters " + Quote.shell(voters);
         }
     }
 

@@ -10,7 +10,6 @@ import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
@@ -56,20 +55,19 @@ public record ReplacedCluster(Members members, Analysis old) {
                 + Names.controllers(elsewhere) + " of cluster " + id(old) + ". If that quorum still exists, point " + refused
                 + " at it again, and stop here.")))
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover cluster " + id(old) + ". This command changes nothing, and "
-                + "prints the plan.").tool("recover", recovery()))
+                + "prints the plan.").about(recovery()).tool("recover", recovery().options() + " --plan"))
             .needs(Action.of(Action.Type.FOLLOW_UP, "Only if you want to give up " + Names.theTopics(Rivals.topics(old))
                 + ", follow this command's plan instead of the recovery.")
                 .tool("plan", "--voters " + new Purpose.Recovery(voters).ids()));
     }
 
-    /** The options of {@code recover} that give the old cluster the voters of the new one. */
-    public String recovery() {
+    /** The recovery that gives the old cluster the voters of the new one. */
+    public Purpose.ChosenRecovery recovery() {
         Addresses known = Members.of(old).addresses();
         String voters = members.quorum().orElseThrow().voters().stream().map(id -> id + members.addresses().of(id)
             .filter(now -> !known.recorded(id).or(() -> known.registered(id)).equals(Optional.of(now)))
             .map(now -> "=" + KafkaTools.hostAndPort(now)).orElse("")).collect(Collectors.joining(","));
-        return "--from=" + Quote.shell(Recovering.recovery(old, Set.of()).recommended().orElseThrow()) + " --voters "
-            + Quote.shell(voters) + " --plan";
+        return new Purpose.ChosenRecovery(voters, Optional.of(Recovering.recovery(old, Set.of()).recommended().orElseThrow()));
     }
 
     private static String id(Analysis history) {

@@ -123,19 +123,24 @@ final class LostBranches {
             + "other history instead, use " + from(analysis, one.side().isMain() ? other : sides.get(0).side()) + ".")
             .orElse(choice + " Neither command changes anything. Each prints a plan that shows what you would lose and how to "
                 + "save the affected messages."));
-        String voters = new Purpose.Recovery(QuorumSigns.atEnd(analysis).voters()).ids();
+        List<Integer> voters = QuorumSigns.atEnd(analysis).voters();
+        String ids = new Purpose.Recovery(voters).ids();
         for (SideTopics one : larger.map(List::of).orElse(sides)) {
-            recover = recover.tool("recover", from(analysis, one.side()) + " --voters " + voters + " --plan");
+            recover = recover.tool("recover", from(analysis, one.side()) + " --voters " + ids + " --plan");
         }
+        Optional<String> kept = larger.flatMap(one -> copyOf(analysis, one.side())).filter(any -> !voters.isEmpty());
+        recover = kept.isPresent() ? recover.about(new Purpose.ChosenRecovery(ids, kept)) : recover;
         return told.saying(told.summary() + topics).needs(recover);
     }
 
-    /** A collected folder gives way to a copy of its disk. */
     private static String from(Analysis analysis, Branch side) {
-        return "--from=" + Quote.shell(Stream.concat(side.holders().stream()
-            .filter(name -> analysis.cluster().series().isCurrent(name)
-                || CopyDates.isDisk(analysis.cluster().copy(name).orElseThrow())), side.copies().stream()).findFirst()
-            .orElse("COPY"));
+        return "--from=" + Quote.shell(copyOf(analysis, side).orElse("COPY"));
+    }
+
+    /** A collected folder gives way to a copy of its disk. */
+    private static Optional<String> copyOf(Analysis analysis, Branch side) {
+        return Stream.concat(side.holders().stream().filter(name -> analysis.cluster().series().isCurrent(name)
+            || CopyDates.isDisk(analysis.cluster().copy(name).orElseThrow())), side.copies().stream()).findFirst();
     }
 
     /** Finds the split that this branch belongs to, if the leader was elected after the two sides parted. */

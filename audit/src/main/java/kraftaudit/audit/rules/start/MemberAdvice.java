@@ -238,7 +238,7 @@ public final class MemberAdvice {
             .takeWhile(type -> type == Action.Type.SHUT_DOWN || type == Action.Type.SAVE).count();
         ReplacedCluster.of(members).ifPresent(old -> actions.add(urgent, note("Decide which cluster you want. The steps keep the "
             + "one with " + Names.theTopics(Rivals.topics(members.analysis())) + ". If its controllers were formatted again by "
-            + "mistake, follow this command's plan instead.").tool("recover", old.recovery())));
+            + "mistake, follow this command's plan instead.").tool("recover", old.recovery().options() + " --plan")));
         alternative(members, quorum, route).ifPresent(other -> actions.add(urgent, other));
         if (!route.moves(Kind.CONFIGURE, Kind.DEMOTE, Kind.AUTHORIZE).isEmpty()) {
             Installer.of(members).ifPresent(installer -> actions.add(urgent, note(installer.warning())));

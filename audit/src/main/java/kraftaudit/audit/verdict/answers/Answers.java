@@ -154,7 +154,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             step.nodes(), step.text(), change.apply(step.commands().stream()).toList())).toList();
         return new Answers(headline, worst, clusters, shared, told,
             new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
-                triage.effects(), triage.newVoters(), triage.question()), nodeFacts, isOfRedactedCopy);
+                triage.effects(), triage.recoveries(), triage.question()), nodeFacts, isOfRedactedCopy);
     }
 
     /** The summary of the first diagnosis, or that no problem was found. */

@@ -25,6 +25,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Attachment;
+import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.RootCause.Shared;
 import kraftaudit.audit.remedy.Script;
@@ -53,7 +54,7 @@ public final class Diagnoser {
     private final Map<String, List<Task>> tasks = new LinkedHashMap<>();
     private final Set<Attachment> files = new LinkedHashSet<>();
     private final Map<String, List<Step>> effects = new HashMap<>();
-    private final Map<String, List<Integer>> newVoters = new HashMap<>();
+    private final Map<String, Purpose.ChosenRecovery> recoveries = new HashMap<>();
 
     private Diagnoser(AuditReport report, String folder) {
         this.report = report;
@@ -106,7 +107,7 @@ public final class Diagnoser {
             .filter(i -> groups.get(i).lead().rootCause() == Shared.RUNNING_OR_CRASHED).mapToObj(diagnoses::get)
             .findFirst().filter(any -> clusters.size() == 1);
         return new Triage(diagnoses, steps, examined, notes, tasks.isEmpty() ? Optional.empty() : Optional.of(Script.of(tasks)),
-            List.copyOf(files), effects, newVoters, question);
+            List.copyOf(files), effects, recoveries, question);
     }
 
     /** While messages can still be saved, the follow-up of an incident waits for the next audit. */
@@ -195,7 +196,7 @@ public final class Diagnoser {
                 silent, analysis.lossAccepted()));
         files.addAll(plan.files());
         effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
-        newVoters.put(cluster.clusterId(), plan.newVoters());
+        plan.recovery().ifPresent(recovery -> recoveries.put(cluster.clusterId(), recovery));
         steps.addAll(plan.steps());
         tasks.putAll(plan.tasks());
     }

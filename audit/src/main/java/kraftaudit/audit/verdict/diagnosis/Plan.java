@@ -52,11 +52,15 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
             .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The voters of the recovery in which the plan ends. Empty without one, and if the operator has to choose. */
-    List<Integer> newVoters() {
+    /** The recovery in which the plan ends. Empty without one, and if the operator has to choose. */
+    Optional<Purpose.ChosenRecovery> recovery() {
         List<Purpose> asked = actions.stream().filter(action -> action.type() == Action.Type.RECOVER_QUORUM).map(Action::purpose)
             .toList();
-        return asked.size() == 1 && asked.get(0) instanceof Purpose.Recovery recovery ? recovery.voters() : List.of();
+        if (asked.size() == 1 && asked.get(0) instanceof Purpose.Recovery usual && !usual.voters().isEmpty()) {
+            return Optional.of(new Purpose.ChosenRecovery(usual.ids(), Optional.empty()));
+        }
+        return asked.size() == 1 && asked.get(0) instanceof Purpose.ChosenRecovery chosen ? Optional.of(chosen)
+            : Optional.empty();
     }
 
     /** What the script does, by the number of the step. */

@@ -8,6 +8,7 @@ import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Urgency;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Attachment;
+import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.crash.Step;
@@ -22,13 +23,12 @@ import kraftaudit.replay.crash.Step;
  * @param script    the shell script that the steps refer to; empty if none does
  * @param files     what that script needs beside it
  * @param effects   what the plan does to each cluster, by cluster id
- * @param newVoters those of the recovery in which the plan for a cluster ends, if it leaves nothing to choose; by cluster id
+ * @param recoveries the one in which the plan for a cluster ends, if it leaves nothing to choose; by cluster id
  * @param question  the one of the diagnoses that says that a start can do harm if the cluster has crashed
  */
 public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
                      Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects,
-                     Map<String, List<Integer>> newVoters, Optional<Diagnosis> question) {
-
+                     Map<String, Purpose.ChosenRecovery> recoveries, Optional<Diagnosis> question) {
     public Triage {
         diagnoses = List.copyOf(diagnoses);
         plan = List.copyOf(plan);
@@ -36,7 +36,7 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
         notes = List.copyOf(notes);
         files = List.copyOf(files);
         effects = Map.copyOf(effects);
-        newVoters = Map.copyOf(newVoters);
+        recoveries = Map.copyOf(recoveries);
     }
 
     /** The diagnoses that hold whether the cluster is running or has crashed. */
