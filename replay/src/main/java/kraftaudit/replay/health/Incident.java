@@ -3,8 +3,10 @@ package kraftaudit.replay.health;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.nodes.Absence;
@@ -165,5 +167,17 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
             counts.add(now);
         }
         return counts;
+    }
+
+    /** The last record in the leader's own copy, if this is only about voters whose copies are no older than that. */
+    public Optional<Cause> earlyLeader() {
+        return episodes.stream().findFirst().map(Episode::trigger).filter(any -> episodes.stream()
+            .allMatch(episode -> episode.type() == Episode.Type.VOTER_ENDS_EARLY && episode.trigger().node() != episode.node()));
+    }
+
+    /** That leader and those voters; otherwise empty. */
+    public List<Integer> oldCopies() {
+        return earlyLeader().map(leader -> Stream.concat(Stream.of(leader.node()), nodes(Episode.Type.VOTER_ENDS_EARLY).stream())
+            .sorted().toList()).orElse(List.of());
     }
 }

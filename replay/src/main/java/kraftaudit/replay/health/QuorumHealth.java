@@ -274,8 +274,10 @@ public final class QuorumHealth {
                 .ifPresent(newest::add);
         }
         // Observers may have been copied later; R07 is about that.
+        List<Cause> ends = newest.stream().map(copy -> new Cause(Cause.Type.LAST_RECORD, copy.id().nodeId().getAsInt(),
+            last(lastRun(copy).orElseThrow()))).toList();
         newest.stream().flatMap(copy -> lastRun(copy).stream()).max(Comparator.comparingLong(Run::lastTimestamp))
-            .ifPresent(end -> newest.forEach(copy -> voter(copy.id().nodeId().getAsInt(), copy, end, health)));
+            .ifPresent(end -> newest.forEach(copy -> voter(copy.id().nodeId().getAsInt(), copy, end, health, ends)));
     }
 
     private static Optional<Run> lastRun(CopyHistory copy) {
@@ -284,7 +286,8 @@ public final class QuorumHealth {
             .map(Run.class::cast).findFirst();
     }
 
-    private void voter(int id, CopyHistory copy, Run end, Health health) {
+    /** @param ends the last record of each voter's copy */
+    private void voter(int id, CopyHistory copy, Run end, Health health, List<Cause> ends) {
         Origin last = last(lastRun(copy).orElseThrow());
         long behind = end.lastTimestamp() - last.timestamp();
         if (behind < least || history.conflict() || wasSeenAfter(id, last, end)) {
@@ -298,7 +301,12 @@ public final class QuorumHealth {
             add(Episode.Type.VOTER_DOWN, behind, new Cause(Cause.Type.LAST_RECORD, id, last), null);
         } else if (copied.isEmpty() && (behind >= Thresholds.EARLY_COPY || leaderOf(last.epoch()) == id
             && end.epoch() > last.epoch() || othersEndTogether(end))) {
-            add(Episode.Type.VOTER_ENDS_EARLY, behind, new Cause(Cause.Type.LAST_RECORD, id, last), null);
+            // The leader wrote the later records, so if its copy is as old, the copying is the likelier cause.
+            Cause own = new Cause(Cause.Type.LAST_RECORD, id, last);
+            Cause trigger = ends.stream().filter(other -> other.node() == leaderOf(end.epoch()) && other.time() <= own.time()
+                && other.at().epoch() == end.epoch()).findFirst().orElse(own);
+            episodes.add(new Episode(Episode.Type.VOTER_ENDS_EARLY, id, Optional.empty(), behind, trigger, own,
+                    Optional.empty()));
         }
     }
 

@@ -1,8 +1,8 @@
 package kraftaudit.audit.facts.words;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -111,14 +111,11 @@ record IncidentCauses(Incident incident, Naming naming) {
     private List<String> told(Stream<Cause> records) {
         List<Absence> explained = explained();
         Set<Origin> told = explained.stream().map(absence -> absence.notice().at()).collect(Collectors.toSet());
-        Stream<Cause> others = records.filter(cause -> !told.contains(cause.at()))
-            .filter(cause -> explained.stream().noneMatch(absence -> isLagOf(absence, cause)));
+        Map<Integer, Long> awaySince = explained.stream().collect(Collectors.toMap(Absence::node, Absence::from, Math::min));
+        // A node that is away falls out of sync, which is no second cause.
+        Stream<Cause> others = records.filter(cause -> !told.contains(cause.at())).filter(cause ->
+            cause.type() != Cause.Type.ISR_SHRANK || cause.time() < awaySince.getOrDefault(cause.node(), Long.MAX_VALUE));
         return Stream.concat(AbsenceWords.clauses(explained, naming).stream(), CauseWords.of(others, naming).stream()).toList();
-    }
-
-    /** A node that is away falls out of sync, which is no second cause. */
-    private static boolean isLagOf(Absence absence, Cause cause) {
-        return cause.type() == Cause.Type.ISR_SHRANK && cause.node() == absence.node() && cause.time() >= absence.from();
     }
 
     private String unexplained() {
@@ -187,10 +184,11 @@ record IncidentCauses(Incident incident, Naming naming) {
         if (first.trigger().type() == Cause.Type.REGISTERED && first.lasts()) {
             words.append(" and never began to serve");
         }
-        List<Integer> failed = failures.stream().map(Episode::node).toList();
-        List<Integer> repeaters = failed.stream().distinct().filter(id -> Collections.frequency(failed, id) > clausesAbout(id))
-            .sorted().toList();
-        if (causes == 1 && !repeaters.isEmpty() && Set.copyOf(failed).size() == 1) {
+        Map<Integer, Long> failed = failures.stream().collect(Collectors.groupingBy(Episode::node, Collectors.counting()));
+        Map<Integer, List<Absence>> told = explained().stream().collect(Collectors.groupingBy(Absence::node));
+        List<Integer> repeaters = failed.keySet().stream().filter(id -> failed.get(id) > 1
+            && failed.get(id) > AbsenceWords.clauses(told.getOrDefault(id, List.of()), naming).size()).sorted().toList();
+        if (causes == 1 && !repeaters.isEmpty() && failed.size() == 1) {
             words.append(" (").append(failures.size()).append(" times)");
         } else if (!repeaters.isEmpty()) {
             words.append(" (").append(naming.of("broker", repeaters)).append(" failed more than once)");
@@ -203,11 +201,6 @@ record IncidentCauses(Incident incident, Naming naming) {
             words.append(isInOrder ? " while " + down : " and " + down + " too");
         }
         return words.toString();
-    }
-
-    private int clausesAbout(int node) {
-        List<Absence> own = explained().stream().filter(absence -> absence.node() == node).toList();
-        return Math.max(1, AbsenceWords.clauses(own, naming).size());
     }
 
     /** A known cause says all there is to say about why a voter's log ends. */
@@ -235,7 +228,12 @@ record IncidentCauses(Incident incident, Naming naming) {
             clauses.add(naming.of("controller", down) + " stopped following the metadata log, which continues for "
                 + behind(Episode.Type.VOTER_DOWN) + " on the other nodes");
         }
-        if (!early.isEmpty()) {
+        if (incident.earlyLeader().isPresent()) {
+            Cause leader = incident.earlyLeader().get();
+            Episode first = incident.episodes().get(0);
+            clauses.add("the copies of " + naming.of("controller", incident.oldCopies()) + " are old: they end up to "
+                + Times.lasted(first.amount() + first.began().time() - leader.time()) + " before the newest one");
+        } else if (!early.isEmpty()) {
             clauses.add(naming.of("controller", early) + " may be down: "
                 + (early.size() == 1 ? "its metadata log ends " : "their metadata logs end ")
                 + behind(Episode.Type.VOTER_ENDS_EARLY) + " before the others. It is also possible that the files were just "

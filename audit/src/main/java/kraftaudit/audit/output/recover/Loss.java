@@ -26,10 +26,12 @@ import kraftaudit.replay.cluster.TextLogs;
  * @param stale    ids of the nodes that may still have committed records which a restore or a wipe undid
  * @param unread   the text logs that could not be read, and could show a restore or a wipe
  * @param waiting  the offset from which proven records wait behind a voter change, and so are not known to be committed
+ * @param old      the voters whose copies were taken while the quorum went on, well before the newest one
  */
 public record Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
     List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
-    long isrs, List<Integer> stale, List<TextLogs.FileRead> unread, OptionalLong waiting) {
+    long isrs, List<Integer> stale, List<TextLogs.FileRead> unread, OptionalLong waiting,
+    List<Integer> old) {
     /** How many changes are listed. */
     public static final int KEPT = 1000;
 
@@ -39,5 +41,6 @@ public record Loss(boolean none, boolean conflict, long proven, long beyond, lon
         topics = List.copyOf(topics);
         stale = List.copyOf(stale);
         unread = List.copyOf(unread);
+        old = List.copyOf(old);
     }
 }

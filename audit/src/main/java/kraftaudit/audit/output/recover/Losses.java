@@ -32,7 +32,6 @@ import kraftaudit.replay.state.Partitions;
  * together hold all of them. The copy that would win an election among these holds all of them by itself.
  */
 record Losses(CaptureInput whole, CaptureHistory cluster, Recovery recovery, CopyHistory source, KeptLog kept) {
-
     static Loss of(CaptureInput whole, CaptureHistory cluster, Recovery recovery, CopyHistory source, KeptLog kept,
         KeptState state, boolean abandons) throws IOException {
         return new Losses(whole, cluster, recovery, source, kept).loss(state, abandons);
@@ -76,7 +75,7 @@ record Losses(CaptureInput whole, CaptureHistory cluster, Recovery recovery, Cop
             && recovery.ranking().stream().noneMatch(other -> other.role() != Recovery.Role.OBSERVER && isAhead(other));
         if (complete) {
             return new Loss(true, false, 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), List.of(), 0, 0, List.of(),
-                List.of(), OptionalLong.empty());
+                List.of(), OptionalLong.empty(), List.of());
         }
         LostChanges lost = LostChanges.read(whole.analysis(cluster), recovery.undone(), source, kept.endOffset(), state.state());
         return new Loss(false, conflict, ranked.lacksProven() + provenCut, beyond,
@@ -84,7 +83,7 @@ record Losses(CaptureInput whole, CaptureHistory cluster, Recovery recovery, Cop
             List.copyOf(unseen.values()), lost.changes(), lost.more(), lost.replicas(), minority, lost.topics(),
             lost.partitions(change -> change.has(Partitions.LEADER)),
             lost.partitions(change -> change.has(Partitions.ISR) && !change.has(Partitions.LEADER)), stale, unread,
-            ChangeVerdicts.waitingFrom(cluster));
+            ChangeVerdicts.waitingFrom(cluster), old());
     }
 
     /** Whether a later leader is none of the voters known here: then the log went on, and changed them. */
@@ -128,7 +127,12 @@ record Losses(CaptureInput whole, CaptureHistory cluster, Recovery recovery, Cop
             .anyMatch(leader -> leader.epoch() > last && copy.id().nodeId().equals(OptionalInt.of(leader.id())));
         boolean followed = BeyondCopies.leader(cluster, recovery).filter(leader -> recovery.majorityHere()
             && Leaders.named(copy).filter(named -> named.epoch() == leader.epoch()).isPresent()).isPresent();
-        return led || followed || copy.scan().leaderEpochs().flatMap(file -> file.value()).stream()
+        boolean isOld = copy.id().nodeId().stream().anyMatch(old()::contains);
+        return led || followed || isOld || copy.scan().leaderEpochs().flatMap(file -> file.value()).stream()
             .flatMap(epochs -> epochs.starts().stream()).anyMatch(start -> start.epoch() > last);
+    }
+
+    private List<Integer> old() {
+        return whole.analysis(cluster).unplanned().stream().flatMap(incident -> incident.oldCopies().stream()).toList();
     }
 }

@@ -153,9 +153,10 @@ public final class Sentences {
         if (!loss.unseen().isEmpty()) {
             boolean one = loss.unseen().size() == 1;
             lines.add("""
-                MAY BE LOST: any metadata change after %s. There is no intact copy of %s %s, which may have newer
+                MAY BE LOST: any metadata change after %s. There is no %s copy of %s %s, which may have newer
                 committed records. If %s can still be read, copy it and run `recover` again.""".formatted(
-                Times.local(source.timestamp()).orElse("offset " + source.endOffset()), one ? "controller" : "controllers",
+                Times.local(source.timestamp()).orElse("offset " + source.endOffset()),
+                loss.old().isEmpty() ? "intact" : "current", one ? "controller" : "controllers",
                 English.and(loss.unseen().stream().map(Voter::id).toList()), one ? "its disk" : "one of their disks"));
         }
         if (!loss.unread().isEmpty()) {
@@ -202,6 +203,11 @@ public final class Sentences {
         if (!plan.preparation().isNeeded()) {
             warnings.add("THE QUORUM NEEDS NO RECOVERY, as far as the copies show: a majority of its voters have intact logs. "
                 + "Follow the plan of `kraft-audit audit` instead, unless those disks or their addresses are gone.");
+        }
+        if (!plan.loss().old().isEmpty()) {
+            warnings.add("THE QUORUM MAY NEED NO RECOVERY: the copies of controllers " + English.and(plan.loss().old())
+                    + " are old, and "
+                + "it went on after they were taken. Copy them again, and run `kraft-audit audit` on the new copies.");
         }
         if (plan.preparation().isUntried()) {
             warnings.add("UNTESTED ON THIS KAFKA RELEASE: the metadata log has record types or a feature level that kraft-audit "

@@ -13,11 +13,8 @@ import java.util.function.Predicate;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.facts.nodes.Lag;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.IncidentWords;
-import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Check;
@@ -31,7 +28,6 @@ import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -102,24 +98,11 @@ final class HealthRules {
     }
 
     private static List<Assessment> assess(ClusterInput input, Incident incident) {
-        Assessment own = withEarlyLeader(IncidentAssessments.of(input.analysis(), incident), incident, input.analysis());
+        Assessment own = IncidentAssessments.of(input.analysis(), incident);
         boolean outage = incident.episodes().stream().anyMatch(Episode::isOutage);
         Assessment.Role underPattern = outage ? Assessment.Role.CONSEQUENCE : Assessment.Role.DETAIL;
         return RepeatedTrouble.of(input.period(), RootCause.of(incident)).map(all -> List.of(all, own.as(underPattern)))
             .orElse(List.of(own));
-    }
-
-    /** If the leader's copy is as old as those of the voters that seem to be down, the copies are the likelier cause. */
-    private static Assessment withEarlyLeader(Assessment own, Incident incident, Analysis analysis) {
-        List<Integer> early = incident.nodes(Episode.Type.VOTER_ENDS_EARLY);
-        boolean isAll = incident.episodes().stream().allMatch(episode -> episode.type() == Episode.Type.VOTER_ENDS_EARLY);
-        long longest = incident.episodes().stream().mapToLong(Episode::amount).max().orElse(0);
-        return Lag.ofLeader(analysis).filter(leader -> isAll && leader.millis() >= longest)
-                .map(leader -> own.saying("The copies of "
-            + Names.controllers(Ids.union(early, List.of(leader.node()))) + " are old: they end up to "
-            + Times.lasted(leader.millis()) + " before the newest one.").inShort(List.of("Controller " + leader.node()
-            + " went on leading, so it was only copied earlier. The files do not show whether " + Names.controllers(early)
-            + " kept running too."))).orElse(own);
     }
 
     private static void planned(ClusterInput input, Verdict verdict) {

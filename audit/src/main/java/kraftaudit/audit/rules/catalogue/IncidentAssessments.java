@@ -256,6 +256,11 @@ record IncidentAssessments(Analysis analysis, Incident incident) {
     }
 
     private List<String> cause() {
+        if (incident.earlyLeader().isPresent()) {
+            return List.of("Controller " + incident.earlyLeader().get().node()
+                    + " went on leading, so it was only copied earlier. "
+                + "The files do not show whether " + name(incident.nodes(Episode.Type.VOTER_ENDS_EARLY)) + " kept running too.");
+        }
         List<String> evidence = evidence();
         boolean isStated = incident.absences().stream().anyMatch(Absence::isStated);
         if (!evidence.isEmpty() || isStated || Histories.of(analysis).blame(incident).kind().isShown()) {

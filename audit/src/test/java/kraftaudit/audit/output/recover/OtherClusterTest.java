@@ -3,6 +3,7 @@ package kraftaudit.audit.output.recover;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.PackedCaptures;
@@ -67,5 +68,21 @@ class OtherClusterTest {
         Audits.assertInOrder(recover(copies, "10").flat(), "starts from the log of node1 up to", "topic late");
         Audits.assertInOrder(Ran.run("compare", copies.toString()).flat(), "Recover from: node1 > has the topic late",
             "INCOMPLETE");
+    }
+
+    @Test
+    void planPrintsTheWholeRecoveryOfTheSideWithTheTopics() {
+        for (String name : List.of("controller-redeployed", "rolling-backup-restored")) {
+            Audits.assertInOrder(Ran.run("plan", PackedCaptures.ofScreens(name).toString()).flat(),
+                "What to do > --voters 10 --accept-loss --output recovered > Start controller 10 > How to go back", "IDS");
+        }
+    }
+
+    /** The copy of the leader ends 108 s before that of its follower, so the quorum went on after it was taken. */
+    @Test
+    void oldCopiesOfAMajorityDoNotShowThatNothingIsLost() {
+        Audits.assertInOrder(recover(PackedCaptures.ofScreens("stale-copy-makes-majority-2"), "1,2,3").flat(),
+            "controllers 1 and 2 are old > MAY BE LOST > no current copy of controllers 1 and 2",
+                    "No metadata that was committed");
     }
 }
