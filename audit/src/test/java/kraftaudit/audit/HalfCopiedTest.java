@@ -248,7 +248,7 @@ class HalfCopiedTest {
         Files.delete(log);
         Files.write(log.resolveSibling("00000000000000000322.log"), Arrays.copyOfRange(bytes, from, to));
         String report = run(1, "audit", "--details", folder);
-        assertTrue(report.contains("no gap here every partition always had a leader")
+        assertTrue(report.contains("no gap here the metadata log shows no partition without a leader")
             && report.contains("Examined 2026-12-17 09:1"),
             report);
     }

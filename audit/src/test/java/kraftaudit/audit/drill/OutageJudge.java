@@ -20,6 +20,8 @@ import org.apache.commons.csv.CSVRecord;
 record OutageJudge(Map<String, List<Interval>> failures) {
     /** A shorter failure need not be reported, and an end can be wrong by this much. */
     static final long TOLERANCE_MS = 3000;
+    /** A broker that is back within its session is not fenced, so only a text log can show that it was away. */
+    private static final long SESSION_MS = 9000;
 
     /** @param accepted for each partition, the times at which writes were acknowledged */
     static OutageJudge of(Map<String, List<Long>> accepted) {
@@ -39,6 +41,7 @@ record OutageJudge(Map<String, List<Interval>> failures) {
             copies.stream().map(Path::toString)).toArray(String[]::new)).csv();
         List<String> wrong = new ArrayList<>();
         int judged = 0;
+        int untraced = 0;
         for (Map.Entry<String, List<Interval>> partition : failures.entrySet()) {
             List<Interval> told = joined(rows.stream().filter(row -> row.get("partition").equals(partition.getKey())));
             for (Interval failure : partition.getValue().stream().filter(one -> one.last() - one.first() > TOLERANCE_MS)
@@ -47,7 +50,9 @@ record OutageJudge(Map<String, List<Interval>> failures) {
                 long early = around.map(outage -> failure.first() - outage.first()).orElse(Long.MIN_VALUE);
                 long late = around.map(outage -> outage.last() - failure.last()).orElse(Long.MIN_VALUE);
                 judged++;
-                if (Math.min(early, late) < -TOLERANCE_MS || hasTextLogs && Math.max(early, late) > TOLERANCE_MS) {
+                if (!hasTextLogs && Math.min(early, late) < -TOLERANCE_MS && failure.last() - failure.first() < SESSION_MS) {
+                    untraced++;
+                } else if (Math.min(early, late) < -TOLERANCE_MS || hasTextLogs && Math.max(early, late) > TOLERANCE_MS) {
                     wrong.add(partition.getKey() + " failed " + words(failure) + ", reported " + around.map(OutageJudge::words));
                 }
             }
@@ -55,7 +60,8 @@ record OutageJudge(Map<String, List<Interval>> failures) {
                 .filter(outage -> partition.getValue().stream().noneMatch(outage::overlaps))
                 .forEach(outage -> wrong.add(partition.getKey() + " kept working " + words(outage)));
         }
-        System.out.printf("%s text logs: %d failures, %d wrong%n", hasTextLogs ? "with" : "without", judged, wrong.size());
+        System.out.printf("%s text logs: %d failures, %d wrong, %d missed because they were shorter than a session%n",
+            hasTextLogs ? "with" : "without", judged, wrong.size(), untraced);
         wrong.forEach(line -> System.out.println("    " + line));
         return wrong.size();
     }

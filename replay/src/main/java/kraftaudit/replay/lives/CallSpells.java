@@ -26,10 +26,10 @@ final class CallSpells {
     private static final Map<String, Purpose> CONTEXTS = Map.of("[RaftManager ", Purpose.QUORUM,
         "[NodeToControllerChannelManager ", Purpose.CONTROLLER, "[BrokerToControllerChannelManager ", Purpose.CONTROLLER,
         "[ReplicaFetcher ", Purpose.REPLICATION);
-    private static final String GREETING = "Cancelled in-flight API_VERSIONS ";
+    private static final String GREETING = Standstills.CANCELLED + "API_VERSIONS ";
     private static final Pattern WAITED = Pattern.compile("due to node ([0-9]{1,9}) .{1,100}?" + Standstills.WAITED);
     private static final String VOTE_LOST = "Insufficient remaining votes to become ";
-    static final List<String> OPENINGS = List.of(GREETING, VOTE_LOST);
+    static final List<String> OPENINGS = List.of(VOTE_LOST);
     /** Kafka 3 lists the voters that said no, and Kafka 4 the state of each. */
     private static final Pattern REJECTED = Pattern.compile("rejected by \\[([0-9, ]{1,200})]"
         + "|([0-9]{1,9})=VoterState\\([^=]{0,20}=ReplicaKey\\([^)]{0,80}\\), state=REJECTED");
@@ -41,7 +41,7 @@ final class CallSpells {
     private record Call(int peer, Purpose purpose, boolean timedOut) {
     }
 
-    private record Spell(Call call, Stamp first, Stamp last, long line, int answers) {
+    private record Spell(Call call, Stamp first, Stamp last, long line, int answers, long waited) {
     }
 
     /**
@@ -55,13 +55,19 @@ final class CallSpells {
                 int peer = Context.number(message.fields().getOrDefault(Field.NODE, ""), 0);
                 purpose(text).ifPresent(purpose -> add(new Call(peer, purpose, timedOut), stamp, line));
             }
-        } else if (text.startsWith(GREETING, from)) {
-            Matcher waited = WAITED.matcher(text);
-            if (waited.find()) {
-                boolean timedOut = Long.parseLong(waited.group(2)) >= Long.parseLong(waited.group(3));
-                purpose(text).flatMap(purpose -> greeting(Integer.parseInt(waited.group(1)), purpose, timedOut))
-                    .ifPresent(call -> add(call, stamp, line));
-            }
+        } else if (text.startsWith(Standstills.CANCELLED, from)) {
+            Matcher cancelled = WAITED.matcher(text);
+            purpose(text).filter(any -> cancelled.find()).ifPresent(purpose -> {
+                int peer = Integer.parseInt(cancelled.group(1));
+                long waited = Long.parseLong(cancelled.group(2));
+                boolean timedOut = waited >= Long.parseLong(cancelled.group(3));
+                if (text.startsWith(GREETING, from)) {
+                    greeting(peer, purpose, timedOut).ifPresent(call -> add(call, stamp, line));
+                }
+                if (timedOut) {
+                    noteWait(new Call(peer, purpose, true), stamp, waited);
+                }
+            });
         } else if (text.startsWith(VOTE_LOST, from) && stamp.isKnown()) {
             answered.clear();
             REJECTED.matcher(text).results().map(found -> found.group(found.group(1) == null ? 2 : 1))
@@ -87,22 +93,41 @@ final class CallSpells {
         }
         Stamp answer = call.purpose() == Purpose.QUORUM && call.timedOut() ? answered.remove(call.peer()) : null;
         int answers = answer != null && Math.abs(stamp.written() - answer.written()) < GAP ? 1 : 0;
-        for (int i = spells.size() - 1; i >= 0; i--) {
-            Spell spell = spells.get(i);
-            if (Math.abs(stamp.written() - spell.last().written()) < GAP && spell.call().equals(call)) {
-                spells.set(i, new Spell(call, spell.first(), stamp, spell.line(), spell.answers() + answers));
-                return;
-            }
+        int open = indexOfOpen(call, stamp);
+        if (open >= 0) {
+            Spell spell = spells.get(open);
+            spells.set(open, new Spell(call, spell.first(), stamp, spell.line(), spell.answers() + answers, spell.waited()));
+            return;
         }
         if (spells.size() == MOST) {
             spells.remove(0);
         }
-        spells.add(new Spell(call, stamp, stamp, line, answers));
+        spells.add(new Spell(call, stamp, stamp, line, answers, 0));
+    }
+
+    /** The line that says how long a request has waited follows the one about its timeout. */
+    private void noteWait(Call call, Stamp stamp, long waited) {
+        int open = indexOfOpen(call, stamp);
+        if (open >= 0) {
+            Spell spell = spells.get(open);
+            long beforeFirst = waited - (stamp.written() - spell.first().written());
+            spells.set(open, new Spell(call, spell.first(), spell.last(), spell.line(), spell.answers(),
+                Math.max(spell.waited(), beforeFirst)));
+        }
+    }
+
+    private int indexOfOpen(Call call, Stamp stamp) {
+        for (int i = spells.size() - 1; i >= 0 && stamp.isKnown(); i--) {
+            if (Math.abs(stamp.written() - spells.get(i).last().written()) < GAP && spells.get(i).call().equals(call)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     Stream<FailedCalls> calls(String file, Function<Stamp, LogTime> clock) {
         return spells.stream().map(spell -> new FailedCalls(spell.call().peer(), spell.call().purpose(),
             spell.call().timedOut(), clock.apply(spell.first()), clock.apply(spell.last()), new LogLine(file, spell.line()),
-            spell.answers()));
+            spell.answers(), spell.waited()));
     }
 }

@@ -19,7 +19,7 @@ final class Standstills {
         Pattern.compile("since send: ([0-9]{1,12})ms, (?:throttle time: [0-9]+ms, )?request timeout: ([0-9]{1,12})ms");
     /** The thread can sleep for a second timeout before it looks. */
     private static final long MARGIN_MS = 3_000;
-    private static final String CANCELLED = "Cancelled in-flight ";
+    static final String CANCELLED = "Cancelled in-flight ";
     static final List<String> OPENINGS = List.of(CANCELLED);
 
     private Standstills() {

@@ -127,7 +127,11 @@ public final class Absences {
         Optional<CauseKind> endOfTerm = absence.lostTerm().flatMap(this::lostLead).map(Absence::cause);
         boolean hadOtherCause = absence.cause() == CauseKind.CUT_OFF && endOfTerm.isPresent()
             ? endOfTerm.get() != CauseKind.CUT_OFF : absence.outlivedTerm();
-        return hadOtherCause || hasFetchedSinceTerm(absence) ? withTerm(notice, Optional.empty()) : absence;
+        // A leader that is cut off fails to reach the other voters at once.
+        boolean wasCutOffLater = absence.cause() == CauseKind.CUT_OFF && endOfTerm.isEmpty() && absence.lostTerm()
+            .filter(term -> !contacts.missedVoters(notice.node(), term.last() + Contacts.SENT_AFTER_MS, term.successor()
+                    .orElseThrow())).isPresent();
+        return hadOtherCause || wasCutOffLater || hasFetchedSinceTerm(absence) ? withTerm(notice, Optional.empty()) : absence;
     }
 
     /** A process that has the records of a later leader was back after it had lost the lead. */
@@ -303,8 +307,17 @@ public final class Absences {
 
     /** The faults that can hold up clients, and yet be too short for the controller to fence a broker. */
     public List<Absence> brief() {
-        return Stream.of(standstills(), lostLeads, restarts, isolations()).flatMap(List::stream).filter(Absence::isFault)
-            .filter(fault -> fault.frozenFor().orElse(Long.MAX_VALUE) >= FELT_MS).toList();
+        return Stream.concat(Stream.of(standstills(), lostLeads, restarts, isolations()).flatMap(List::stream)
+            .filter(fault -> fault.isFault() && fault.frozenFor().orElse(Long.MAX_VALUE) >= FELT_MS), lostContacts().stream())
+            .toList();
+    }
+
+    /** The times when requests between a node and the quorum timed out, after which it caught up. Their cause is not known. */
+    public List<Absence> lostContacts() {
+        Stream<Absence> followers = dated().map(log -> log.nodeId().getAsInt()).distinct().flatMap(stalls::unanswered);
+        return Stream.concat(followers, lostLeads.stream().filter(lost -> !lost.isFault() && !lost.lasts()))
+            .filter(lost -> sightings.containsKey(lost.node())
+                && sightings.get(lost.node()).time() > lost.notice().back().orElseThrow()).toList();
     }
 
     List<Absence> restarts() {

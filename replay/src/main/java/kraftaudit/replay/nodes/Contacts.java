@@ -126,7 +126,7 @@ final class Contacts {
 
     private static FailedCalls joined(FailedCalls row, FailedCalls next) {
         return new FailedCalls(row.peer(), row.purpose(), true, row.first(), Collections.max(List.of(row.last(), next.last())),
-            row.line(), row.answers() + next.answers());
+            row.line(), row.answers() + next.answers(), row.waited());
     }
 
     /** If the fetches of several nodes time out from the same moment on, the leader or the whole network may be slow. */
@@ -232,7 +232,7 @@ final class Contacts {
         return calls.stream().filter(counted).map(Call::caller).distinct().count() > 1;
     }
 
-    private boolean othersMiss(int peer, int except, long time) {
+    boolean othersMiss(int peer, int except, long time) {
         return all.stream().anyMatch(call -> call.caller() != except && call.isToController()
             && call.failed().peer() == peer && call.goesOnAt(time));
     }
@@ -303,5 +303,20 @@ final class Contacts {
     Optional<FailedCalls> refusals(int node, long lastSign) {
         return refusals(node, all.stream()).filter(failed -> failed.last().millis() > lastSign + WAKING_MS)
             .filter(failed -> Math.abs(failed.first().millis() - lastSign) <= REPEATED_WITHIN_MS).findFirst();
+    }
+
+    /** A node's timeouts with the other controllers, in rows without a pause. Each row is in the order of sending. */
+    List<List<FailedCalls>> timeoutRows(int node) {
+        List<List<FailedCalls>> rows = new ArrayList<>();
+        long until = Long.MIN_VALUE;
+        for (FailedCalls next : toControllersBy(node).map(Call::failed).filter(one -> one.timedOut() && one.peer() != node)
+            .sorted(Comparator.comparingLong(FailedCalls::unansweredSince)).toList()) {
+            if (next.unansweredSince() - SENT_AFTER_MS > until) {
+                rows.add(new ArrayList<>());
+            }
+            rows.get(rows.size() - 1).add(next);
+            until = Math.max(until, next.last().millis());
+        }
+        return rows;
     }
 }

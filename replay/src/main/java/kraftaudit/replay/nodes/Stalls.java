@@ -31,6 +31,8 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
     private static final long WAKING_MS = 3_000;
     private static final long AT_ONCE_MS = 500;
     private static final long STRUGGLE_MS = 30_000;
+    /** Kafka logs no answer. After a last timeout, the next would have come within about 4 s, so this is the middle. */
+    private static final long ANSWERED_AFTER_MS = 2_000;
     /** From Kafka 3.7 on, which is Confluent's 7.7, a leader that is cut off resigns by itself. */
     private static final Pattern NEVER_RESIGNS = Pattern.compile("[37]\\.[0-6]\\..*");
 
@@ -246,5 +248,24 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
             .or(() -> term.successor().stream().mapToObj(next -> next - term.last()).findFirst());
         return resignation(term, log)
             .filter(event -> resigns && patience.isPresent() && event.first().millis() > term.last() + 2 * patience.get());
+    }
+
+    /** The times when a node got no answer from a leader that wrote on. It can have been frozen or cut off. */
+    Stream<Absence> unanswered(int node) {
+        return contacts.timeoutRows(node).stream().flatMap(row -> {
+            Notice notice = new Notice(node, Notice.Type.STALL, row.get(0).unansweredSince(),
+                row.stream().mapToLong(calls -> calls.last().millis() + ANSWERED_AFTER_MS).max());
+            return row.stream().limit(1).filter(calls -> calls.waited() > 0 && missedWorkingLeader(node, calls)).map(calls ->
+                Absence.unexplained(notice, Optional.empty()).shownAs(CauseKind.NOT_SHOWN, calls).at(Onset.at(notice.time())));
+        });
+    }
+
+    /** If the other nodes miss the leader too, it is the one that was away, unless some voter still follows it. */
+    private boolean missedWorkingLeader(int node, FailedCalls calls) {
+        long settled = calls.first().millis() + Contacts.SENT_AFTER_MS;
+        return terms.at(calls.unansweredSince())
+            .filter(term -> term.leader() == calls.peer() && term.last() >= calls.unansweredSince() + Contacts.SENT_AFTER_MS)
+            .filter(term -> !contacts.othersMiss(term.leader(), node, settled) || hasFollower(term.leader(), settled))
+            .isPresent();
     }
 }

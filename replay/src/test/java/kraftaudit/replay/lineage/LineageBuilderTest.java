@@ -87,7 +87,8 @@ class LineageBuilderTest {
         List<LogEvent> errors = node.raftLines().stream().map(line -> new LogEvent(line.time(), line.time(), 1, LogLevel.ERROR,
             "kafka", Optional.empty(), Optional.empty(), Map.of(), Optional.empty(), line.line(), false)).toList();
         List<FailedCalls> calls = node.raftLines().stream()
-            .map(line -> new FailedCalls(2, FailedCalls.Purpose.QUORUM, true, line.time(), line.time(), line.line(), 0)).toList();
+            .map(line -> new FailedCalls(2, FailedCalls.Purpose.QUORUM, true, line.time(), line.time(), line.line(), 0, 0))
+                    .toList();
         TextLogs logs = new TextLogs(List.of(new NodeLog(node.nodeId(), node.clusterId(), node.files(), node.zoneSource(),
             node.offsets(), node.processes(), errors, calls, node.raftLines())), List.of());
         SortedCopies sorted = WrittenLineage.sort(

@@ -14,4 +14,9 @@ public record ClientOutage(Absence absence, boolean isCertain, List<Episode> epi
     public ClientOutage {
         episodes = List.copyOf(episodes);
     }
+
+    /** Whether only requests that timed out show it. Each of its ends can be wrong by about 2 s. */
+    public boolean restsOnTimeouts() {
+        return !isCertain && absence.notice().at().offset() < 0;
+    }
 }

@@ -22,6 +22,7 @@ import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.Notice;
+import kraftaudit.replay.nodes.TimeIndex;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 import kraftaudit.replay.state.Origin;
 
@@ -36,11 +37,17 @@ public final class ClientOutages {
 
     private final Analysis analysis;
     private final Map<Notice, ClientOutage> byNotice = new LinkedHashMap<>();
+    private final List<Absence> lostContacts;
 
     private ClientOutages(Analysis analysis) {
         this.analysis = analysis;
         Stream<Absence> recorded = analysis.unplanned().stream().flatMap(incident -> incident.absences().stream());
-        Stream.concat(recorded, Histories.of(analysis).chronicle().unrecorded().stream()).filter(this::mayStopClients)
+        List<Absence> known = Stream.concat(recorded, Histories.of(analysis).chronicle().unrecorded().stream()).toList();
+        TimeIndex<Absence> byTime = new TimeIndex<>();
+        known.forEach(absence -> byTime.add(absence, absence.extent()));
+        lostContacts = analysis.absences().lostContacts().stream()
+            .filter(lost -> byTime.near(lost.extent()).noneMatch(other -> explains(other, lost))).toList();
+        Stream.concat(known.stream(), lostContacts.stream()).filter(this::mayStopClients)
             .sorted(Comparator.comparingLong(Absence::from)).map(this::outage).filter(outage -> !outage.episodes().isEmpty())
             .forEach(outage -> byNotice.putIfAbsent(outage.absence().notice(), outage));
     }
@@ -59,6 +66,17 @@ public final class ClientOutages {
     public ClientImpact during(List<Absence> absences) {
         return new ClientImpact(absences.stream().map(absence -> byNotice.get(absence.notice())).filter(Objects::nonNull)
             .distinct().toList());
+    }
+
+    /** The brokers that were briefly out of contact in a period, if no incident and no known fault accounts for that. */
+    public List<Absence> lostContacts(Interval period) {
+        return lostContacts.stream().filter(lost -> byNotice.containsKey(lost.notice()) && lost.extent().overlaps(period))
+            .toList();
+    }
+
+    private static boolean explains(Absence known, Absence lost) {
+        return known.extent().overlaps(lost.extent())
+            && (known.node() == lost.node() || lost.calls().filter(calls -> calls.peer() == known.node()).isPresent());
     }
 
     /** A broker goes on serving while its controller stands still. */

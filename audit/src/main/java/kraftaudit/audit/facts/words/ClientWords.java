@@ -11,6 +11,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.state.Origin;
 
 /** Turns {@link ClientOutage}s into words. Every view takes them from here. */
@@ -37,6 +38,11 @@ public final class ClientWords {
                 + (isOngoing(waiting) ? " have waited " : " waited ") + length(waiting, end));
         }
         return impact.isEmpty() ? Optional.empty() : Optional.of(condition(impact) + String.join(", and ", clauses));
+    }
+
+    /** A clause for one of {@link ClientOutages#lostContacts}. */
+    public static String lostContact(Absence lost) {
+        return "at " + Times.second(lost.from()) + ", broker " + lost.node() + " briefly lost contact with the quorum";
     }
 
     /** Names and values for the facts of an incident. */
@@ -72,6 +78,8 @@ public final class ClientWords {
         if (episodes.stream().anyMatch(Episode::lasts)) {
             return "since " + (atMost - longest < 1000 ? "" : "at least ")
                 + Times.second(episodes.stream().mapToLong(one -> one.began().time()).min().orElseThrow());
+        } else if (impact.outages().stream().allMatch(ClientOutage::restsOnTimeouts)) {
+            return "for about " + Times.lasted(atMost);
         } else if (atMost - longest >= 1000) {
             return "for " + Times.lasted(longest) + " to " + Times.lasted(atMost);
         }

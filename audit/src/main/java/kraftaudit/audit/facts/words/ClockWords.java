@@ -1,23 +1,27 @@
 package kraftaudit.audit.facts.words;
 
+import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.print.Times;
-import kraftaudit.replay.quorum.timing.CommitTimes;
-import kraftaudit.replay.quorum.timing.Skew;
 
 /** Says where the nodes' clocks disagree, so that a time in an account can be off. */
 public final class ClockWords {
     private ClockWords() {
     }
 
-    /** A sentence; empty if the clocks agreed at about that time. */
+    /** A sentence or two; empty if the clocks agreed at about that time. */
     public static Optional<String> at(Analysis analysis, long time) {
-        return Optional.of(skewAt(analysis, time).widest()).filter(widest -> widest > 0).map(widest -> "The nodes' clocks "
-            + "differed by about " + Times.lasted(widest) + ". Each time is on the clock of the node that recorded it.");
-    }
-
-    public static Skew skewAt(Analysis analysis, long time) {
-        return analysis.cluster().main().map(main -> CommitTimes.of(analysis.quorum(), main).skewAt(time)).orElse(Skew.NONE);
+        CommonClock clock = CommonClock.at(analysis, time);
+        return clock.behind().entrySet().stream().max(Map.Entry.comparingByValue())
+            .map(slow -> "The clock of node " + slow.getKey() + " was " + Times.lasted(slow.getValue())
+                    + " behind the others, so "
+                + "its " + Times.second(time, time) + " was their " + Times.second(time + slow.getValue(), time)
+                        + ". The timeline "
+                + "of `incidents --details` allows for that; other times are on the clock of the node that recorded them.")
+            .or(() -> Optional.of(clock.skew().widest()).filter(widest -> widest > 0)
+                    .map(widest -> "The nodes' clocks differed by "
+                + "about " + Times.lasted(widest) + ". Each time is on the clock of the node that recorded it."));
     }
 }

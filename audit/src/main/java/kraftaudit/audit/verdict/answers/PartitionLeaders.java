@@ -22,10 +22,12 @@ import kraftaudit.replay.health.Reach;
  * @param over whether leaders were missing, and are all back
  */
 public record PartitionLeaders(State state, String reason, boolean over) implements Answer {
+    private static final String NO_TRACE = ", but a broker that stops for a few seconds can leave no trace";
+
     /** What is known. */
     public enum State {
-        /** Every partition had a leader all the time. */
-        ALWAYS("always"),
+        /** The records give every partition a leader all the time, and no file shows that one was down. */
+        ALWAYS("no gap found"),
         /** The same for a log that begins late. */
         NO_GAP_HERE("no gap here"),
         /** Some partition had no leader, or one that was down, for a while or at the end. */
@@ -86,7 +88,8 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
             return new PartitionLeaders(State.NO_PARTITIONS, "the log names no partition", false);
         }
         return new PartitionLeaders(coverage.from().orElseThrow().offset() == 0 ? State.ALWAYS : State.NO_GAP_HERE,
-            shutdown.isEmpty() ? "every partition always had a leader" : "no gap" + shutdown, false);
+            shutdown.isEmpty() ? "the metadata log shows no partition without a leader" + NO_TRACE
+                    : "no gap" + shutdown + NO_TRACE, false);
     }
 
     /** Whether some partition had no leader. */

@@ -31,8 +31,10 @@ import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Subject;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.NodeEnd;
 
 /** The assessments that share a root cause, on their way to becoming a diagnosis. */
@@ -362,6 +364,14 @@ final class Group {
     boolean isWeakness() {
         return lead().urgency() == Urgency.AT_RISK && !actions().isEmpty()
             && actions().stream().allMatch(action -> action.purpose() instanceof Purpose.ForClients);
+    }
+
+    /** Whether it is only the truncation with which a former leader of partitions came back from an incident of another group. */
+    boolean isTruncationAfter(Group other) {
+        return lead().urgency() == Urgency.UNCERTAIN && !lead().partitions().isEmpty() && other != this
+            && leadingRule().equals(Optional.of(RuleId.H10)) && other.incidents().flatMap(one -> one.absences().stream())
+                .anyMatch(away -> nodes().contains(away.node()) && time().stream().anyMatch(time ->
+                    away.extent().overlaps(new Interval(time - Absences.FENCED_WITHIN_MS, time))));
     }
 
     /** Whether something is down, or an incident stopped clients or the quorum. */

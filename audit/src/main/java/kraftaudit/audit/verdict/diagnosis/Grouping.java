@@ -1,6 +1,7 @@
 package kraftaudit.audit.verdict.diagnosis;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -276,13 +277,19 @@ final class Grouping {
         return outagesFirst(ranked);
     }
 
-    /** An old weakness of the settings stands behind the last outage. */
+    /** A truncation stands behind the outage that caused it, and an old weakness of the settings behind the last outage. */
     private static List<Group> outagesFirst(List<Group> ranked) {
-        if (ranked.stream().noneMatch(Group::isWeakness)) {
-            return ranked;
+        for (Group later : List.copyOf(ranked)) {
+            int place = ranked.indexOf(later);
+            if (later.lead().urgency() == Urgency.UNCERTAIN) {
+                IntStream.range(place, ranked.size()).filter(i -> later.isTruncationAfter(ranked.get(i))).findFirst()
+                    .ifPresent(cause -> Collections.rotate(ranked.subList(place, cause + 1), -1));
+            }
         }
-        int end = 1 + IntStream.range(0, ranked.size()).filter(i -> ranked.get(i).isOutage()).max().orElse(-1);
-        ranked.subList(0, end).sort(Comparator.comparing(Group::isWeakness));
+        if (ranked.stream().anyMatch(Group::isWeakness)) {
+            int end = 1 + IntStream.range(0, ranked.size()).filter(i -> ranked.get(i).isOutage()).max().orElse(-1);
+            ranked.subList(0, end).sort(Comparator.comparing(Group::isWeakness));
+        }
         return ranked;
     }
 

@@ -65,6 +65,7 @@ public final class OutageText implements Consumer<Outage> {
                 ? List.of("no partition was without a leader in the records that are here")
                 : clauses(found.spells(), "at the end")) + ".");
         }
+        page.line(0, 2, "A broker that stops for a few seconds can leave no trace, although its clients have to wait.");
         partitions.entrySet().stream().sorted(ORDER).forEach(fate -> {
             Fate what = fate.getKey();
             List<String> names = fate.getValue().stream().sorted(BY_NUMBER).toList();
@@ -115,7 +116,7 @@ public final class OutageText implements Consumer<Outage> {
         });
         worst.ifPresent(spell -> clauses.add(spell.to().isEmpty()
             ? "others were without one for up to " + Times.lasted(spell.longest()) : ended(spell, lasting, without)));
-        return clauses.isEmpty() ? List.of("every partition had a leader all the time") : clauses;
+        return clauses.isEmpty() ? List.of("the metadata log shows no partition without a leader") : clauses;
     }
 
     /** Nobody has acted on a record that was never committed. */

@@ -72,7 +72,8 @@ record OutageView(Analysis analysis, long to) {
 
     private Outage felt(Episode episode, ClientOutage outage) {
         String earlier = episode.amount() < 1000 ? "" : ", then or up to " + Times.lasted(episode.amount()) + " earlier";
-        String began = "broker " + episode.node() + (outage.isCertain() ? " went down" : " stopped sending heartbeats") + earlier;
+        String began = "broker " + episode.node() + (outage.isCertain() ? " went down"
+            : outage.restsOnTimeouts() ? " lost contact with the quorum" : " stopped sending heartbeats") + earlier;
         return new Outage(episode.partition().orElseThrow().name(), problem(episode), episode.from(), end(episode).map(Cause::at),
             false, began, end(episode).map(OutageView::words).orElse(""), episode.amount());
     }

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.ClientOutage;
 import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.words.AbsenceWords;
-import kraftaudit.audit.facts.words.ClockWords;
 import kraftaudit.audit.facts.words.CourseWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.replay.cluster.Ending;
@@ -32,6 +32,7 @@ final class Chronology {
 
     private final Incident incident;
     private final Analysis analysis;
+    private final CommonClock clock;
     private final List<Entry> entries = new ArrayList<>();
 
     /** @param time in milliseconds since 1970 */
@@ -41,14 +42,15 @@ final class Chronology {
     private Chronology(Incident incident, Analysis analysis) {
         this.incident = incident;
         this.analysis = analysis;
+        clock = CommonClock.at(analysis, incident.began());
     }
 
     public static List<Entry> of(Incident incident, Analysis analysis) {
         Chronology all = new Chronology(incident, analysis);
         incident.absences().stream().filter(absence -> absence.isFault() && AbsenceWords.isExplained(absence))
-            .forEach(absence -> all.add(absence.from(), AbsenceWords.clauses(List.of(absence)).get(0)
+            .forEach(absence -> all.add(all.clock.of(absence), AbsenceWords.clauses(List.of(absence)).get(0)
                 + (absence.isMissedLate() ? ", then or earlier" : "")));
-        CourseWords.of(incident).forEach(step -> all.add(step.at().timestamp(), step.words()));
+        CourseWords.of(incident).forEach(step -> all.add(all.clock.of(step.at()), step.words()));
         ClientOutages.of(analysis).during(incident.absences()).outages().forEach(all::addReliefs);
         for (Discard lost : DiscardedWrites.of(analysis).in(incident)) {
             lost.until().ifPresent(time -> all.add(time, "the old leader's term ended, with " + Names.count(lost.count(),
@@ -68,7 +70,7 @@ final class Chronology {
         for (Episode.Type type : List.of(Episode.Type.REPLICA_DOWN, Episode.Type.LEADER_DOWN)) {
             Reach ended = Reach.of(Episode.only(type, outage.episodes()).stream().filter(one -> !one.lasts()).toList(),
                 analysis.last());
-            ended.until().ifPresent(at -> add(at.timestamp(), Names.count(ended.partitions(), "partition")
+            ended.until().ifPresent(at -> add(clock.of(at), Names.count(ended.partitions(), "partition")
                 + " no longer depended on broker " + outage.absence().node()
                 + (type == Episode.Type.LEADER_DOWN ? " as the leader" : " as a replica")));
         }
@@ -76,12 +78,14 @@ final class Chronology {
 
     /** The lines of a node are on its own clock, which can differ from that of the records. */
     private void addProcesses(int node) {
-        Skew skew = ClockWords.skewAt(analysis, incident.began());
-        Interval during = new Interval(incident.began() - NEAR_MS - skew.ahead(),
-            incident.lasts() ? Long.MAX_VALUE : incident.until().timestamp() + NEAR_MS + skew.behind());
+        Skew open = clock.behind().isEmpty() ? clock.skew() : Skew.NONE;
+        long began = incident.absences().stream().mapToLong(clock::of).reduce(clock.of(incident.from()), Math::min);
+        Interval during = new Interval(began - NEAR_MS - open.ahead(),
+            incident.lasts() ? Long.MAX_VALUE : clock.of(incident.until()) + NEAR_MS + open.behind());
         String name = Nodes.of(analysis).name(List.of(node));
-        BiConsumer<LogTime, String> logged = (time, words) -> time.utc().stream().filter(at -> during.overlaps(Interval.at(at)))
-            .forEach(at -> add(at, name + words + (skew.widest() > 0 ? ", by its own clock" : "")));
+        BiConsumer<LogTime, String> logged = (time, words) -> time.utc().stream().map(at -> clock.of(node, at))
+            .filter(at -> during.overlaps(Interval.at(at)))
+            .forEach(at -> add(at, name + words + (open.widest() > 0 ? ", by its own clock" : "")));
         for (KafkaProcess process : analysis.textLogs().ofNode(node).stream().flatMap(log -> log.processes().stream()).toList()) {
             if (process.startSeen()) {
                 logged.accept(process.first(), " began to start");

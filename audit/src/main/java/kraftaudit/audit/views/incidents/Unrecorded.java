@@ -60,7 +60,11 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
         Stream<Unrecorded> down = ClusterEnd.of(analysis).nodes().stream().filter(new AwayAtEnd(analysis)::isDownUnnoticed)
             .map(end -> new Unrecorded(new Blame(end.cause(), List.of(end.id())), List.of(end.id()), Interval.since(end.since()),
                 true, nodes.name(List.of(end.id())) + " is down at the end"));
-        return Stream.of(away, logged, down).flatMap(faults -> faults).filter(fault -> fault.during.overlaps(analysis.times()))
+        Stream<Unrecorded> brief = ClientOutages.of(analysis).lostContacts(analysis.times()).stream().map(lost ->
+            new Unrecorded(Blame.NONE, List.of(lost.node()), lost.extent(), false,
+                ClientWords.lostContact(lost) + felt(lost, analysis)));
+        return Stream.of(away, brief, logged, down).flatMap(faults -> faults)
+                .filter(fault -> fault.during.overlaps(analysis.times()))
             .toList();
     }
 

@@ -40,7 +40,7 @@ public record Spell(long from, long until, Symbol symbol, List<String> captions,
         String words = outage.isCertain() ? "clients waited" : "clients may have waited";
         boolean isOngoing = outage.episodes().stream().anyMatch(Episode::lasts);
         String whom = " for broker " + outage.absence().node();
-        String length = isOngoing ? "" : " at least " + Times.lasted(until - from);
+        String length = isOngoing ? "" : (outage.restsOnTimeouts() ? " about " : " at least ") + Times.lasted(until - from);
         List<String> captions = List.of(words + length + whom, words + whom, words);
         return new Spell(from, until, outage.isCertain() ? Symbol.DOWN : Symbol.UNKNOWN, captions,
             new Figure.Field("Clients", ClientWords.sentence(new ClientImpact(List.of(outage)), end).orElseThrow()));

@@ -67,6 +67,6 @@ class OutageTextTest {
     @Test
     void otherProblemsAreNotMeant() {
         Spell under = new Spell(Problem.BELOW_MIN_ISR, at("2026-12-01T03:00:00Z"), Optional.empty(), 3, 3, 3, 0, 0);
-        assertEquals(List.of("every partition had a leader all the time"), clauses(under));
+        assertEquals(List.of("the metadata log shows no partition without a leader"), clauses(under));
     }
 }

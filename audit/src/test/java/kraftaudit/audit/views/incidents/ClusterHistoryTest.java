@@ -44,7 +44,7 @@ class ClusterHistoryTest {
         unclean-without-gap      | audit | 1 | Kafka elected broker 12, which was not in sync | Before the election
         three-days-offline       | incidents | 0 | it had lasted 3 d by the end of the log | No incident
         jbod-removed             | audit | 1 | Partition orders-1 is offline after node 1 lost a log directory | always
-        checkpoints-only         | audit --details | 3 | Partition leaders unknown | every partition always had a leader
+        checkpoints-only         | audit --details | 3 | Partition leaders unknown | shows no partition without a leader
         changes-on-both-sides    | changes --kind topic,acl | 0 | topic billing created | Nothing
         elections                | changes --at 198 | 0 | reassignment cancelled | done
         elections                | changes --at 201 | 0 | got the unclean leader 3 | again

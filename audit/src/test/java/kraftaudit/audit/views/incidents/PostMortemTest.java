@@ -45,12 +45,14 @@ class PostMortemTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        audit     | firewall          | The leader of partition orders-1 was down for 54 s | always had a leader
+        audit     | firewall          | The leader of partition orders-1 was down for 54 s | no partition without a leader
         audit     | firewall          | Do that only when all nodes are up and in sync     | Restart Kafka, so that
         incidents | firewall          | controller 1 wrote 41 more records                 | stopped writing
         incidents | firewall          | topic invoices created                             | frozen or cut off
         incidents | frozen-followers  | controller 1 wrote 96 more records                 | stopped writing
-        audit     | slow-clock        | clocks differed by about                           | whether that was planned
+        audit     | slow-clock        | node 3 was 40 s behind the others  | whether that was planned
+        audit     | short-cut         | broker 1 briefly lost contact with the quorum      | 09:39:40Z
+        incidents | short-cut         | before 2027-01-05 09:39:54Z                        | 09:39:40Z
         incidents | timed-lost        | Routine: 1 restart                                 | whether that was planned
         audit     | timed-second-dies | it waited for controller 2                         | may have been down
         """)
@@ -78,5 +80,30 @@ class PostMortemTest {
     void theChronologyIsInTheOrderOfTime() {
         String text = run("incidents", "firewall", "--details").flat();
         assertTrue(text.matches(".*node 12 was killed.*as a replica.*was fenced.*began to start.*was unfenced.*"), text);
+    }
+
+    /** Node 1 was cut off from 09:39:34.2 to 09:39:40.4, which was too short for its broker to be fenced. */
+    @Test
+    void requestsThatTimedOutDateAnOutageThatLeftNoRecord() throws Exception {
+        List<CSVRecord> rows = run("changes", "short-cut", "--outages", "--format", "csv").csv().stream()
+            .filter(row -> millis(row.get("from")) < millis("2027-01-05T09:39:45Z")).toList();
+        assertEquals(List.of("orders-1", "orders-2"), rows.stream().map(row -> row.get("partition")).sorted().toList());
+        for (CSVRecord row : rows) {
+            assertEquals(millis("2027-01-05T09:39:34.200Z"), millis(row.get("from")), 1000);
+            assertEquals(millis("2027-01-05T09:39:40.400Z"), millis(row.get("until")), TOLERANCE_MS);
+        }
+    }
+
+    @Test
+    void theOutageTakesTheHeadlineFromTheTruncationThatEndedIt() {
+        Ran ran = run("audit", "short-cut");
+        assertTrue(ran.out().startsWith("OVER") && ran.flat().contains("UNCERTAIN Node 1 truncated orders-2"), ran.out());
+    }
+
+    /** The four nodes whose clocks were right lost their connections to node 2 at 03:22:56. */
+    @Test
+    void theChronologyAllowsForASlowClock() {
+        String text = run("incidents", "slow-clock", "--details").flat();
+        assertTrue(text.contains("03:22:56Z node 2 was killed, then or earlier 03:23:05Z controller 2 began to start"), text);
     }
 }

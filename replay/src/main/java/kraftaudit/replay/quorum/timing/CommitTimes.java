@@ -159,6 +159,11 @@ public final class CommitTimes {
         return clocks.at(time);
     }
 
+    /** For each leader near a time whose clock was behind those of most nodes, by how many milliseconds. */
+    public Map<Integer, Long> slowClocksAt(long time) {
+        return clocks.slowAt(time);
+    }
+
     /** The most by which any leader's clock may have been wrong. */
     public Skew widestSkew() {
         return clocks.widest();

@@ -62,6 +62,19 @@ final class LeaderClocks {
         return widest;
     }
 
+    /** For each leader near a time whose clock was behind most text logs, by how many milliseconds. */
+    Map<Integer, Long> slowAt(long time) {
+        Map<Integer, Long> slow = new TreeMap<>();
+        for (Term term : terms) {
+            if (term.first() - Witness.NEAR_MS <= time && time <= term.last() + Witness.NEAR_MS) {
+                long behind = byTextLogs(term.epoch(), time).behind();
+                leaders.apply(term.epoch()).stream().filter(any -> behind > 0)
+                        .forEach(node -> slow.merge(node, behind, Math::min));
+            }
+        }
+        return slow;
+    }
+
     /** The earliest that the leader's clock can have shown at a time. It does not go back where a wider skew begins. */
     long earliestReading(long time, Skew skew) {
         long earliest = time - skew.behind();
