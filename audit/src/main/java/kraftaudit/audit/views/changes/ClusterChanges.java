@@ -78,7 +78,7 @@ public final class ClusterChanges {
      * @param unclean    partitions that got a leader that was not in sync: messages may be lost
      * @param partitions whether there was any partition to look at
      * @param gap        whether a part of the log is missing, so that there can have been more
-     * @param felt       a sentence on what clients felt before Kafka noticed that a broker was down
+     * @param felt       a clause on what clients felt before Kafka noticed that a broker was down
      */
     public record Outages(List<Spell> spells, List<String> unclean, boolean partitions, boolean gap, Optional<String> felt) {
         public Outages {

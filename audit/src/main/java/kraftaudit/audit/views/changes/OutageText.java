@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Times;
@@ -59,12 +60,13 @@ public final class OutageText implements Consumer<Outage> {
                 + names(found.unclean().stream().sorted(BY_NUMBER).toList()) + ".");
         }
         boolean none = found.spells().stream().noneMatch(spell -> spell.problem() == Problem.NO_LEADER);
-        found.felt().ifPresent(sentence -> page.line(0, 2, sentence));
         if (!none || found.felt().isEmpty()) {
             page.line(0, 2, English.sentences(none && found.gap()
                 ? List.of("no partition was without a leader in the records that are here")
                 : clauses(found.spells(), "at the end")) + ".");
         }
+        found.felt().ifPresent(clause -> page.line(0, 2,
+            IncidentWords.sentence((none ? "" : "before Kafka noticed a failure, ") + clause)));
         page.line(0, 2, "A broker that stops for a few seconds can leave no trace, although its clients have to wait.");
         partitions.entrySet().stream().sorted(ORDER).forEach(fate -> {
             Fate what = fate.getKey();

@@ -50,7 +50,7 @@ record OutageView(Analysis analysis, long to) {
         return new ClusterChanges.Outages(spells, Episode.only(Episode.Type.UNCLEAN_ELECTION, chosen).stream()
             .map(election -> election.partition().orElseThrow().name()).distinct().sorted().toList(),
             partitions || !felt.isEmpty(), !analysis.coverage().within(from, to).isComplete(),
-            ClientWords.sentence(felt, analysis.last()));
+            ClientWords.clause(felt, analysis.last()));
     }
 
     private Optional<Cause> end(Episode episode) {
