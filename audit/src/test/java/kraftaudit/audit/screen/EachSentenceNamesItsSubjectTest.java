@@ -23,9 +23,9 @@ class EachSentenceNamesItsSubjectTest {
     @Test
     void twoCausesAreTwoDiagnoses() throws Exception {
         JsonNode audit = audit("src/test/causes/full-disk-then-all-killed.tar.xz");
-        assertEquals(List.of("UNCERTAIN NOT_SHOWN [2]", "OVER KILLED [1,2,3]", "OVER DISK_FULL [1]"),
+        assertEquals(List.of("OVER KILLED [1,2,3]", "UNCERTAIN NOT_SHOWN [2]", "OVER DISK_FULL [1]"),
             typedDiagnoses(audit).subList(0, 3));
-        assertHas(audit.get("plan").toString(), "On nodes 1, 2 and 3: Separately, find out why Kafka was killed");
+        assertHas(audit.get("plan").toString(), "On node 1: Separately, check the free disk space");
     }
 
     @Test
