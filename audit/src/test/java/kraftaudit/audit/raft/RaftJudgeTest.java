@@ -74,14 +74,24 @@ class RaftJudgeTest {
     }
 
     /**
-     * In turn: a follower is cut off right after it has logged a change; a voter gets a new disk while a change waits; the first
-     * checkpoint ends with records that waited for a minute; a change takes more than 1.5 fetch timeouts, twice; a follower's
-     * answers never arrive in time, which only a late checkpoint shows; a leader freezes right after a change; and a slow
-     * follower gets seconds of records with its last fetch.
+     * The seeds stand for these cases, in turn.
+     *
+     * <ol>
+     * <li>A follower is cut off right after it has logged a change.
+     * <li>A voter gets a new disk while a change waits.
+     * <li>The first checkpoint ends with records that waited for a minute.
+     * <li>A change takes more than 1.5 fetch timeouts, in two histories.
+     * <li>A follower's answers never arrive in time, which only a late checkpoint shows.
+     * <li>A leader freezes right after a change.
+     * <li>A slow follower gets seconds of records with its last fetch.
+     * <li>A former leader loses its change when it downloads a snapshot.
+     * <li>The only voter flushes a write together with an addition.
+     * <li>An election takes long to commit, which no controller logs.
+     * </ol>
      */
     @Slow
     @ParameterizedTest
-    @ValueSource(longs = {38, 720_260, 721_053, 721_191, 721_678, 721_241, 722_027, 722_121})
+    @ValueSource(longs = {38, 720_260, 721_053, 721_191, 721_678, 721_241, 722_027, 722_121, 722_563, 722_650, 722_778})
     void noBoundIsTooHighWhileACommitWaits(long seed) throws Exception {
         Score score = RaftCampaign.judge(seed, 1, Kind::of);
         assertEquals(List.of(), score.cases(Result.WRONG));

@@ -24,7 +24,7 @@ public enum ShortLog {
     ABOUT_VOTERS(QuorumPhrases.TRANSITION, QuorumPhrases.LATEST_VOTERS),
     /** The entries whose first line is kept as it is. */
     KEPT(START.regex, IDENTITY.regex, ABOUT_VOTERS.regex,
-        "\\[RaftManager (id|nodeId)=[0-9]+\\] (Reading KRaft snapshot|Latest kraft\\.version|Loading snapshot"
+        "\\[RaftManager (id|nodeId)=[0-9]+\\] (Reading KRaft snapshot|Latest kraft\\.version|Loading snapshot|Fully truncated"
             + "|Truncated to offset|High watermark set to|Aborting add voter|Detected non-monotonic update of fetch"
             + "|Did not receive fetch request|The latest computed high watermark|Insufficient remaining votes|Election timed out"
             + "|Leader sent a voter key|Voter key for VOTE|Node -?[0-9]+ disconnected|Disconnecting from node|Cancelled in-flight"

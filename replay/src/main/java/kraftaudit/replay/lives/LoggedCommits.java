@@ -78,6 +78,8 @@ public final class LoggedCommits {
             isStarting = message == RaftMessage.Break.START;
             leads = false;
             epoch = -1;
+        } else if (message instanceof RaftMessage.LoadsCheckpoint) {
+            latest = Optional.empty();
         } else if (message instanceof RaftMessage.Entered entered) {
             isStarting = false;
             leads = entered.leads();

@@ -37,6 +37,8 @@ final class RaftMessages {
         Pattern.compile("ListenerName\\(([\\w.-]{1,255})\\)=([^/, ]{0,255})(?:/[^, ]{0,64})?:([0-9]{1,5})(?:,|$)");
     private static final Pattern DYNAMIC = Pattern.compile("Latest kraft.version is KRAFT_VERSION_1 at offset " + NUMBER);
     private static final Pattern CHECKPOINT = Pattern.compile("Loading snapshot \\(OffsetAndEpoch.offset=" + NUMBER);
+    private static final Pattern DOWNLOADED =
+        Pattern.compile("Fully truncated the log at .{0,300}? after downloading snapshot OffsetAndEpoch.offset=" + NUMBER);
     private static final Pattern TRUNCATED = Pattern.compile("Truncated to offset " + NUMBER + " from Fetch response");
     private static final Pattern HIGH_WATERMARK = Pattern.compile("High watermark set to [\\w\\[]+\\(offset=" + NUMBER
         + ",.{0,200}? for the first time for epoch " + INT);
@@ -76,6 +78,7 @@ final class RaftMessages {
         Map.entry(VOTERS, RaftMessages::voters),
         Map.entry(DYNAMIC, line -> new RaftMessage.Dynamic(Long.parseLong(line.group(1)))),
         Map.entry(CHECKPOINT, line -> new RaftMessage.LoadsCheckpoint(Long.parseLong(line.group(1)))),
+        Map.entry(DOWNLOADED, line -> new RaftMessage.LoadsCheckpoint(Long.parseLong(line.group(1)))),
         Map.entry(TRUNCATED, line -> new RaftMessage.Truncated(Long.parseLong(line.group(1)))),
         Map.entry(HIGH_WATERMARK, RaftMessages::committed),
         Map.entry(NEW_CHECKPOINT, RaftMessages::committed),

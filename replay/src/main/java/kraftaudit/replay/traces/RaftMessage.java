@@ -15,7 +15,10 @@ public sealed interface RaftMessage {
     record Dynamic(long offset) implements RaftMessage {
     }
 
-    /** It reads a checkpoint, whose voters it logs with the last offset that the checkpoint covers. */
+    /**
+     * It reads a checkpoint, whose voters it logs with the last offset that the checkpoint covers. If that came from the leader,
+     * it has replaced the node's whole log.
+     */
     record LoadsCheckpoint(long endOffset) implements RaftMessage {
     }
 

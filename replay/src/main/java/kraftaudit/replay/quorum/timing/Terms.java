@@ -34,6 +34,9 @@ final class Terms {
     private static final Release FIRST_THAT_TIMES = Release.parse("4.0").orElseThrow();
     private static final int FIRST_LEVEL_THAT_TIMES = 22;
 
+    /** A leader gathers writes for 25 ms by default, and is sometimes late. */
+    private static final long LINGER_MS = 100;
+
     private final QuorumEvidence quorum;
     private final Branch branch;
     private final CommitTimes evidence;
@@ -131,9 +134,12 @@ final class Terms {
             end = Math.max(end, Math.max(evidence.lastLoggedIn(range.epoch()), acknowledgedTo(leader, range)));
         }
         long threshold = evidence.loggedWaitOf(leader);
+        // Only the controller's writes are timed, and it writes once the election's own records are committed.
+        long active = others.firstAbove(range.baseOffset()).map(Bounds.AtLeast::time).orElse(Bounds.END);
+        List<Waits.Wait> waits = new ArrayList<>(evidence.waits().logged(range.epoch()));
+        records.electionOf(range.epoch()).ifPresent(elected -> waits.add(new Waits.Wait(elected, active)));
         return Optional.of(new Term(Term.Kind.TIMED, range.baseOffset(), Math.min(end, range.endOffset()), covered.from(),
-            Math.min(covered.until(), lastWrite + threshold), threshold, threshold,
-            new Waits(evidence.waits().logged(range.epoch()))));
+            Math.min(covered.until(), lastWrite + threshold), threshold, threshold, new Waits(waits)));
     }
 
     /** The followers' copies only count if they are no later than that of the leader, and so than its text log. */
@@ -201,24 +207,30 @@ final class Terms {
         }
         OptionalInt leader = evidence.leaderOf(epoch);
         boolean isOnlyVoter = voters.get().voters().size() == 1 && leader.isEmpty();
-        long acknowledged = voters.get().reachedByMajority(voter -> isOnlyVoter || leader.equals(OptionalInt.of(voter.id())) ? end
+        // What the leader wrote just before a change can have been flushed with it, and then counts among the new voters.
+        long own = Math.min(end, records.at(end).stream()
+            .map(change -> watermarks.logEnds().orZero(change - LINGER_MS)).findFirst().orElse(end));
+        long acknowledged = voters.get().reachedByMajority(voter -> isOnlyVoter || leader.equals(OptionalInt.of(voter.id())) ? own
             : copiesOf(voter).filter(copy -> copy.held().sharedEnd(branch.held()) <= end)
-                .mapToLong(copy -> beforeLastFetch(copy, epoch.getAsInt())).max().orElse(0)).orElse(0);
+                .mapToLong(copy -> beforeLastFetch(copy, epoch.getAsInt(), end)).max().orElse(0)).orElse(0);
         // An earlier acknowledgement was counted among other voters, or for another leader.
         long first = Math.max(branch.held().atOrAbove(end - 1).baseOffset(), branch.state().voters().at(end - 1).offset());
         return acknowledged > first ? Optional.of(new Bounds.Reached(acknowledged, Bounds.END, Bounds.Basis.ACKNOWLEDGEMENTS))
             : Optional.empty();
     }
 
-    /** A follower whose copy ends well before the leader's last record can have been slow, and have got more with that fetch. */
-    private long beforeLastFetch(CopyHistory follower, int epoch) {
+    /**
+     * A follower whose copy ends well before the records in question can have been slow, and have got more with that fetch. If
+     * the followers just failed, their leader has gone on until it resigned.
+     */
+    private long beforeLastFetch(CopyHistory follower, int epoch, long end) {
         long held = follower.held().sharedEnd(branch.held());
-        long slowFetch = Term.FETCH_TIMEOUTS_OF_LAG * evidence.waits().timeout(epoch);
-        return records.at(held - 1, epoch).stream().map(lastBatch -> {
-            boolean keptUp = evidence.lastRecordOf(epoch) - lastBatch <= Bounds.SLOWEST_FETCH_MS;
-            long fetched = lastBatch - (keptUp ? Bounds.LONGEST_HEALTHY_WAIT_MS : slowFetch);
-            return Math.min(held - 1, watermarks.logEnds().orZero(fetched));
-        }).findFirst().orElse(0);
+        FetchTimeout timeout = evidence.timeoutOf(evidence.leaderOf(OptionalInt.of(epoch)));
+        long prompt = records.at(end - 1).orElse(0) - Bounds.SLOWEST_FETCH_MS
+            - (end == branch.held().endOffset() ? timeout.patience() : 0);
+        return records.at(held - 1, epoch).stream()
+            .map(last -> last - (last >= prompt ? Bounds.LONGEST_HEALTHY_WAIT_MS : Term.FETCH_TIMEOUTS_OF_LAG * timeout.likely()))
+            .map(fetched -> Math.min(held - 1, watermarks.logEnds().orZero(fetched))).findFirst().orElse(0);
     }
 
     private Stream<CopyHistory> copiesOf(Voter voter) {
