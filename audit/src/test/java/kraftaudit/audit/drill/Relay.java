@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 
 /** The network in front of the controllers. It passes requests and answers on, or delays them, or holds them back. */
 final class Relay implements AutoCloseable {
@@ -19,6 +22,7 @@ final class Relay implements AutoCloseable {
 
     private final List<AutoCloseable> sockets = new CopyOnWriteArrayList<>();
     private volatile BiPredicate<Integer, Integer> cut = (caller, callee) -> false;
+    private volatile IntPredicate losesAnswers = callee -> false;
     private volatile int delayMs;
     private volatile Map<Integer, Integer> bytesPerMs = Map.of();
 
@@ -47,14 +51,20 @@ final class Relay implements AutoCloseable {
         delayMs = eachWayMs;
     }
 
-    /** Limits the speed of the connections that a node has opened. */
-    void throttle(int caller, int kilobytesPerSecond) {
-        bytesPerMs = Map.of(caller, kilobytesPerSecond);
+    /** Limits the speed of the connections that these nodes have opened. */
+    void throttle(List<Integer> callers, int kilobytesPerSecond) {
+        bytesPerMs = callers.stream().collect(Collectors.toMap(caller -> caller, caller -> kilobytesPerSecond));
+    }
+
+    /** These nodes still get every request, but their answers are lost. */
+    void dropAnswers(IntPredicate callee) {
+        losesAnswers = callee;
     }
 
     void mend() {
         bytesPerMs = Map.of();
         cut = (caller, callee) -> false;
+        losesAnswers = callee -> false;
         delayMs = 0;
     }
 
@@ -66,10 +76,10 @@ final class Relay implements AutoCloseable {
             int from = callerOf(first);
             inBackground(() -> {
                 try (caller) {
-                    pump(read(callee), callee, caller, from, node);
+                    pump(read(callee), callee, caller, from, node, () -> losesAnswers.test(node));
                 }
             });
-            pump(first, caller, callee, from, node);
+            pump(first, caller, callee, from, node, () -> false);
         }
     }
 
@@ -80,13 +90,16 @@ final class Relay implements AutoCloseable {
         return Integer.parseInt("0" + client.replaceAll("\\D", ""));
     }
 
-    private void pump(byte[] first, Socket in, Socket out, int caller, int callee) throws IOException, InterruptedException {
+    private void pump(byte[] first, Socket in, Socket out, int caller, int callee, BooleanSupplier isLost)
+        throws IOException, InterruptedException {
         for (byte[] message = first; ; message = read(in)) {
             Thread.sleep(delayMs + message.length / bytesPerMs.getOrDefault(caller, Integer.MAX_VALUE));
             while (cut.test(caller, callee)) {
                 Thread.sleep(100);
             }
-            out.getOutputStream().write(message);
+            if (!isLost.getAsBoolean()) {
+                out.getOutputStream().write(message);
+            }
         }
     }
 

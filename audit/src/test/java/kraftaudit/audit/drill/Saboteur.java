@@ -232,7 +232,7 @@ final class Saboteur {
     Damage holdVoterBack() throws Exception {
         int node = follower();
         String value = IntStream.range(100_000, 103_300).mapToObj(absent -> "0:" + absent).collect(Collectors.joining(","));
-        bed.relay.throttle(node, 2);
+        bed.relay.throttle(List.of(node), 2);
         bed.store(new ConfigResource(ConfigResource.Type.TOPIC, Clients.SCRATCH), "follower.replication.throttled.replicas",
             value);
         Thread.sleep(TROUBLE_MS);

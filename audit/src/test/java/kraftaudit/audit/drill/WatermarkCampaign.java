@@ -15,20 +15,28 @@ import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 
 /**
- * {@code WatermarkCampaign VERSION CLASS_PATH FOLDER FIRST_PORT} runs a static quorum of three real controllers, freezes and
- * kills them, and asks the leader for its high watermark five times a second. Each answer has to lie in our range for that time:
+ * {@code WatermarkCampaign VERSION CLASS_PATH FOLDER FIRST_PORT} runs a static quorum of three real controllers behind a
+ * {@link Relay}. It slows their network, drops answers, and freezes and kills them, while it asks the leader for its high
+ * watermark five times a second.
+ * <p> Each answer has to lie in our range for that time:
  * with all files, without text logs, without settings either, and in each node's directory alone.
  */
 public final class WatermarkCampaign {
     private static final List<Integer> NODES = List.of(1, 2, 3);
+    /** The relay's port for a node is this much above the node's own. */
+    private static final int RELAYED = 10;
 
     private final LocalNodes cluster;
     private final int firstPort;
+    private final Relay relay = new Relay();
     private final List<Poll> polls = new CopyOnWriteArrayList<>();
     private volatile boolean isOver;
 
@@ -49,6 +57,7 @@ public final class WatermarkCampaign {
             campaign.play();
         } finally {
             campaign.isOver = true;
+            campaign.relay.close();
             campaign.cluster.signal("KILL", NODES);
         }
         int wrong = campaign.judge("all files", NODES, "");
@@ -64,12 +73,14 @@ public final class WatermarkCampaign {
         for (int node : NODES) {
             cluster.format(node, List.of("process.roles=controller", "listeners=CONTROLLER://" + addressOf(node),
                 "controller.quorum.voters="
-                + NODES.stream().map(id -> id + "@" + addressOf(id)).collect(Collectors.joining(","))));
+                + NODES.stream().map(id -> id + "@" + addressOf(RELAYED + id)).collect(Collectors.joining(","))));
+            relay.serve(node, firstPort + RELAYED + node, firstPort + node);
         }
         for (int node : NODES) {
             cluster.start(node);
             new Thread(() -> poll(node)).start();
         }
+        slowNetwork();
         freeze(followers().subList(0, 1), 5000);
         // The leader survives the first pause of the majority, and resigns in the second.
         freeze(followers(), 1500);
@@ -81,6 +92,42 @@ public final class WatermarkCampaign {
         cluster.start(killed);
         cluster.signal("STOP", followers());
         Thread.sleep(5000);
+    }
+
+    private void slowNetwork() throws Exception {
+        leader();
+        relay.delay(700);
+        Thread.sleep(12_000);
+        relay.mend();
+        int leader = leader();
+        // An answer of 1 MiB takes 1.5 s, so the followers keep fetching, and fall behind.
+        relay.throttle(NODES, 700);
+        writeLargeBatches(leader);
+        Thread.sleep(20_000);
+        relay.mend();
+        int answering = leader();
+        relay.dropAnswers(callee -> callee == answering);
+        Thread.sleep(12_000);
+        relay.mend();
+    }
+
+    /** Writes 12 MB. Each request has a connection of its own, because its answer waits for the commit. */
+    private void writeLargeBatches(int leader) throws InterruptedException {
+        for (int batch = 0; batch < 40; batch++) {
+            IncrementalAlterConfigsRequestData.AlterConfigsResource brokers = new IncrementalAlterConfigsRequestData
+                .AlterConfigsResource().setResourceType(ConfigResource.Type.BROKER.id()).setResourceName("");
+            for (int key = 0; key < 10; key++) {
+                brokers.configs().add(new IncrementalAlterConfigsRequestData.AlterableConfig().setName("filler." + key)
+                    .setValue(batch + "x".repeat(30_000)));
+            }
+            IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
+            request.resources().add(brokers);
+            try (Wire wire = new Wire(firstPort + leader, 50)) {
+                wire.ask(request, 1, new IncrementalAlterConfigsResponseData());
+            } catch (IOException waits) {
+                Thread.sleep(10);
+            }
+        }
     }
 
     private void freeze(List<Integer> nodes, long millis) throws Exception {
