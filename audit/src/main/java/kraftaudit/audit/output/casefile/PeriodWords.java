@@ -61,7 +61,8 @@ public final class PeriodWords {
     static String note(Stretch stretch) {
         return switch (stretch.extent()) {
             case COVERED, PARTIAL -> Stream.of(
-                    stretch.unproven() == 0 ? "" : Names.count(stretch.unproven(), "record") + " at the end not known to be final",
+                    stretch.unproven() == 0 ? ""
+                        : Names.count(stretch.unproven(), "record") + " at the end not known to be final",
                     stretch.holes().isEmpty() ? "" : "not examined: " + CoverageWords.holes(stretch.holes()))
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
             case GAP -> "no copy holds these records; " + stretch.net().map(PeriodWords::net)

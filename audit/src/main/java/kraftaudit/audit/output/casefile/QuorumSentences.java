@@ -176,8 +176,8 @@ public final class QuorumSentences {
             return "";
         }
         return records == 1 ? " Only the last record of the log is not known to be final, and it does not change the voters."
-            : " Only the last " + Names.count(records, "record") + " of the log are not known to be final, and they do not change the "
-                + "voters.";
+            : " Only the last " + Names.count(records, "record") + " of the log are not known to be final, and they do not "
+                + "change the voters.";
     }
 
     private static String set(QuorumRow row) {

@@ -130,11 +130,14 @@ class HighWatermarkCasesTest {
         assertEquals(List.of(atLeast, 13L), List.of(answer.get("highWatermark").asLong(), answer.get("exposedEnd").asLong()));
     }
 
-    /** The last live high watermark was 81, and the dead voter has 81 records. */
+    /**
+     * The last live high watermark was 81, and the dead voter has 81 records. Nothing shows that it had kept up, so its last
+     * fetch can have brought the twelve records of three fetch timeouts.
+     */
     @Test
     void anOpenChangeDoesNotTakeBackWhatTheOldVotersAcknowledged() throws Exception {
         long atLeast = quorum(capture("stall-without-text-logs/copies")).get("highWatermarkAtLeast").asLong();
-        assertTrue(75 <= atLeast && atLeast <= 81, () -> "at least " + atLeast);
+        assertTrue(81 - 12 <= atLeast && atLeast <= 81, () -> "at least " + atLeast);
     }
 
     /** The live high watermark stayed at 46, and all stopped voters together make 77 records final. */

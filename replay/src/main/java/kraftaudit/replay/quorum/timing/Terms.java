@@ -212,7 +212,7 @@ final class Terms {
             .map(change -> watermarks.logEnds().orZero(change - LINGER_MS)).findFirst().orElse(end));
         long acknowledged = voters.get().reachedByMajority(voter -> isOnlyVoter || leader.equals(OptionalInt.of(voter.id())) ? own
             : copiesOf(voter).filter(copy -> copy.held().sharedEnd(branch.held()) <= end)
-                .mapToLong(copy -> beforeLastFetch(copy, epoch.getAsInt(), end)).max().orElse(0)).orElse(0);
+                .mapToLong(copy -> beforeLastFetch(copy, epoch.getAsInt())).max().orElse(0)).orElse(0);
         // An earlier acknowledgement was counted among other voters, or for another leader.
         long first = Math.max(branch.held().atOrAbove(end - 1).baseOffset(), branch.state().voters().at(end - 1).offset());
         return acknowledged > first ? Optional.of(new Bounds.Reached(acknowledged, Bounds.END, Bounds.Basis.ACKNOWLEDGEMENTS))
@@ -220,16 +220,14 @@ final class Terms {
     }
 
     /**
-     * A follower whose copy ends well before the records in question can have been slow, and have got more with that fetch. If
-     * the followers just failed, their leader has gone on until it resigned.
+     * If the followers just failed, their leader has gone on until it resigned. One whose copy ends earlier than that can have
+     * been slow, and have got more with its last fetch.
      */
-    private long beforeLastFetch(CopyHistory follower, int epoch, long end) {
+    private long beforeLastFetch(CopyHistory follower, int epoch) {
         long held = follower.held().sharedEnd(branch.held());
-        FetchTimeout timeout = evidence.timeoutOf(evidence.leaderOf(OptionalInt.of(epoch)));
-        long prompt = records.at(end - 1).orElse(0) - Bounds.SLOWEST_FETCH_MS
-            - (end == branch.held().endOffset() ? timeout.patience() : 0);
+        long slowFetch = Term.FETCH_TIMEOUTS_OF_LAG * evidence.waits().timeout(epoch);
         return records.at(held - 1, epoch).stream()
-            .map(last -> last - (last >= prompt ? Bounds.LONGEST_HEALTHY_WAIT_MS : Term.FETCH_TIMEOUTS_OF_LAG * timeout.likely()))
+            .map(last -> last - (evidence.lastRecordOf(epoch) - last <= slowFetch ? Bounds.LONGEST_HEALTHY_WAIT_MS : slowFetch))
             .map(fetched -> Math.min(held - 1, watermarks.logEnds().orZero(fetched))).findFirst().orElse(0);
     }
 
