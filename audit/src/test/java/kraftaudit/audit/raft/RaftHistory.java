@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,8 +56,7 @@ public final class RaftHistory {
     }
 
     private RaftHistory(long seed, Kind kind, Path disks) {
-        // Neighbouring seeds would give a Random similar first values.
-        random = new Random(new SplittableRandom(seed).nextLong());
+        random = randomOf(seed);
         scenario = Scenario.of(random, kind);
         clusterId = newId().toString();
         operator = new Operator(this);
@@ -67,29 +67,36 @@ public final class RaftHistory {
         }
     }
 
+    /** Neighbouring seeds would give a plain Random similar first values. */
+    static Random randomOf(long seed) {
+        return new Random(new SplittableRandom(seed).nextLong());
+    }
+
     /** @param folder gets the copies. Kafka syncs every append, so the nodes run in memory where the system offers that */
     public static Played play(long seed, Path folder) throws IOException {
         return play(seed, Kind.USUAL, folder);
     }
 
     public static Played play(long seed, Kind kind, Path folder) throws IOException {
+        return play(seed, kind, folder, RaftHistory::operate);
+    }
+
+    /** @param script what happens between the start of the nodes and their end */
+    static Played play(long seed, Kind kind, Path folder, Consumer<RaftHistory> script) throws IOException {
         KafkaLogging.install();
         Path memory = Path.of("/dev/shm");
         Path disks = Files.createTempDirectory(Files.isWritable(memory) ? memory : Files.createDirectories(folder), "raft");
         try {
-            return new RaftHistory(seed, kind, disks).playAndCopy(seed, folder.resolve("copies"));
+            return new RaftHistory(seed, kind, disks).playAndCopy(seed, folder.resolve("copies"), script);
         } finally {
             delete(disks);
         }
     }
 
-    private Played playAndCopy(long seed, Path copies) throws IOException {
+    private Played playAndCopy(long seed, Path copies, Consumer<RaftHistory> script) throws IOException {
         format();
         controllers.stream().limit(scenario.voters() + 1).forEach(node -> events.after(random.nextInt(500), node::start));
-        operator.begin();
-        // Kafka applies its retention once a minute.
-        int least = scenario.has(Scenario.Feature.RETENTION) ? 75_000 : 15_000;
-        events.runFor(least + random.nextInt(Math.min(LONGEST_MS, 30 * scenario.fetchTimeout())));
+        script.accept(this);
         end();
 
         long firstCopied = events.now();
@@ -103,6 +110,13 @@ public final class RaftHistory {
         List<String> told = List.copyOf(story);
         controllers.forEach(node -> node.kill(false));
         return new Played(seed, scenario, copies, firstCopied, events.now(), truth, told);
+    }
+
+    private void operate() {
+        operator.begin();
+        // Kafka applies its retention once a minute.
+        int least = scenario.has(Scenario.Feature.RETENTION) ? 75_000 : 15_000;
+        events.runFor(least + random.nextInt(Math.min(LONGEST_MS, 30 * scenario.fetchTimeout())));
     }
 
     private void format() {
