@@ -122,11 +122,16 @@ public final class WatermarkCampaign {
             }
             IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
             request.resources().add(brokers);
-            try (Wire wire = new Wire(firstPort + leader, 50)) {
-                wire.ask(request, 1, new IncrementalAlterConfigsResponseData());
-            } catch (IOException waits) {
-                Thread.sleep(10);
-            }
+            new Thread(() -> send(leader, request)).start();
+            Thread.sleep(50);
+        }
+    }
+
+    private void send(int node, IncrementalAlterConfigsRequestData request) {
+        try (Wire wire = new Wire(firstPort + node)) {
+            wire.ask(request, 1, new IncrementalAlterConfigsResponseData());
+        } catch (IOException lost) {
+            System.out.println("    A large write got no answer: " + lost);
         }
     }
 
