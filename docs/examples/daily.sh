@@ -4,6 +4,11 @@
 # It exits with 1 if a node failed, and leaves what it got from that node in FOLDER/incoming. In a crontab:
 #
 #   0 2 * * * LOGS='/var/lib/kafka /etc/kafka/server.properties' sh /srv/kraft/daily.sh /srv/kraft controller1 controller2 controller3
+#
+# With Kafka's defaults, daily captures miss up to a day of every week: all nodes start a new segment after 7 days, and a large
+# cluster deletes the old one within an hour. Set metadata.max.retention.bytes=-1 on the controllers to keep it for another week,
+# which takes room for two segments and 168 checkpoints. Do not audit with --stopped if some captures are plain copies of running
+# nodes. This script was tested only with mocks of ssh and kubectl.
 set -u; umask 077
 folder=$1; shift
 stamp=$(date -u +%Y-%m-%dT%H%M%S); result=0

@@ -16,6 +16,10 @@
 #     FIX        the folder of the plan, if it is not called fix
 #     LIB        the folder with kraft-audit's jars, if it is not beside the kraft-audit on the PATH
 #     OLD        where the repair puts what it sets aside; by default in kraft-audit-old on the first volume with a log directory
+#
+# The repair pods cannot collect a new, unformatted volume. For such a pod, create copies/POD with its server.properties and an
+# empty folder named like its log directory. If the log directory is the root of its volume, add another PersistentVolumeClaim to
+# pods/POD.json, and set OLD to a folder on it. While OPERATOR is scaled to 0, its other clusters are unmanaged too.
 set -eu
 umask 077
 

@@ -25,18 +25,15 @@ import org.junit.jupiter.api.Test;
 class GlossaryTest {
     private static final List<Elsewhere> ELSEWHERE = List.of(
         new Elsewhere("[Concepts](concepts.md)", List.of("record", "high watermark", "committed", "committed voters", "final",
-            "proof", "PROVEN", "UNPROVEN", "if it was reached", "aborted", "stalled", "copy", "capture", "break", "generation",
-            "branch", "tail", "CONFLICT", "sign", "range")),
+            "written", "proof", "PROVEN", "UNPROVEN", "aborted", "stalled", "copy", "capture", "break", "generation", "CONFLICT",
+            "sign")),
         new Elsewhere("[Compliance reports](compliance.md)", List.of("control", "verdict", "accept", "PASS", "FAIL",
             "case folder")),
-        new Elsewhere("[Voters and the cluster id](proofs.md)", List.of("cluster id check", "cluster id record", "changing",
-            "KIP-1204", "KIP-1262", "provisional")),
-        new Elsewhere("[Evidence](evidence.md)", List.of("STATIC", "by the settings", "stated by the operator",
-            "by the text logs", "LATER_RECORD", "TEXT_LOGS", "FETCH_TIMEOUT", "as of")),
-        new Elsewhere("[Columns](columns.md#incidentscsv)", List.of("UNRECORDED", "LEFTOVER")),
-        new Elsewhere("[Collecting a quarter](collecting.md)", List.of("seal")),
-        new Elsewhere("[Reading a report](diagnoses.md)", List.of("urgency", "plan", "changes", "examined", "incident",
-            "worth a look")),
+        new Elsewhere("[Voters and the cluster id](proofs.md)", List.of("cluster id check", "cluster id record",
+            "KIP-1204", "KIP-1262")),
+        new Elsewhere("[Evidence](evidence.md)", List.of("changing")),
+        new Elsewhere("[Columns](columns.md#incidentscsv)", List.of("LEFTOVER")),
+        new Elsewhere("[Reading a report](diagnoses.md)", List.of("plan", "examined")),
         new Elsewhere("[Handing over a copy](redact.md)", List.of("redacted copy")),
         new Elsewhere("[Security](../SECURITY.md)", List.of("hidden")),
         new Elsewhere("[The repair](repair.md)", List.of("OLD", "short replica")),
@@ -50,7 +47,7 @@ class GlossaryTest {
         "static quorum", "dynamic quorum", "auto-join", "metadata log", "end offset", "epoch", "cluster id", "directory id",
         "formatted", "metadata.version", "kraft.version", "ELR", "unclean election", "offline", "fenced", "unfenced");
     /** Labels and words whose entries say little more than the name. */
-    private static final List<String> PLAIN = List.of("Why", "recover from", "partition leaders", "next start", "disk",
+    private static final List<String> PLAIN = List.of("Why", "recover from", "partition leaders", "disk",
         "voter changes", "size", "history", "to learn more", "ONGOING", "not applicable", "settings", "in other sets", "lane",
         "partition folder", "BROKER_ADDED", "BROKER_REMOVED", "ROLLING_RESTART", "REASSIGNMENT", "UNKNOWN", "truncate",
         "not following", "may be down", "no working leader");
