@@ -6,7 +6,11 @@ import kraftaudit.written.Slow;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each state gets the target that its files suggest and a seeded one. For up to three controllers, it gets all targets. */
+/**
+ * Each state gets the target that its files suggest and a seeded one. For up to three controllers, it gets all targets.
+ *
+ * <p>Above three voters and two spares, the states are sampled. A danger in the given static lists may last until the final step.
+ */
 class RouteSweepTest extends RouteTrials {
     @Slow
     @ParameterizedTest

@@ -38,6 +38,9 @@ import org.junit.jupiter.api.io.TempDirFactory;
 /**
  * Without a statement, a lost voter change, a restore or a wipe never passes, whichever text logs, months or copies are left out.
  * The whole capture shows the fault, and each part of it is then checked by itself.
+ *
+ * <p>The opposite direction is {@code samples/harness/capture witnessed VERSION FOLDER}: healthy clusters on Kafka 3.6.2, 3.9.1
+ * and 4.4.0, collected in three ways. In one run on each release, all nine checks passed without a statement.
  */
 class HiddenFaultsTest {
     private static final int RANDOM_PARTS = 3;
