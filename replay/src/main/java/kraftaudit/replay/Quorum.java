@@ -1,7 +1,9 @@
 package kraftaudit.replay;
 
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,6 +29,7 @@ final class Quorum {
     private final StaticVoters staticVoters;
     private final boolean votersCanBeMissed;
     private final Optional<Set<Integer>> controllers;
+    private final Map<CopyHistory, Boolean> complete = new IdentityHashMap<>();
 
     /** @param controllers from {@link #allControllers}, which is the same for every branch */
     Quorum(BranchRecords branch, List<CopyHistory> copies, StaticVoters staticVoters, Optional<Set<Integer>> controllers) {
@@ -91,7 +94,7 @@ final class Quorum {
 
     /** A log that was not copied or read to its end can hold records that the others lack. */
     boolean isComplete(CopyHistory copy) {
-        return isComplete(copy, copies);
+        return complete.computeIfAbsent(copy, first -> isComplete(copy, copies));
     }
 
     static boolean isComplete(CopyHistory copy, List<CopyHistory> copies) {
