@@ -87,11 +87,14 @@ class RaftJudgeTest {
      * <li>A former leader loses its change when it downloads a snapshot.
      * <li>The only voter flushes a write together with an addition.
      * <li>An election takes long to commit, which no controller logs.
+     * <li>Only one of two voters is copied, and the other has removed it.
+     * <li>A checkpoint names the epoch of a change that only the next leader committed.
      * </ol>
      */
     @Slow
     @ParameterizedTest
-    @ValueSource(longs = {38, 720_260, 721_053, 721_191, 721_678, 721_241, 722_027, 722_121, 722_563, 722_650, 722_778})
+    @ValueSource(longs = {38, 720_260, 721_053, 721_191, 721_678, 721_241, 722_027, 722_121, 722_563, 722_650, 722_778, 723_866,
+            723_982})
     void noBoundIsTooHighWhileACommitWaits(long seed) throws Exception {
         Score score = RaftCampaign.judge(seed, 1, Kind::of);
         assertEquals(List.of(), score.cases(Result.WRONG));

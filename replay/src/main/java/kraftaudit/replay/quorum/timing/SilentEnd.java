@@ -12,6 +12,8 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.LaterRecords;
+import kraftaudit.replay.quorum.watermark.Leader;
+import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.traces.RaftMessage;
 
 /**
@@ -67,9 +69,16 @@ public final class SilentEnd {
         return Stream.concat(voters.stream(), earlier).mapToLong(this::withoutMajorityUntil).min().orElseThrow();
     }
 
+    /** Half of the voters only count if the last leader is among them. Otherwise it can have removed one of them, and gone on. */
     private long withoutMajorityUntil(VoterSet voters) {
         long[] ascending = voters.voters().stream().mapToLong(this::withoutLeaderUntil).sorted().toArray();
-        return ascending.length == 0 ? -1 : ascending[voters.majority() - 1];
+        if (ascending.length == 0) {
+            return -1;
+        }
+        Optional<Integer> leader = Optional.ofNullable(Leaders.all(quorum, main).get(lastEpoch())).map(Leader::id);
+        long ofLeader = voters.voters().stream().filter(voter -> leader.equals(Optional.of(voter.id())))
+            .mapToLong(this::withoutLeaderUntil).findAny().orElse(-1);
+        return Math.max(ascending[ascending.length - voters.majority()], Math.min(ofLeader, ascending[voters.majority() - 1]));
     }
 
     private long withoutLeaderUntil(Voter voter) {

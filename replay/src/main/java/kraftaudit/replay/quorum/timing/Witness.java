@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,12 +69,20 @@ final class Witness {
             .sorted(Comparator.comparing(one -> one.line().time())).toList();
         sightings = all.stream().collect(Collectors.groupingBy(one -> one.record().offset()));
         long waitedAt = -1;
+        int current = -1;
+        Set<RaftLine> ofLaterLeader = new HashSet<>();
         for (RaftLine line : lines.stream().filter(Witness::isDated).toList()) {
             if (line.message() instanceof RaftMessage.Committed commit) {
                 highWatermarks.add(new HighWatermarkLine(commit.endOffset(), commit.epoch(), line));
                 addEcho(commit.epoch(), line);
-            } else if (line.message() instanceof RaftMessage.Entered entered && !entered.leads()) {
-                addEcho(entered.epoch(), line);
+                if (commit.epoch() < current) {
+                    ofLaterLeader.add(line);
+                }
+            } else if (line.message() instanceof RaftMessage.Entered entered) {
+                current = entered.epoch();
+                if (!entered.leads()) {
+                    addEcho(entered.epoch(), line);
+                }
             } else if (line.message() instanceof RaftMessage.Left left) {
                 highWatermarks.add(new HighWatermarkLine(left.highWatermark(), left.epoch(), line));
                 atLeaving.merge(left.epoch(), left.highWatermark(), Math::max);
@@ -84,7 +94,9 @@ final class Witness {
         }
         all.stream().filter(one -> isDated(one.line())).forEach(one -> addEcho(one.epoch(), one.line()));
         highWatermarks.removeIf(logged -> branch.held().epochAt(logged.highWatermark() - 1).orElse(0) > logged.epoch());
-        highWatermarks.forEach(logged -> highest.merge(logged.epoch(), logged.highWatermark(), Math::max));
+        // A checkpoint only names the epoch of its last record, whoever committed that.
+        highWatermarks.stream().filter(logged -> !ofLaterLeader.contains(logged.line()))
+            .forEach(logged -> highest.merge(logged.epoch(), logged.highWatermark(), Math::max));
     }
 
     private void addEcho(int epoch, RaftLine line) {
