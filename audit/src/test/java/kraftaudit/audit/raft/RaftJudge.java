@@ -252,7 +252,8 @@ final class RaftJudge {
             truth.votersBetween(history.firstCopied(), history.lastCopied()));
         if (isStale && result != wrong && !present.committed().candidates().isEmpty()) {
             boolean saysSo = present.committed().proviso(Proviso.AsOf.class).isPresent()
-                || present.committed().provisos().contains(Proviso.Plain.END_IS_MISSING);
+                || present.committed().provisos().contains(Proviso.Plain.END_IS_MISSING)
+                || present.committed().provisos().contains(Proviso.Plain.LATER_CHANGE_IS_LOGGED);
             add(Question.STALE_PRESENT, saysSo ? Result.RIGHT : Result.WRONG, () -> AnswerWords.withReason(present));
         }
     }

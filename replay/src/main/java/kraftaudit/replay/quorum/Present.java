@@ -17,6 +17,7 @@ import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.quorum.QuorumAnswer.Asked;
 import kraftaudit.replay.quorum.QuorumAnswer.Change;
 import kraftaudit.replay.quorum.QuorumAnswer.HighWatermark;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.Stalls;
@@ -101,10 +102,12 @@ final class Present {
         otherList(committed).ifPresent(provisos::add);
         // Other files can show that the log went on after the end of every copy.
         Optional<VoterSet> configured = branch.asConfigured(committed.span()).voters();
-        if (LaterRecords.areLikely(cluster, configured)) {
+        OptionalLong last = new LogClock(cluster, branch).end();
+        if (last.stream().anyMatch(this::logsLaterChange)) {
+            provisos.add(Proviso.Plain.LATER_CHANGE_IS_LOGGED);
+        } else if (LaterRecords.areLikely(cluster, configured)) {
             provisos.add(Proviso.Plain.END_IS_MISSING);
         }
-        OptionalLong last = new LogClock(cluster, branch).end();
         if (last.isPresent() && configured.isPresent()
             && LaterRecords.lacksCurrentMajority(cluster, configured.get(), last.getAsLong(), history.watermarks().logEnds())) {
             provisos.add(new Proviso.AsOf(last.getAsLong()));
@@ -118,6 +121,12 @@ final class Present {
         }
         // After a restore, a wipe or a clone, this need not be the log that the cluster uses.
         return new LogInUse(quorum).qualify(voters);
+    }
+
+    /** Whether a text log shows a committed change after the last record. The copies are then older, or the disks restored. */
+    private boolean logsLaterChange(long lastRecord) {
+        return QuorumChanges.of(quorum).all().stream().filter(change -> change.isOnlyLogged() && change.isCommitted())
+            .anyMatch(change -> change.place() >= branch.held().endOffset() && change.timestamp().orElse(-1) > lastRecord);
     }
 
     /** As in the tables, other nodes are the voters from the end of the interval of their change. */

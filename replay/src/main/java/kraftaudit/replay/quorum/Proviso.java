@@ -19,6 +19,8 @@ public sealed interface Proviso {
         ON_ONE_SIDE_OF_SPLIT,
         /** The files show that the log went on after the end of every copy. */
         END_IS_MISSING,
+        /** A text log even shows a committed change there. */
+        LATER_CHANGE_IS_LOGGED,
         /** The next record is not proven, so another leader can have changed the voters without a trace in these copies. */
         MAY_MISS_A_CHANGE,
         /** The log is silent at that time. It would look the same if all machines had gone back to snapshots. */

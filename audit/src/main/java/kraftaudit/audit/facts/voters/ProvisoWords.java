@@ -51,6 +51,7 @@ public final class ProvisoWords {
             case BEFORE_SPLIT -> "set before the split";
             case ON_ONE_SIDE_OF_SPLIT -> "on one side of the split";
             case END_IS_MISSING -> "the end of the log is missing and may contain a change";
+            case LATER_CHANGE_IS_LOGGED -> "out of date, because a text log shows a later change";
             case MAY_MISS_A_CHANGE -> "this assumes that no later records are missing from the copies";
             case IN_BLACKOUT -> "a restore in this outage would not show";
             case IN_SILENT_END -> "the log ends earlier, but the quorum has had no leader since";

@@ -142,7 +142,8 @@ public final class QuorumText {
         CommittedVoters latest = CommittedVoters.ofPresent(Generations.present(table.cluster().analysis()));
         boolean isProven = answers.stream().limit(1).anyMatch(answer -> answer.certainty().isCommitted());
         Committed present = QuorumHistory.of(table.cluster().analysis().quorum()).present().committed();
-        if (!isProven || present.provisos().contains(Proviso.Plain.END_IS_MISSING)) {
+        if (!isProven || present.provisos().contains(Proviso.Plain.END_IS_MISSING)
+            || present.provisos().contains(Proviso.Plain.LATER_CHANGE_IS_LOGGED)) {
             page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
         }
     }

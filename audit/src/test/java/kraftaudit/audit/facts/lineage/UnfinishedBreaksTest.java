@@ -295,4 +295,13 @@ class UnfinishedBreaksTest {
         Ran ran = Ran.run("audit", "--stopped", folder.toString());
         assertEquals(isLost, ran.flat().matches(".*(have lost metadata|went back to|records are missing|F14).*"), ran.out());
     }
+
+    /** The text logs go on to the replacement of controller 3, which the restored disks lack. */
+    @Slow
+    @Test
+    void theVotersOfRestoredDisksAreNotGivenAsTheLastWord() {
+        assertSays("out of date, because a text log shows a later change", run("voters", RESTORE, "restored"));
+        assertSays("UNCERTAIN The text logs show a voter change after the end", run("audit", RESTORE, "restored"));
+        assertSays("a clone with the same addresses", run("audit", RESTORE, "before after"));
+    }
 }
