@@ -37,6 +37,7 @@ import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.views.access.ClusterAccess;
 import kraftaudit.audit.views.changes.ClusterChanges;
 import kraftaudit.audit.views.changes.KnownMoment;
+import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.audit.views.check.Checked;
 import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
@@ -274,7 +275,7 @@ public final class KraftAudit implements AutoCloseable {
      */
     public void changes(CaptureHistory cluster, Moment since, Moment until, Consumer<LoggedChange> listener) throws IOException {
         long end = until.equals(Moment.END) ? Moment.end(cluster) : until.highWatermark(cluster);
-        new ClusterChanges(capture, cluster, since.firstOffset(cluster), end).each(listener);
+        new ClusterChanges(capture, cluster, Wanted.ALL, Period.ofOffsets(since.firstOffset(cluster), end)).each(listener);
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.output.recover.Planner;
 import kraftaudit.audit.output.recover.RecoveryPlan;
@@ -123,7 +124,7 @@ class SimulatedAnswersTest {
     }
 
     private void compared(SimulatedCapture capture, CaptureHistory answer) {
-        Comparison comparison = Compare.compare(answer, SCHEMAS, Set.of());
+        Comparison comparison = Compare.compare(answer, SCHEMAS, Recovering.recovery(answer, Set.of()));
         Map<String, String> labels = new TreeMap<>();
         answer.copies().forEach(copy -> labels.put(copy.id().name(), copy.id().label()));
         for (PairOfCopies pair : comparison.pairs()) {

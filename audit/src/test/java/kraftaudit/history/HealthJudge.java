@@ -14,12 +14,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
 import kraftaudit.audit.verdict.answers.PartitionLeaders;
 import kraftaudit.audit.views.changes.ClusterChanges;
 import kraftaudit.audit.views.changes.Outage;
+import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.audit.views.incidents.ChosenIncidents;
 import kraftaudit.audit.views.incidents.IncidentsText;
 import kraftaudit.audit.views.timeline.ClusterLanes;
@@ -37,7 +39,8 @@ record HealthJudge(Trial trial, Canary canary, Map<String, Long> figures) {
         Analysis analysis = trial.analysis().orThrow();
         List<Episode> episodes = analysis.incidents().stream().flatMap(incident -> incident.episodes().stream()).toList();
         List<Outage> outages = new ArrayList<>();
-        new ClusterChanges(trial.capture(), analysis.cluster(), 0, Long.MAX_VALUE).outages(outages::add);
+        new ClusterChanges(trial.capture(), analysis.cluster(), Wanted.ALL, Period.ofOffsets(0, Long.MAX_VALUE))
+                .outages(outages::add);
         Timeline timeline = ClusterLanes.with(Timeline.of(analysis.quorum(), List.of()), trial.capture(), analysis.cluster());
         Set<String> missedEarly = new TreeSet<>();
         for (int batch : trial.held()) {

@@ -15,6 +15,7 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.production.Production;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.state.StateFold;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Slow;
@@ -92,7 +93,7 @@ class HistorySliceTest {
         CaptureInput capture = CaptureLoader.load(List.of(folder.resolve("week")), Pipe.Settings.defaults());
         List<Integer> told = new ArrayList<>();
         Analysis analysis = Analysis.ofEach(capture.clusters(), List.of(), capture.schemas(), cluster -> capture.profile(),
-                told::add).get(0);
+                cluster -> Map.of(), cluster -> TextLogs.NONE, told::add).get(0);
         analysis.coverage();
         assertMoves(told, 5);
         told.clear();

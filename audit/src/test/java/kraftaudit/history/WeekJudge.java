@@ -16,11 +16,13 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.views.changes.ClusterChanges;
 import kraftaudit.audit.views.changes.StateAt;
+import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.production.Production;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
@@ -77,7 +79,7 @@ final class WeekJudge {
         notes.valueStream().filter(note -> note.get("what").asText().endsWith(" is deleted")).forEach(note ->
             truth.put(note.get("endOffset").asLong() - 1, note.get("what").asText().split(" ")[1]));
         Map<Long, String> told = new TreeMap<>();
-        new ClusterChanges(capture, capture.clusters().get(0), 0, Long.MAX_VALUE).each(logged -> {
+        new ClusterChanges(capture, capture.clusters().get(0), Wanted.ALL, Period.ofOffsets(0, Long.MAX_VALUE)).each(logged -> {
             Change change = logged.change();
             if (change.entity().kind() == Kind.TOPIC && change.action() == Action.DELETED) {
                 told.put(change.at().offset(), change.entity().isNamed() ? change.entity().name()

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.words.RoutineWords;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
@@ -52,7 +53,8 @@ record Entries(AuditReport report, Answers answers, Exploration exploration) {
         Analysis analysis = exploration.explorer().analysis();
         return switch (section) {
             case INCIDENTS -> English.count(count, "further incident");
-            case ROUTINE -> "Routine: " + RoutineWords.line(analysis.incidents(), analysis.journal().changes())
+            case ROUTINE -> "Routine: " + RoutineWords.line(analysis.incidents(), analysis.journal().changes(),
+                    ids -> Names.nodes("broker", ids))
                 .orElse(English.count(count, "event"));
             case QUORUM -> English.count(count, "change") + " of voters and leaders";
             case NOTES -> English.count(count, "note");

@@ -33,6 +33,7 @@ import kraftaudit.audit.views.timeline.TimelineDocuments;
 import kraftaudit.audit.views.timeline.TimelineSvg;
 import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.reader.collect.RedactedCopy;
 
 /** The formats that the window exports. */
 enum Export {
@@ -80,7 +81,7 @@ enum Export {
         title.setFont(Font.font(16 * scale));
         title.setFill(Color.web(palette.text()));
         VBox.setMargin(title, new Insets(12 * scale, 12 * scale, 4 * scale, 12 * scale));
-        String notice = view.services().isOfRedactedCopy() ? "\n" + WithNotice.NOTICE : "";
+        String notice = view.services().isOfRedactedCopy() ? "\n" + RedactedCopy.NOTICE : "";
         Text headline = new Text(CanvasPen.printable(view.headline()) + notice);
         headline.setFont(Font.font(13 * scale));
         headline.setFill(title.getFill());

@@ -21,7 +21,6 @@ import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
-import kraftaudit.audit.print.WithNotice;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.rules.start.MemberRows;
@@ -39,6 +38,7 @@ import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
@@ -64,7 +64,7 @@ final class VerdictBanner extends HBox {
             .ifPresent(first -> headline.getChildren().add(0, Paragraphs.badge(first, analysis)));
         FlowPane facts = new FlowPane(20, 1, state(analysis));
         if (answers.isOfRedactedCopy()) {
-            facts.getChildren().add(fact("Files", "a redacted copy", WithNotice.NOTICE));
+            facts.getChildren().add(fact("Files", "a redacted copy", RedactedCopy.NOTICE));
         }
         facts.getChildren().addAll(facts(cluster.committedVoters()));
         QuorumAnswer present = QuorumHistory.of(analysis.quorum()).present();

@@ -68,7 +68,8 @@ public final class Benchmark {
         say("loaded in %.1f s", (System.nanoTime() - start) / 1e9);
         AtomicReference<CaptureView> view = new AtomicReference<>();
         Screenshots.onWindow(() -> view.set(window.get().view().orElseThrow()));
-        say("%d items on %d lanes", view.get().model().whole().count(), view.get().model().whole().lanes().size());
+        say("%d items on %d lanes", view.get().model().whole().lanes().stream().mapToLong(lane -> lane.items().size()).sum(),
+                view.get().model().whole().lanes().size());
         System.gc();
         Runtime runtime = Runtime.getRuntime();
         say("%d MiB of memory in use after loading, of %d MiB allowed", runtime.totalMemory() - runtime.freeMemory() >> 20,

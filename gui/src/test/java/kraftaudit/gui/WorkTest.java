@@ -65,7 +65,8 @@ class WorkTest {
         for (Path sample : samples()) {
             opened.open(List.of(sample));
             assertFalse(opened.has("problem"), sample.toString());
-            assertTrue(opened.model().whole().count() > 0, sample.toString());
+            assertTrue(opened.model().whole().lanes().stream().mapToLong(lane -> lane.items().size()).sum() > 0,
+                    sample.toString());
             opened.run(() -> opened.view().timeline().draw());
             for (Axis axis : Axis.values()) {
                 opened.run(() -> opened.model().axis(axis));

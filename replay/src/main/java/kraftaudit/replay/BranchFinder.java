@@ -13,12 +13,12 @@ import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.ControlRecordStateMachine;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogEvents;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.copy.StateBuilder;
 
 /** Sorts the copies of a cluster into branches, and joins the offsets that the copies of a branch hold. */
 final class BranchFinder {
@@ -96,7 +96,8 @@ final class BranchFinder {
         }
         HeldOffsets nothing = new HeldOffsets(List.of(), OptionalLong.empty());
         return Optional.of(new BranchRecords(nothing, copies,
-            StateBuilder.build(nothing, new LogEvents(List.of()), List.of(), Optional.of(zeros.get(0)), clusterIdKey), List.of(),
+            ControlRecordStateMachine.replay(nothing, new LogEvents(List.of()), List.of(), Optional.of(zeros.get(0)),
+                    clusterIdKey), List.of(),
             Map.of(), clusterIdKey));
     }
 
@@ -163,7 +164,7 @@ final class BranchFinder {
         LogEvents events = on.get(0).held().ranges().equals(held.ranges()) ? on.get(0).state().events() : merged(on);
         List<CheckpointFacts> checkpoints = on.stream().flatMap(r -> r.checkpoints().stream()).toList();
         return new BranchRecords(held, List.copyOf(on),
-            StateBuilder.build(held, events, checkpoints, bootstrap(events, all), clusterIdKey),
+            ControlRecordStateMachine.replay(held, events, checkpoints, bootstrap(events, all), clusterIdKey),
             Contradictions.of(held, on, all), forks(held, all), clusterIdKey);
     }
 

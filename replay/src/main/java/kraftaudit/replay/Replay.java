@@ -14,13 +14,13 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Checkpoints;
+import kraftaudit.replay.copy.ControlRecordStateMachine;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogEvents;
 import kraftaudit.replay.copy.LogReading;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.copy.StateBuilder;
 import kraftaudit.replay.traces.LoggedProgress;
 import kraftaudit.replay.traces.StaticList;
 import kraftaudit.replay.traces.StrayElection;
@@ -150,6 +150,7 @@ public final class Replay {
             sourced.set(0, election.get());
         }
         return new CopyHistory(name, scan, held, LogReading.epochs(scan.segments(), events, checkpoints),
-            StateBuilder.build(held, new LogEvents(sourced), checkpoints, bootstrap, clusterIdKey), checkpoints, bootstraps);
+            ControlRecordStateMachine.replay(held, new LogEvents(sourced), checkpoints, bootstrap, clusterIdKey), checkpoints,
+                    bootstraps);
     }
 }

@@ -230,10 +230,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         if (spec == null) {
             return List.of();
         }
-        List<Object> mixins = new ArrayList<>();
-        for (CommandSpec mixin : spec.mixins().values()) {
-            mixins.add(mixin.userObject());
-        }
+        List<Object> mixins = spec.mixins().values().stream().map(CommandSpec::userObject).toList();
         List<String> sentences = new ArrayList<>();
         for (Analysis analysis : capture.analyses().stream().filter(one -> one.generations().size() == 1).toList()) {
             CaptureHistory cluster = analysis.cluster();

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -201,15 +202,7 @@ public final class CommandLineTool {
     }
 
     private static boolean isUsual(String[] args) {
-        if (args.length == 0 || !COMMANDS.containsKey(args[0])) {
-            return false;
-        }
-        for (String arg : args) {
-            if (arg.equals("--help") || arg.equals("-h")) {
-                return false;
-            }
-        }
-        return true;
+        return args.length > 0 && COMMANDS.containsKey(args[0]) && Collections.disjoint(List.of(args), List.of("--help", "-h"));
     }
 
     private static void connect(CommandLine command, OutputStream bytes, Terminal terminal) {

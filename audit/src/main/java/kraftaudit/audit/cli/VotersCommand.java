@@ -122,8 +122,7 @@ final class VotersCommand extends CaptureCommand {
     }
 
     private static Documents.VotersDocument document(CaptureInput capture, AuditReport report, AskedFor asked) {
-        Documents.VotersDocument rows = Documents.votersAsked(capture, asked);
-        return new Documents.VotersDocument(rows.schemaVersion(), rows.tool(), rows.at(), rows.clusters(), rows.outcome(),
+        return Documents.voters(capture, asked,
             report.clusters().stream().flatMap(cluster -> asked.answers(cluster).stream()).map(QuorumAnswers::released).toList());
     }
 

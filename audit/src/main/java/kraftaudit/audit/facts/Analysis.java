@@ -95,12 +95,6 @@ public final class Analysis {
             Company.NONE, Map.of(), TextLogs.NONE);
     }
 
-    /** Like {@link #of}, with a profile for each cluster. */
-    public static List<Analysis> ofEach(List<CaptureHistory> clusters, List<CapturedFile> others, Schemas schemas,
-        Function<CaptureHistory, Profile> profiles, IntConsumer progress) {
-        return ofEach(clusters, others, schemas, profiles, cluster -> Map.of(), cluster -> TextLogs.NONE, progress);
-    }
-
     /** @param textLogs for each cluster, those of its nodes */
     public static List<Analysis> ofEach(List<CaptureHistory> clusters, List<CapturedFile> others, Schemas schemas,
         Function<CaptureHistory, Profile> profiles, Function<CaptureHistory, Map<Integer, ServerSettings>> logged,

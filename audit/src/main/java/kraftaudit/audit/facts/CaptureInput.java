@@ -1,6 +1,7 @@
 package kraftaudit.audit.facts;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.record.Profile;
@@ -30,7 +31,7 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
     /** With analyses that do not report their progress. */
     public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Schemas schemas, Witnessed files) {
         this(capture, clusters, profile, schemas, files, Analysis.ofEach(clusters, capture.others(), schemas, cluster -> profile,
-                percent -> { }), TextLogs.NONE);
+                cluster -> Map.of(), cluster -> TextLogs.NONE, percent -> { }), TextLogs.NONE);
     }
 
     /** The same capture, for rules that also ask what stands in the way of a release. */

@@ -64,7 +64,7 @@ public final class VoterScore {
 
         boolean isCoveredBy(HistoryCoverage coverage) {
             Interval time = new Interval(from, until);
-            return outcome == Outcome.COMMITTED ? coverage.coversCommitted(time) : coverage.coversFailed(time);
+            return outcome == Outcome.COMMITTED ? coversCommitted(coverage, time) : coversFailed(coverage, time);
         }
 
         boolean is(Reconfiguration row) {
@@ -213,5 +213,16 @@ public final class VoterScore {
         }
         return new Listed(tables.stream().flatMap(table -> table.changes().stream()).toList(),
             tables.stream().map(QuorumTable::coverage).toList());
+    }
+
+    /** Whether every change that was committed during a time must be in the list. */
+    private static boolean coversCommitted(HistoryCoverage coverage, Interval time) {
+        return coverage.from() >= 0 && coverage.from() <= time.first() && time.last() <= coverage.until() && coverage.missing()
+            .stream().noneMatch(gap -> new Interval(gap.from(), gap.until() < 0 ? coverage.until() : gap.until()).overlaps(time));
+    }
+
+    /** The same for changes that were lost or aborted. */
+    private static boolean coversFailed(HistoryCoverage coverage, Interval time) {
+        return coversCommitted(coverage, time) && coverage.blindSpots().stream().noneMatch(spot -> spot.time().overlaps(time));
     }
 }

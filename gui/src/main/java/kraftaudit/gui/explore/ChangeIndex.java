@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.facts.words.PartitionSentences;
 import kraftaudit.audit.views.changes.ChangeGroup;
@@ -81,7 +82,7 @@ public final class ChangeIndex {
         Map<Effect, Integer> effectNumbers = new HashMap<>();
         try (Handover<ChangeGroup> queue = new Handover<>(group -> index.add(cluster, group, effectNumbers),
             group -> 1 + group.effects().size(), CHANGES_AT_ONCE)) {
-            new ClusterChanges(capture, cluster, 0, Long.MAX_VALUE).groups(group -> {
+            new ClusterChanges(capture, cluster, Wanted.ALL, Period.ofOffsets(0, Long.MAX_VALUE)).groups(group -> {
                 if (stop.getAsBoolean()) {
                     throw new CancellationException();
                 }

@@ -21,6 +21,7 @@ import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.audit.views.changes.ChangeWords;
 import kraftaudit.audit.views.changes.ClusterChanges;
+import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.written.Captures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +37,7 @@ class ChangeIndexTest {
         ClusterReport cluster = report.clusters().get(0);
         ChangeIndex index = ChangeIndex.read(capture, cluster.cluster(), () -> false);
         List<String> single = new ArrayList<>();
-        new ClusterChanges(capture, cluster.cluster(), 0, Long.MAX_VALUE)
+        new ClusterChanges(capture, cluster.cluster(), Wanted.ALL, Period.ofOffsets(0, Long.MAX_VALUE))
             .each(logged -> single.add(logged.change().at().offset() + " " + ChangeSentences.of(logged.change())));
         assertEquals(single.stream().sorted().toList(), index.of(Scope.ALL).stream().flatMap(entry -> entry.parts().stream())
             .map(part -> part.offset() + " " + part.words()).sorted().toList());

@@ -43,12 +43,7 @@ final class PartitionMetadataReading {
     }
 
     private static String field(SmallFile file, BufferedReader reader, int line, String name) throws Refused {
-        String text;
-        try {
-            text = reader.readLine();
-        } catch (IOException malformed) {
-            throw new Refused("", "UTF-8", "invalid bytes");
-        }
+        String text = SmallFile.nextLine(reader);
         if (text == null) {
             throw new Refused(OptionalInt.of(line), name, name + ": and a value", "the end of the file after " + file.content());
         }

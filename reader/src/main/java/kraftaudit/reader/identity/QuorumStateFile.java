@@ -53,7 +53,7 @@ final class QuorumStateFile {
 
     static QuorumState decode(SmallFile file) throws Refused {
         BufferedReader reader = file.lines();
-        String line = readLine(reader);
+        String line = SmallFile.nextLine(reader);
         if (line == null) {
             throw new Refused("", "a JSON object in the first line", file.content());
         }
@@ -77,14 +77,6 @@ final class QuorumStateFile {
     private static String notJson(SmallFile file, String line) {
         String bytes = file.content();
         return file.isEmptyOrZeros() || line.isEmpty() ? bytes : bytes + ": " + line;
-    }
-
-    private static String readLine(BufferedReader reader) throws Refused {
-        try {
-            return reader.readLine();
-        } catch (IOException malformed) {
-            throw new Refused("", "UTF-8", "invalid bytes");
-        }
     }
 
     private QuorumState decode() throws Refused {

@@ -62,8 +62,7 @@ final class SettingsReadings {
             return List.of(refused(file, "more than 4 MiB; give only Kafka's part of it"));
         }
         if (file.length() > SmallFile.LONGEST) {
-            return List.of(new FileReading<>(file, Optional.empty(), List.of(new FileReading.Oddity(FileReading.Kind.NOT_READ,
-                OptionalInt.empty(), "", EXPECTED, "more than 4 MiB")), Collections.emptySortedMap()));
+            return List.of(SmallFile.notRead(file, EXPECTED, "more than 4 MiB"));
         }
         String firstLine = RedactionMarks.firstLine(file.path());
         if (firstLine.startsWith(RedactionMarks.NO_SETTINGS)) {

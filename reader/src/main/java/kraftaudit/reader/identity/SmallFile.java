@@ -103,7 +103,7 @@ final class SmallFile {
         }
     }
 
-    private static <T> FileReading<T> notRead(CapturedFile file, String expected, String found) {
+    static <T> FileReading<T> notRead(CapturedFile file, String expected, String found) {
         Oddity oddity = new Oddity(Kind.NOT_READ, OptionalInt.empty(), "", expected, found);
         return new FileReading<>(file, Optional.empty(), List.of(oddity), new TreeMap<>());
     }
@@ -136,6 +136,15 @@ final class SmallFile {
             return new BufferedReader(new StringReader(text), bytes.length + 1);
         }
         return new BufferedReader(new InputStreamReader(new ByteArrayInputStream(bytes), StandardCharsets.UTF_8.newDecoder()));
+    }
+
+    /** The next of those lines; null at the end. */
+    static String nextLine(BufferedReader lines) throws Refused {
+        try {
+            return lines.readLine();
+        } catch (IOException malformed) {
+            throw new Refused("", "UTF-8", "invalid bytes");
+        }
     }
 
     void odd(Kind kind, OptionalInt line, String field, String expected, String found) {

@@ -59,13 +59,8 @@ public record Listing(KnownMessage known, List<Template> logged, List<Template> 
     }
 
     private static List<String> values(List<String> lines, String key) {
-        List<String> values = new ArrayList<>();
-        for (String line : lines) {
-            if (line.startsWith(key + " ")) {
-                values.add(line.substring(key.length()).strip());
-            }
-        }
-        return values;
+        return lines.stream().filter(line -> line.startsWith(key + " ")).map(line -> line.substring(key.length()).strip())
+                .toList();
     }
 
     private static String text(List<String> lines, String key) {
@@ -73,10 +68,7 @@ public record Listing(KnownMessage known, List<Template> logged, List<Template> 
     }
 
     private static List<String> parts(List<String> lines, String key, String separator) {
-        List<String> parts = new ArrayList<>();
-        for (String value : values(lines, key)) {
-            parts.addAll(List.of(value.split(separator)));
-        }
+        List<String> parts = values(lines, key).stream().flatMap(value -> List.of(value.split(separator)).stream()).toList();
         return List.copyOf(parts);
     }
 

@@ -35,14 +35,6 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
         controllerLines = List.copyOf(controllerLines);
     }
 
-    /** A log without lines of an active controller, which is not continued in another cluster. */
-    public NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
-        List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls,
-        List<RaftLine> raftLines) {
-        this(nodeId, clusterId, files, zoneSource, offsets, processes, events, failedCalls, raftLines, List.of(),
-                Optional.empty());
-    }
-
     /** What shows the time zone of a node's lines. */
     public enum ZoneSource {
         /** The lines, or their wrappers, name it. */

@@ -38,10 +38,6 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
     public record FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit,
         Optional<String> failure, long unreadOfQuorum, Optional<String> quietLogger, Optional<MissedRecord> missedRecord,
         boolean isShort) {
-        /** A file that lacks no line about the quorum. */
-        public FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit, Optional<String> failure) {
-            this(name, lines, notUnderstood, shortened, overLimit, failure, 0, Optional.empty(), Optional.empty(), false);
-        }
 
         /** Whether the lines that were not understood could hide trouble: they are more than a tenth, or about the quorum. */
         public boolean hasMuchUnread() {

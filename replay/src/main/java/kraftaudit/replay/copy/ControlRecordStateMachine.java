@@ -18,7 +18,7 @@ import kraftaudit.replay.copy.MetadataTransactions.Effective;
  * <p>For control records it does the same as Kafka's {@code KRaftControlRecordStateMachine}. Unlike Kafka, it keeps the history
  * below a checkpoint, and continues after a gap or a damaged record with the values that they may have changed marked unknown.
  */
-final class ControlRecordStateMachine {
+public final class ControlRecordStateMachine {
     // The keys by which Event.Undecodable names the type of a record.
     private static final int VOTERS_KEY = -7;
     private static final int KRAFT_VERSION_KEY = -6;
@@ -45,7 +45,7 @@ final class ControlRecordStateMachine {
     }
 
     /** The parameters are those of {@link StateBuilder#build}. */
-    static LogState replay(HeldOffsets held, LogEvents events, List<CheckpointFacts> checkpoints,
+    public static LogState replay(HeldOffsets held, LogEvents events, List<CheckpointFacts> checkpoints,
         Optional<CheckpointFacts> bootstrap, int clusterIdKey) {
         List<CheckpointFacts> usable = checkpoints.stream().filter(CheckpointFacts::usable)
             .sorted(Comparator.comparing(CheckpointFacts::id).thenComparing(CheckpointFacts::copy)).toList();

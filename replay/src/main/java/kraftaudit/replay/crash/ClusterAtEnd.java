@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters, List<Partition> partitions,
     List<Step.Save> saved, Set<String> lossAccepted) {
-    public static final ClusterAtEnd UNKNOWN = new ClusterAtEnd(new TreeMap<>(), List.of(), List.of());
+    public static final ClusterAtEnd UNKNOWN = new ClusterAtEnd(new TreeMap<>(), List.of(), List.of(), List.of(), Set.of());
 
     public ClusterAtEnd {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
@@ -27,10 +27,6 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
         partitions = List.copyOf(partitions);
         saved = List.copyOf(saved);
         lossAccepted = Set.copyOf(lossAccepted);
-    }
-
-    public ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters, List<Partition> partitions) {
-        this(nodes, voters, partitions, List.of(), Set.of());
     }
 
     public ClusterAtEnd withSaved(List<Step.Save> saves) {
@@ -85,9 +81,6 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
 
     /** @param unfenced whether the metadata shows the broker as running */
     public record Node(int id, Process process, boolean unfenced, MetadataLog metadataLog, Trace trace) {
-        public Node(int id, Process process, boolean unfenced, MetadataLog metadataLog) {
-            this(id, process, unfenced, metadataLog, Trace.NONE);
-        }
 
         public boolean isRunning() {
             return process == Process.RUNNING;

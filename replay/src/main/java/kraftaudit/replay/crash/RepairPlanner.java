@@ -61,7 +61,8 @@ public final class RepairPlanner {
             }
             partitions.add(intact);
         }
-        return plan(new ClusterAtEnd(cluster.nodes(), cluster.voters(), partitions), List.of(), Set.of()).equals(Repair.NONE);
+        return plan(new ClusterAtEnd(cluster.nodes(), cluster.voters(), partitions, List.of(), Set.of()), List.of(), Set.of())
+                .equals(Repair.NONE);
     }
 
     /** @param faulty voters whose metadata logs cannot be used, besides those that the cluster knows to be unfit */

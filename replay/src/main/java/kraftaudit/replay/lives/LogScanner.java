@@ -96,7 +96,8 @@ public final class LogScanner {
 
     /** A file that could not be opened. */
     public static ScannedFile unreadable(String name, String reason) {
-        return new ScannedFile(new TextLogs.FileRead(name, 0, 0, 0, 0, Optional.of(reason)), List.of(), false);
+        return new ScannedFile(new TextLogs.FileRead(name, 0, 0, 0, 0, Optional.of(reason), 0, Optional.empty(), Optional.empty(),
+                false), List.of(), false);
     }
 
     /** The output of Compose also has the containers of Connect and the like. They never name a node. */

@@ -14,8 +14,6 @@ import kraftaudit.reader.identity.MetaProperties;
 
 /** Finds the node in whose folder a text log lies, such as {@code broker-0/logs/pod.log} beside {@code broker-0/data}. */
 public final class NodeFolders {
-    /** A capture without log directories. */
-    public static final NodeFolders NONE = of(List.of());
     /** A folder with any other name can be that of a node whose log directory was not copied. */
     private static final Pattern PART_OF_NODE = Pattern.compile("(?i)(.*/)?((text-|kafka-)?logs?|kafka|var|opt)/");
 

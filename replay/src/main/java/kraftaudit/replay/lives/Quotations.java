@@ -2,6 +2,7 @@ package kraftaudit.replay.lives;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,7 +38,7 @@ final class Quotations {
     /** Either way, it is listed as not examined. */
     private static ScannedFile unused(ScannedFile file) {
         TextLogs.FileRead read = new TextLogs.FileRead(file.read.name(), file.read.lines(), file.read.notUnderstood(),
-            file.read.shortened(), file.read.overLimit(), file.read.failure());
+                file.read.shortened(), file.read.overLimit(), file.read.failure(), 0, Optional.empty(), Optional.empty(), false);
         return read.hasMuchUnread() ? new ScannedFile(read, List.of(), false)
             : LogScanner.unreadable(file.read.name(), "it is a document, and nothing ties its log lines to these nodes");
     }

@@ -228,7 +228,8 @@ public final class Absences {
     /** What became of a node at the end, if the files show that it went away and has not served since. */
     Optional<Absence> atEnd(int node) {
         return Optional.ofNullable(sightings.get(node))
-            .map(seen -> explain(new Notice(node, Notice.Type.END_OF_COPY, seen.last(), OptionalLong.empty())))
+            .map(seen -> explain(new Notice(node, Notice.Type.END_OF_COPY, seen.last(), OptionalLong.empty(), false, -1,
+                    Optional.empty())))
             .filter(absence -> absence.cause().isShown() && !precedesRenewal(absence))
             .or(() -> Stream.concat(lostLeads.stream(), restarts.stream())
                 .filter(absence -> absence.node() == node && absence.lasts() && absence.isFault()).findFirst());
@@ -252,7 +253,7 @@ public final class Absences {
             Term next = terms.all().get(i);
             if (lost.brokeOff() && undone.stream().noneMatch(Interval.at(lost.last() + 1)::overlaps)) {
                 Notice notice = new Notice(lost.leader(), Notice.Type.LOST_LEAD, new Origin(-1, next.epoch(), next.elected(),
-                    false), OptionalLong.of(next.elected()));
+                        false), OptionalLong.of(next.elected()), false, -1, Optional.empty());
                 Absence open = Absence.unexplained(notice, Optional.of(lost));
                 told(notice).map(log -> withReturn(stalls.ofLeader(open, log, next), log))
                     .filter(absence -> isTold(absence) || absence.calls().isPresent()).findFirst().ifPresent(found::add);

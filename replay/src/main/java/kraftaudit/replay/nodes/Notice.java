@@ -14,13 +14,10 @@ import kraftaudit.replay.state.Origin;
  * @param pause    what came just before that record
  */
 public record Notice(int node, Type type, Origin at, OptionalLong back, boolean newDisks, long upSince, Optional<Pause> pause) {
-    Notice(int node, Type type, Origin at, OptionalLong back) {
-        this(node, type, at, back, false, -1, Optional.empty());
-    }
 
     /** What no record shows. */
     Notice(int node, Type type, long time, OptionalLong back) {
-        this(node, type, new Origin(-1, -1, time, false), back);
+        this(node, type, new Origin(-1, -1, time, false), back, false, -1, Optional.empty());
     }
 
     /** The leader of the quorum stood still, and found the sessions of its brokers expired when it went on. */

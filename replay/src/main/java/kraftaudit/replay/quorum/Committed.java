@@ -24,12 +24,8 @@ public record Committed(Certainty certainty, List<List<Integer>> candidates, Opt
         provisos = List.copyOf(provisos);
     }
 
-    Committed(Certainty certainty, List<List<Integer>> candidates, Optional<VoterAnswer> source, List<Proviso> provisos) {
-        this(certainty, candidates, source, Optional.empty(), provisos, OptionalLong.empty());
-    }
-
     static Committed unknown(Certainty certainty, List<Proviso> why) {
-        return new Committed(certainty, List.of(), Optional.empty(), why);
+        return new Committed(certainty, List.of(), Optional.empty(), Optional.empty(), why, OptionalLong.empty());
     }
 
     /** The voters, unless there are several candidates or none. */

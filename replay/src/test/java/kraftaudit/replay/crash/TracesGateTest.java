@@ -22,8 +22,9 @@ class TracesGateTest {
     @CsvSource({"BLOCKED,STAYS_BLOCKED", "OVERTAKEN,SPLITS_QUORUM"})
     void theNodeMayOnlyStartOnceThatIsCleared(Trace trace, Gate.Flaw flaw) {
         SortedMap<Integer, Node> nodes = new TreeMap<>(Map.of(1, new Node(1, Process.CRASHED, false, MetadataLog.SOUND, trace)));
-        List.of(2, 3).forEach(id -> nodes.put(id, new Node(id, Process.RUNNING, false, MetadataLog.SOUND)));
-        ClusterAtEnd cluster = new ClusterAtEnd(nodes, List.of(1, 2, 3), List.of());
+        List.of(2, 3).forEach(id -> nodes.put(id, new Node(id, Process.RUNNING, false, MetadataLog.SOUND,
+                ClusterAtEnd.Trace.NONE)));
+        ClusterAtEnd cluster = new ClusterAtEnd(nodes, List.of(1, 2, 3), List.of(), List.of(), Set.of());
         List<Step> start = List.of(new Step.Start(1));
         assertEquals(Optional.of(flaw), Gate.check(cluster, List.of(start)).map(Gate.Objection::flaw));
         List<List<Step>> stages = new ArrayList<>(RepairPlanner.plan(cluster, List.of(), Set.of()).stages());

@@ -99,7 +99,8 @@ final class WrittenLineage {
                 Optional.empty(), List.of()));
         }
         return new NodeLog(OptionalInt.of(Integer.parseInt(node.split(":")[0].strip())), Optional.of(WrittenCopies.CLUSTER),
-            List.of("server.log"), NodeLog.ZoneSource.LINES, List.of(ZoneOffset.UTC), processes, List.of(), List.of(), lines);
+                List.of("server.log"), NodeLog.ZoneSource.LINES, List.of(ZoneOffset.UTC), processes, List.of(), List.of(), lines,
+                List.of(), Optional.empty());
     }
 
     private static RaftMessage message(String[] words) {

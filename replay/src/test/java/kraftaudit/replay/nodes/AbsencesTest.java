@@ -109,7 +109,7 @@ class AbsencesTest {
         }
         return NodeLogs.of(texts.entrySet().stream().map(text -> LogScanner.scan(text.getKey() + "/server.log",
             new ByteArrayInputStream(text.getValue().getBytes(StandardCharsets.UTF_8)), 1)).toList(), LogZones.NONE,
-            new RecordedTimes(List.of()), NodeFolders.NONE);
+            new RecordedTimes(List.of()), NodeFolders.of(List.of()));
     }
 
     private static CauseKind cause(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {
@@ -119,7 +119,7 @@ class AbsencesTest {
     private static Absence absence(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {
         Sighting sighting = new Sighting(new Origin(40, 1, at(91), false), process, at(120), true);
         return new Absences(List.of(new Term(1, 1, ZERO, at(120), OptionalLong.empty(), true)), logs(lines), Map.of(11, sighting))
-            .explain(new Notice(11, type, new Origin(50, 1, at(100), false), back));
+            .explain(new Notice(11, type, new Origin(50, 1, at(100), false), back, false, -1, Optional.empty()));
     }
 
     /** The line {@code late} says that the process stood still for 18.7 s. */
@@ -153,7 +153,8 @@ class AbsencesTest {
         Absences absences = new Absences(List.of(new Term(1, 1, ZERO, at(90), OptionalLong.of(at(94)), true),
             new Term(2, 2, at(94), at(120), OptionalLong.empty(), true)),
             logs("1 1 release; 1 1 ready; 2 93 fetch; 11 92 heartbeat; 11 96 heartbeat; " + lines), Map.of());
-        Notice notice = new Notice(11, Notice.Type.STALL, new Origin(50, 2, at(100), false), OptionalLong.of(at(103)));
+        Notice notice = new Notice(11, Notice.Type.STALL, new Origin(50, 2, at(100), false), OptionalLong.of(at(103)), false, -1,
+                Optional.empty());
         assertEquals(new Blame(kind, List.of(node)), absences.explain(notice).blame());
     }
 

@@ -12,9 +12,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.Replayed;
+import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
@@ -78,7 +82,7 @@ class CheckpointComparisonTest {
             }
             node.segment(0, log.toArray(new byte[0][])).checkpoint(2 + 1000L * batches, 1,
                 Checkpoints.fixed(1, 1000, 1000, DataValues.topic("orders", topic)));
-            CheckpointComparison found = CheckpointComparison.of(Replayed.nodes(ReplayOptions.NONE, node), Schemas.builtIn(),
+            CheckpointComparison found = comparisons(Replayed.nodes(ReplayOptions.NONE, node), Schemas.builtIn(),
                 Replayed.profile()).get(0);
             assertEquals(1000 * batches + 1, found.count(), "the user and the partitions");
             assertTrue(found.differences().stream().anyMatch(change -> change.entity().toString().equals("user alice")));
@@ -90,6 +94,27 @@ class CheckpointComparisonTest {
     }
 
     private static List<CheckpointComparison> comparisons(Path sample) throws IOException {
-        return CheckpointComparison.of(Replayed.folder(ReplayOptions.NONE, sample), Schemas.builtIn(), Replayed.profile());
+        return comparisons(Replayed.folder(ReplayOptions.NONE, sample), Schemas.builtIn(), Replayed.profile());
+    }
+
+    /**
+     * Compares every whole checkpoint on the main branch that the log leads up to. If the log begins late, some values come
+     * from a checkpoint. They count only against the same copy: if two nodes differ, nothing says which is right.
+     *
+     * @throws IOException when a file cannot be read any more
+     */
+    private static List<CheckpointComparison> comparisons(CaptureHistory history, Schemas schemas,
+            Profile profile) throws IOException {
+        List<CheckpointComparison> found = new ArrayList<>();
+        for (Branch main : history.main().stream().toList()) {
+            try (StateFold fold = new StateFold(history, main, schemas, profile, true)) {
+                CheckpointCheck check = new CheckpointCheck(fold);
+                for (CheckpointFacts checkpoint : fold.checkpoints()) {
+                    fold.advance(checkpoint.id().endOffset(), check);
+                    check.compare(checkpoint).ifPresent(result -> found.add(result.withLog()));
+                }
+            }
+        }
+        return found;
     }
 }

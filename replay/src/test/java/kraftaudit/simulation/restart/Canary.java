@@ -48,16 +48,16 @@ enum Canary {
     ClusterAtEnd seen(ClusterAtEnd copies, History history) {
         SortedMap<Integer, Node> nodes = new TreeMap<>(copies.nodes());
         nodes.replaceAll((id, node) -> overlooks(node.metadataLog())
-            ? new Node(id, node.process(), node.unfenced(), MetadataLog.SOUND) : node);
+            ? new Node(id, node.process(), node.unfenced(), MetadataLog.SOUND, ClusterAtEnd.Trace.NONE) : node);
         if (this == FENCED_BROKERS_SHARE_THE_ISR) {
             nodes.replaceAll((id, node) ->
-                new Node(id, node.process(), node.unfenced() || !node.isRunning(), node.metadataLog()));
+                new Node(id, node.process(), node.unfenced() || !node.isRunning(), node.metadataLog(), ClusterAtEnd.Trace.NONE));
         }
-        return new ClusterAtEnd(nodes, copies.voters(), copies.partitions().stream().map(partition -> new Partition(
-            partition.name(), partition.topic(), seen(partition.leadership(), history),
-            this == LEADER_EPOCHS_ARE_NOT_COMPARED ? Integer.MAX_VALUE : partition.leaderEpoch(),
-            partition.replicas().stream().map(replica -> seen(replica, nodes.get(replica.broker()))).toList(),
-            partition.leftovers())).toList()).acceptingLossIn(accepted(copies));
+        return new ClusterAtEnd(nodes, copies.voters(), copies.partitions().stream()
+                .map(partition -> new Partition(partition.name(), partition.topic(), seen(partition.leadership(), history),
+                this == LEADER_EPOCHS_ARE_NOT_COMPARED ? Integer.MAX_VALUE : partition.leaderEpoch(), partition.replicas()
+                .stream().map(replica -> seen(replica, nodes.get(replica.broker()))).toList(), partition.leftovers())).toList(),
+                List.of(), Set.of()).acceptingLossIn(accepted(copies));
     }
 
     private Set<String> accepted(ClusterAtEnd copies) {

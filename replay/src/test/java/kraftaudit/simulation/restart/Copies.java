@@ -38,8 +38,10 @@ final class Copies {
         Copies copies = new Copies(history, states, recovering);
         SortedMap<Integer, ClusterAtEnd.Node> nodes = new TreeMap<>();
         history.cluster.nodes().forEach(id -> nodes.put(id,
-            new ClusterAtEnd.Node(id, states.process(id), history.cluster.unfenced.contains(id), copies.metadataLog(id))));
-        return new ClusterAtEnd(nodes, history.cluster.voters, history.cluster.topics.stream().map(copies::partition).toList());
+            new ClusterAtEnd.Node(id, states.process(id), history.cluster.unfenced.contains(id), copies.metadataLog(id),
+                    ClusterAtEnd.Trace.NONE)));
+        return new ClusterAtEnd(nodes, history.cluster.voters, history.cluster.topics.stream().map(copies::partition).toList(),
+                List.of(), Set.of());
     }
 
     /** As far as the audit can tell. */

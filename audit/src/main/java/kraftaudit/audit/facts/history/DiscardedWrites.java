@@ -35,7 +35,8 @@ public record DiscardedWrites(List<Discard> all) {
     /** Worked out once, for the whole history. */
     public static DiscardedWrites of(Analysis analysis) {
         return analysis.derived(DiscardedWrites.class, whole -> new DiscardedWrites(whole.cluster().main()
-            .filter(any -> !whole.cluster().conflict()).map(main -> new Finder(whole, main).all()).orElse(List.of())));
+            .filter(any -> !whole.cluster().conflict()).map(main -> new Finder(whole, main, new LogClock(whole.cluster(), main),
+                    Leaders.all(whole.quorum(), main)).all()).orElse(List.of())));
     }
 
     /** Those of the leaders that an incident replaced. */
@@ -46,9 +47,6 @@ public record DiscardedWrites(List<Discard> all) {
     }
 
     private record Finder(Analysis analysis, Branch main, LogClock clock, Map<Integer, Leader> leaders) {
-        Finder(Analysis analysis, Branch main) {
-            this(analysis, main, new LogClock(analysis.cluster(), main), Leaders.all(analysis.quorum(), main));
-        }
 
         List<Discard> all() {
             List<Discard> found = new ArrayList<>();

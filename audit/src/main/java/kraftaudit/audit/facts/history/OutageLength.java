@@ -19,10 +19,6 @@ import kraftaudit.replay.nodes.Standstill;
  * @param silentSince  when the quorum fell silent before the first outage, if it did
  */
 public record OutageLength(long millis, boolean isUpperBound, OptionalLong silentSince) {
-    /** @param type {@code OFFLINE} or {@code BELOW_MIN_ISR} */
-    public static OutageLength of(Incident incident, Episode.Type type) {
-        return of(incident, incident.of(type));
-    }
 
     /** @param outages some of the incident's episodes, in their order */
     public static OutageLength of(Incident incident, List<Episode> outages) {

@@ -81,7 +81,8 @@ final class ElectionForecast {
 
     private ClusterAtEnd.Node newNode(int broker) {
         boolean unfenced = phases.get(broker) == Broker.Phase.ONLINE || phases.get(broker) == Broker.Phase.UNKNOWN;
-        return new ClusterAtEnd.Node(broker, states.process(broker), unfenced, ClusterAtEnd.MetadataLog.UNFIT);
+        return new ClusterAtEnd.Node(broker, states.process(broker), unfenced, ClusterAtEnd.MetadataLog.UNFIT,
+                ClusterAtEnd.Trace.NONE);
     }
 
     private Leadership.Rules rules(Entity partition) {

@@ -48,12 +48,7 @@ public final class Elections implements Observer {
 
     /** The first one after a replica's last batch. */
     public Optional<Election> after(Entity partition, Replica replica) {
-        for (Election election : of(partition)) {
-            if (election.epoch() > replica.log().lastEpoch()) {
-                return Optional.of(election);
-            }
-        }
-        return Optional.empty();
+        return of(partition).stream().filter(election -> election.epoch() > replica.log().lastEpoch()).findFirst();
     }
 
     /** Whether the partition of a folder had an unclean election after the folder's last batch. */

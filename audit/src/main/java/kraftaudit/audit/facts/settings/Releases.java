@@ -28,10 +28,7 @@ import kraftaudit.replay.state.Value;
  * @param possible oldest first, and never empty. A release that is newer than the tables counts as the newest in them
  */
 public record Releases(List<Release> possible) {
-    /** What Confluent Server has in place of metadata.version. Its levels are not published. */
-    public static final String CONFLUENT_LEVEL = ClusterIdSpans.CONFLUENT_LEVEL;
 
-    private static final List<Release> ALL = KnownReleases.ALL;
     private static final Pattern PRINTED = Pattern.compile("([0-9]{1,2})\\.([0-9]{1,2})\\..*");
     /** Confluent Platform 7.3 contains Kafka 3.3, and 8.0 contains 4.0. */
     private static final int CONFLUENT_AHEAD = 4;
@@ -42,7 +39,7 @@ public record Releases(List<Release> possible) {
 
     /** For settings that belong to no cluster. */
     public static Releases any() {
-        return new Releases(ALL);
+        return new Releases(KnownReleases.ALL);
     }
 
     /** For settings alone: the release of their image, or else any. */
@@ -63,7 +60,7 @@ public record Releases(List<Release> possible) {
         List<Release> shown = Stream.concat(analysis.textLogs().ofNode(node).stream()
             .flatMap(log -> log.release().flatMap(Releases::printed).stream()), registered(analysis, node)).toList();
         if (!shown.isEmpty()) {
-            return new Releases(ALL.stream().filter(shown::contains).toList());
+            return new Releases(KnownReleases.ALL.stream().filter(shown::contains).toList());
         }
         boolean hasDirectoryId = analysis.nodes().stream().filter(copy -> copy.id() == node)
             .flatMap(copy -> copy.disks().stream()).anyMatch(disk -> disk.id().isPresent());
@@ -75,7 +72,8 @@ public record Releases(List<Release> possible) {
                 .flatMap(bootstrap -> bootstrap.events().stream()).filter(Event.FeatureLevel.class::isInstance)
                 .map(Event.FeatureLevel.class::cast).forEach(feature -> levels.put(feature.name(), feature.level()));
         }
-        List<Release> able = ALL.stream().filter(release -> !hasDirectoryId || Behaviour.HAS_DIRECTORY_IDS.isIn(release))
+        List<Release> able = KnownReleases.ALL.stream().filter(release -> !hasDirectoryId
+                || Behaviour.HAS_DIRECTORY_IDS.isIn(release))
             .filter(release -> unsupported(release, levels).isEmpty()).toList();
         return new Releases(able.isEmpty() ? List.of(Release.NEWEST) : able);
     }
@@ -88,7 +86,8 @@ public record Releases(List<Release> possible) {
         }
         int major = Integer.parseInt(parts.group(1)) - (isConfluents(version) ? CONFLUENT_AHEAD : 0);
         Release release = new Release(major, Integer.parseInt(parts.group(2)));
-        return release.isAtLeast(Release.NEWEST) ? Optional.of(Release.NEWEST) : Optional.of(release).filter(ALL::contains);
+        return release.isAtLeast(Release.NEWEST) ? Optional.of(Release.NEWEST)
+                : Optional.of(release).filter(KnownReleases.ALL::contains);
     }
 
     private static boolean isConfluents(String version) {
@@ -124,7 +123,8 @@ public record Releases(List<Release> possible) {
 
     /** Whether the metadata log was written by Confluent Server. */
     public static boolean isConfluentServer(Analysis analysis) {
-        return analysis.cluster().main().filter(main -> main.state().features().containsKey(CONFLUENT_LEVEL)).isPresent();
+        return analysis.cluster().main().filter(main -> main.state().features().containsKey(ClusterIdSpans.CONFLUENT_LEVEL))
+                .isPresent();
     }
 
     /** Whether the cluster runs a distribution of Confluent, whose tools have no {@code .sh} in their names. */

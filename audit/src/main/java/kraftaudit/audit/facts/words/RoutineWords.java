@@ -11,7 +11,6 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.reader.settings.MetadataVersions;
-import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -45,15 +44,6 @@ public final class RoutineWords {
             case BROKER_REMOVED -> who + " shut down and unregistered";
             default -> noun(routine.type()) + " of " + who;
         } + effects(routine);
-    }
-
-    /**
-     * All routine on one line; empty if there is none.
-     *
-     * @param changes see {@link Journal#changes}
-     */
-    public static Optional<String> line(List<Incident> incidents, List<Change> changes) {
-        return line(incidents, changes, ids -> Names.nodes("broker", ids));
     }
 
     /** @param names says what to call some brokers */

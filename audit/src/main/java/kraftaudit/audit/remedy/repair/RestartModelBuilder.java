@@ -61,7 +61,7 @@ final class RestartModelBuilder {
     RestartModel build(List<Integer> nodeIds) {
         nodeIds.forEach(this::addNode);
         replicas.outlooks().forEach(this::addIfAffected);
-        ClusterAtEnd cluster = new ClusterAtEnd(nodes, quorum.voters(), partitions);
+        ClusterAtEnd cluster = new ClusterAtEnd(nodes, quorum.voters(), partitions, List.of(), Set.of());
         return new RestartModel(cluster.withSaved(savedEarlier(cluster)).acceptingLossIn(analysis.lossAccepted()), outlooks,
             best);
     }

@@ -29,7 +29,6 @@ import kraftaudit.replay.state.Origin;
 
 /** E09 to E11: statistics of elections. */
 final class ElectionRules {
-    static final int CHURN = QuorumHealth.STORM;
     /** This many elections without a leader deserve a note. Because of random timeouts, most succeed within three attempts. */
     private static final int FAR_AHEAD = 10;
     /** By default, a controller writes a NoOpRecord every half second, and an election takes seconds. */
@@ -121,7 +120,8 @@ final class ElectionRules {
                 long without = (long) last.epoch() - storm.from().epoch() + 1 - storm.episodes().get(0).amount();
                 verdict.broken(Severity.NOTE, HealthRules.where(input.cluster(), last),
                     "epochs " + storm.from().epoch() + " to " + last.epoch(),
-                    "fewer than " + CHURN + " leaders within an hour", storm.episodes().get(0).amount() + " leaders within "
+                    "fewer than " + QuorumHealth.STORM + " leaders within an hour", storm.episodes().get(0).amount()
+                            + " leaders within "
                         + (last.timestamp() - storm.from().timestamp()) / 1000 + " s, from offset " + storm.from().offset()
                         + " to " + last.offset() + (without > 0 ? "; " + English.count(without, "epoch")
                         + " between them left no record"

@@ -38,6 +38,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.health.QuorumHealth;
 
 /**
  * E: epochs and leaders. {@link LeaderChangeRules} checks the contents of LeaderChange records, and {@link ElectionRules} how
@@ -63,7 +64,7 @@ final class EpochRules {
             (Check.OnCluster) LeaderChangeRules::votersListed),
         rule(RuleId.E09, "Every epoch that a quorum-state names has left a record", NOTE, Set.of(Need.LOG, Need.QUORUM_STATE),
         (Check.OnCluster) ElectionRules::leftRecord),
-        rule(RuleId.E10, "Fewer than " + ElectionRules.CHURN + " leaders take over within an hour", NOTE, Set.of(Need.LOG),
+        rule(RuleId.E10, "Fewer than " + QuorumHealth.STORM + " leaders take over within an hour", NOTE, Set.of(Need.LOG),
         (Check.OnCluster) ElectionRules::churn),
         rule(RuleId.E11, "A log with regular NoOpRecords never pauses for a minute", NOTE, Set.of(Need.SEGMENT),
         (Check.OnCluster) ElectionRules::silence),

@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.facts.settings.Releases;
 import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
@@ -30,6 +29,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
+import kraftaudit.replay.quorum.clusterid.ClusterIdSpans;
 import kraftaudit.replay.quorum.clusterid.ClusterIdWrites;
 
 /** M03 to M05: what the feature levels in force require from releases, from records and from each other. */
@@ -194,7 +194,7 @@ final class LevelRules {
         for (ClusterInput.Own own : input.lineages()) {
             SortedMap<String, Steps<Integer>> features = own.branch().state().features();
             features.forEach((name, steps) -> {
-                if (!name.equals(LogState.METADATA_VERSION) && !name.equals(Releases.CONFLUENT_LEVEL)) {
+                if (!name.equals(LogState.METADATA_VERSION) && !name.equals(ClusterIdSpans.CONFLUENT_LEVEL)) {
                     steps.steps().stream().filter(s -> own.has(s.offset()) && s.value().isPresent())
                         .forEach(step -> level(verdict, name, step));
                 }
@@ -227,9 +227,9 @@ final class LevelRules {
         if (of == null || on == null) {
             return;
         }
-        if (features.containsKey(Releases.CONFLUENT_LEVEL)) {
+        if (features.containsKey(ClusterIdSpans.CONFLUENT_LEVEL)) {
             verdict.undecided("whether the features have the metadata.version that they need, as Confluent Server has "
-                + Releases.CONFLUENT_LEVEL + " in its place");
+                + ClusterIdSpans.CONFLUENT_LEVEL + " in its place");
             return;
         }
         List<LogState.Sourced> levels = own.events().of(Event.FeatureLevel.class);

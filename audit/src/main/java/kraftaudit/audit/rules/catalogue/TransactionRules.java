@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.facts.settings.Releases;
 import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
@@ -30,6 +29,7 @@ import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Transaction;
+import kraftaudit.replay.quorum.clusterid.ClusterIdSpans;
 
 /** T: transactions (KIP-868), and the records with which a log begins. */
 final class TransactionRules {
@@ -227,7 +227,8 @@ final class TransactionRules {
         long offset = data.event().at().offset();
         Optional<Event.FeatureLevel> level = state.events().only(Event.FeatureLevel.class)
             .filter(e -> e.at().offset() == offset)
-            .filter(e -> e.name().equals(LogState.METADATA_VERSION) || e.name().equals(Releases.CONFLUENT_LEVEL)).findFirst();
+            .filter(e -> e.name().equals(LogState.METADATA_VERSION) || e.name().equals(ClusterIdSpans.CONFLUENT_LEVEL))
+                    .findFirst();
         if (level.isEmpty()) {
             verdict.broken(Where.event(data), "first record at " + offset, "metadata.version",
                 "another record, as in logs from before 3.3");

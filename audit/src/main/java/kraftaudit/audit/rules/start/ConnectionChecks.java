@@ -49,7 +49,6 @@ final class ConnectionChecks {
     private static final String BROKER_MECHANISM = "sasl.mechanism.inter.broker.protocol";
     private static final Pattern OF_CONNECTIONS = Pattern.compile("listener|sasl|security");
     private static final String MAPPING_RULES = "ssl.principal.mapping.rules";
-    private static final String ANONYMOUS = Logins.ANONYMOUS;
     /** The codes of an ACL record for the resource type CLUSTER, and for the operations ALL and CLUSTER_ACTION. */
     private static final int CLUSTER = 4;
     private static final Set<Integer> CLUSTER_ACTION = Set.of(2, 9);
@@ -325,12 +324,13 @@ final class ConnectionChecks {
             return;
         }
         boolean anonymous = logins.isAnonymous();
-        String who = anonymous ? "the nodes' principal " + ANONYMOUS + " is" : "the nodes' principals are";
-        String fix = anonymous ? "Add " + ANONYMOUS + " to super.users, because every node has that principal on a PLAINTEXT "
+        String who = anonymous ? "the nodes' principal " + Logins.ANONYMOUS + " is" : "the nodes' principals are";
+        String fix = anonymous ? "Add " + Logins.ANONYMOUS
+                + " to super.users, because every node has that principal on a PLAINTEXT "
             + "listener. This gives full access to anyone who can reach the listener. As soon as you can, switch to TLS or SASL "
             + "and list the nodes' own principals instead."
             : "Add the principals of all controllers and brokers to super.users.";
-        if (anonymous && joined.stream().anyMatch(names -> names.contains(ANONYMOUS))) {
+        if (anonymous && joined.stream().anyMatch(names -> names.contains(Logins.ANONYMOUS))) {
             fix = separate;
         }
         if (quorum.voters().size() > 1 && othersElect()) {
@@ -379,6 +379,6 @@ final class ConnectionChecks {
             .isPresent();
         return (closed || !ofCluster.isEmpty()) && ofCluster.stream().noneMatch(acl -> acl.allows()
             && CLUSTER_ACTION.contains(acl.binding().operation())
-            && (!anonymous || List.of(ANONYMOUS, Acl.EVERYBODY).contains(acl.binding().principal())));
+            && (!anonymous || List.of(Logins.ANONYMOUS, Acl.EVERYBODY).contains(acl.binding().principal())));
     }
 }

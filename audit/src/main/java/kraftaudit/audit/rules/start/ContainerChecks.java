@@ -4,7 +4,6 @@ import static kraftaudit.audit.rules.start.ContainerNode.hasId;
 import static kraftaudit.audit.rules.start.ContainerNode.launch;
 import static kraftaudit.audit.rules.start.ContainerNode.name;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,13 +36,8 @@ final class ContainerChecks {
     static List<Problem> of(Collection<NodeSettings> nodes, boolean hasRun) {
         List<NodeSettings> containers = nodes.stream().filter(node -> !node.given().list("process.roles").isEmpty())
             .filter(node -> node.given().launch().filter(Launch::isContainer).isPresent()).toList();
-        List<Problem> found = new ArrayList<>();
-        for (NodeSettings node : containers) {
-            if (node.acceptance().refusals().isEmpty()) {
-                found.addAll(new ContainerChecks(new ContainerNode(node, containers)).run(hasRun));
-            }
-        }
-        return found;
+        return containers.stream().filter(node -> node.acceptance().refusals().isEmpty())
+                .flatMap(node -> new ContainerChecks(new ContainerNode(node, containers)).run(hasRun).stream()).toList();
     }
 
     private List<Problem> run(boolean hasRun) {

@@ -12,13 +12,12 @@ import kraftaudit.audit.verdict.diagnosis.FindingWords;
  * @param ruleId   id of the rule, which {@code explain} takes
  * @param what     the beginning of its message, without a full stop
  * @param where    the place as {@code dump} takes it, or the file; empty if there is no place
- * @param next     the command that shows more
  * @param count    number of findings that it stands for
  */
-public record FindingLine(Severity severity, String ruleId, String what, String where, NextCommand next, long count) {
+public record FindingLine(Severity severity, String ruleId, String what, String where, long count) {
     /** Findings as lines, in their order. */
     static List<FindingLine> of(List<Finding> findings) {
         return findings.stream().map(finding -> new FindingLine(finding.severity(), finding.ruleId(), FindingWords.what(finding),
-            FindingWords.where(finding), NextCommand.of(finding), finding.count())).toList();
+            FindingWords.where(finding), finding.count())).toList();
     }
 }

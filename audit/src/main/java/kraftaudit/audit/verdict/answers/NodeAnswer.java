@@ -14,6 +14,7 @@ import kraftaudit.audit.rules.start.NextStart;
 import kraftaudit.audit.rules.start.Problem;
 import kraftaudit.audit.rules.start.UpgradeChecks;
 import kraftaudit.reader.settings.Release;
+import kraftaudit.replay.quorum.clusterid.ClusterIdSpans;
 
 /** An answer about the nodes: their next start, the migration from ZooKeeper, or an upgrade. */
 public record NodeAnswer(String question, String answer, String reason) implements Answer {
@@ -65,7 +66,7 @@ public record NodeAnswer(String question, String answer, String reason) implemen
         long obstacles = start.of(UpgradeChecks.RULE).stream().filter(one -> one.effect() != Problem.Effect.NOTE).count();
         boolean known = analysis.last().offset() >= 0 && !analysis.end().orElseThrow().isPartial();
         if (obstacles == 0 && Releases.isConfluentServer(analysis)) {
-            return new NodeAnswer("Upgrade to " + release, "unknown", "Confluent Server has " + Releases.CONFLUENT_LEVEL
+            return new NodeAnswer("Upgrade to " + release, "unknown", "Confluent Server has " + ClusterIdSpans.CONFLUENT_LEVEL
                 + ", whose levels are not published");
         }
         return new NodeAnswer("Upgrade to " + release, obstacles > 0 ? "BLOCKED" : known ? "no obstacle" : "unknown",

@@ -14,7 +14,6 @@ import kraftaudit.audit.rules.Rule;
 
 /** The diagnoses that are still true after a recovery of the quorum, and what they need done. */
 public record Obstacles(List<Diagnosis> diagnoses, List<Action> actions) {
-    public static final Obstacles NONE = new Obstacles(List.of(), List.of());
 
     /** A recovery replaces every metadata log and the settings that name the quorum, and so settles what is wrong with those. */
     public static boolean outlastsRecovery(Rule rule) {

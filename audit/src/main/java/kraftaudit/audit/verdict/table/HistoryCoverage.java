@@ -146,15 +146,4 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
         return rows.stream().filter(row -> row.from() >= 0 && row.until() > row.from()).mapToLong(row -> row.until() - row.from())
             .sum();
     }
-
-    /** Whether every change that was committed during a time must be in the list. */
-    public boolean coversCommitted(Interval time) {
-        return from() >= 0 && from() <= time.first() && time.last() <= until() && missing().stream()
-            .noneMatch(gap -> new Interval(gap.from(), gap.until() < 0 ? until() : gap.until()).overlaps(time));
-    }
-
-    /** The same for changes that were lost or aborted. */
-    public boolean coversFailed(Interval time) {
-        return coversCommitted(time) && blindSpots.stream().noneMatch(spot -> spot.time().overlaps(time));
-    }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
@@ -75,7 +74,7 @@ public final class ClusterText {
 
     private static String identity(CaptureHistory cluster) {
         Map<String, List<String>> byId = new LinkedHashMap<>();
-        Stream.concat(cluster.copies().stream().map(CopyHistory::id), cluster.others().stream().map(o -> o.id()))
+        cluster.directories()
             .forEach(r -> byId.computeIfAbsent(r.clusterId().orElse("none"), id -> new ArrayList<>()).add(r.name()));
         return byId.entrySet().stream().map(e -> e.getKey() + " in meta.properties of " + String.join(", ", e.getValue()))
             .collect(Collectors.joining("; "));

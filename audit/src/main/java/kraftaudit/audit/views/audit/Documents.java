@@ -207,14 +207,8 @@ public final class Documents {
             Words.filesNotUsed(report.capture()).stream().map(Documents::file).toList());
     }
 
-    /** The same, with a high watermark for each branch. */
-    public static VotersDocument voters(CaptureInput input, OptionalLong at, Function<Branch, OptionalLong> onBranch) {
-        return new VotersDocument(Product.SCHEMA_VERSION, Product.THIS, at, Rules.checkStrains(input).stream().map(report ->
-            voters(report, at, onBranch)).toList(), Optional.empty(), List.of());
-    }
-
-    /** The same for what {@code --at} selects. */
-    public static VotersDocument votersAsked(CaptureInput input, AskedFor asked) {
+    /** The document of {@code voters}, for what {@code --at} selects. */
+    public static VotersDocument voters(CaptureInput input, AskedFor asked, List<QuorumAt> quorum) {
         OptionalLong at = asked.highWatermark();
         Optional<Standing> standing = asked.outside().map(outside -> Standing.NOT_EXAMINED);
         if (standing.isEmpty() && at.isPresent() && input.clusters().size() == 1) {
@@ -224,7 +218,8 @@ public final class Documents {
                 .map(asked::standing);
         }
         return new VotersDocument(Product.SCHEMA_VERSION, Product.THIS, asked.isBeyondRows() ? OptionalLong.empty() : at,
-            voters(input, at, asked::on).clusters(), standing.map(Standing::word), List.of());
+            Rules.checkStrains(input).stream().map(report -> voters(report, at, asked::on)).toList(),
+                    standing.map(Standing::word), quorum);
     }
 
     private static ClusterVoters voters(ClusterReport report, OptionalLong at, Function<Branch, OptionalLong> onBranch) {

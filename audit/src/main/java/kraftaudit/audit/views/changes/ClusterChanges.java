@@ -43,11 +43,6 @@ public final class ClusterChanges {
         this.to = period.to();
     }
 
-    /** As {@link #ClusterChanges(CaptureInput, CaptureHistory, Wanted, long, long)}, with nothing left out. */
-    public ClusterChanges(CaptureInput whole, CaptureHistory cluster, long from, long to) {
-        this(whole, cluster, Wanted.ALL, Period.ofOffsets(from, to));
-    }
-
     /**
      * Passes on the changes group by group.
      *

@@ -2,7 +2,6 @@ package kraftaudit.audit.views.compare;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,22 +19,12 @@ public final class Compare {
     private Compare() {
     }
 
-    /**
-     * Compares the copies of a cluster. What branches hold after a fork is read from the files again.
-     *
-     * @param schemas the record types, including those of the profile
-     * @param wrong   names of copies with a checkpoint whose state is wrong
-     */
-    public static Comparison compare(CaptureHistory history, Schemas schemas, Set<String> wrong) {
-        return compare(history, schemas, Recovering.recovery(history, wrong));
-    }
-
     /** The same for an audited cluster, where text logs can show that a restore undid a branch. */
     public static Comparison compare(ClusterReport report, Schemas schemas) {
         return compare(report.cluster(), schemas, Recovering.recovery(report.analysis(), report.wrongCheckpoints()));
     }
 
-    private static Comparison compare(CaptureHistory history, Schemas schemas, Recovery recovery) {
+    public static Comparison compare(CaptureHistory history, Schemas schemas, Recovery recovery) {
         Forks forks = Forks.read(history, schemas);
         return new Comparison(history, Pairs.of(history), forks.branches(), forks.clashes(), claimedTwice(history), recovery);
     }

@@ -42,7 +42,8 @@ public final class DescribeCsv {
         .with(ANSWER, Row::answer)
         .withOptional(NODE, row -> row.node().map(node -> new Within<>(row.answer(), node)))
         .with("committed_source", row -> DescribeDocuments.source(row.answer()))
-        .with("note", row -> row.node().map(NodeState::note).filter(note -> !note.isEmpty()).orElseGet(() -> why(row.answer())))
+        .with("note", row -> row.node().map(NodeState::note).filter(note -> !note.isEmpty()).orElseGet(() -> row.answer()
+                .committed() instanceof Description.Empty empty ? empty.why() : ""))
         .withOptional(RangeColumns.TABLE, row -> RangeColumns.of(row.quorum(), row.described().time()));
 
     private DescribeCsv() {
@@ -65,9 +66,5 @@ public final class DescribeCsv {
         List<Voter> voters = answer.committedVoters().map(VoterSet::voters).orElse(List.of());
         return voters.stream().anyMatch(v -> v.id() == node.id()
             && (v.directoryId().isZero() || node.directoryId().equals(Optional.of(v.directoryId()))));
-    }
-
-    private static String why(Description answer) {
-        return answer.committed() instanceof Description.Empty empty ? empty.why() : "";
     }
 }

@@ -101,7 +101,7 @@ public final class DescribeText {
     private static String plain(Described described) {
         Page page = new Page(Style.PLAIN);
         render(page, new Described(described.cluster(), described.answers(), described.strains(), Optional.empty(),
-            described.ofTime(), described.analysis(), described.time()), Part.BOTH, false,
+                described.analysis(), described.time()), Part.BOTH, false,
             Split.sentences(described.analysis()));
         return page.toString();
     }

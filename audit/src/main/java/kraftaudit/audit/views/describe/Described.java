@@ -16,12 +16,11 @@ import kraftaudit.replay.CaptureHistory;
  * @param answers one for each branch described
  * @param strains assumptions that this capture weakens
  * @param stopped what {@code --stopped} would decide
- * @param ofTime  whether a time was asked for, so that the high watermarks are upper bounds
  * @param analysis of the log that the answers are about
  * @param time    the time that was asked for, in milliseconds since 1970
  */
 public record Described(CaptureHistory cluster, List<Description> answers, List<Strain> strains,
-    Optional<StoppedAnswer> stopped, boolean ofTime, Analysis analysis, OptionalLong time) {
+    Optional<StoppedAnswer> stopped, Analysis analysis, OptionalLong time) {
     public Described {
         answers = List.copyOf(answers);
         strains = List.copyOf(strains);
@@ -31,13 +30,18 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
     public static List<Described> of(List<ClusterReport> reports, OptionalLong at) {
         return reports.stream().map(report -> new Described(report.cluster(),
             at.isPresent() ? Describe.at(report.analysis(), at.getAsLong()) : Describe.present(report.analysis()),
-            Strain.of(report.cluster(), report.findings()), StoppedAnswer.of(report.cluster()), false, report.analysis(),
+            Strain.of(report.cluster(), report.findings()), StoppedAnswer.of(report.cluster()), report.analysis(),
             OptionalLong.empty())).toList();
     }
 
     /** The same, without an answer for a time whose records a restore has undone. */
     public Described atTime(long time, Analysis generation) throws IOException {
-        return new Described(cluster, Describe.atTime(generation, time), strains, stopped, true, generation,
+        return new Described(cluster, Describe.atTime(generation, time), strains, stopped, generation,
             OptionalLong.of(time));
+    }
+
+    /** Whether a time was asked for, so that the high watermarks are upper bounds. */
+    public boolean ofTime() {
+        return time.isPresent();
     }
 }

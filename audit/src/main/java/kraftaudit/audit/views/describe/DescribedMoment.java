@@ -6,7 +6,6 @@ import java.util.List;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.LogClock;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
 
@@ -22,18 +21,12 @@ final class DescribedMoment {
             return history.present(branch);
         }
         try {
-            List<QuorumAnswer> all = described.ofTime() ? history.atTime(time(described, answer, branch))
+            List<QuorumAnswer> all = described.ofTime() ? history.atTime(described.time().getAsLong())
                 : history.atHighWatermark(answer.highWatermark());
             return all.stream().filter(one -> one.isOn(branch)).findFirst().orElseGet(() -> history.present(branch));
         } catch (IOException gone) {
             throw new UncheckedIOException(gone);
         }
-    }
-
-    /** A caller of the released constructors gives no time. The time of the last record has the same log end. */
-    private static long time(Described described, Description answer, Branch branch) throws IOException {
-        return described.time().isPresent() ? described.time().getAsLong()
-            : new LogClock(described.cluster(), branch).timeAt(answer.highWatermark() - 1);
     }
 
     static Branch branch(CaptureHistory cluster, Description answer) {

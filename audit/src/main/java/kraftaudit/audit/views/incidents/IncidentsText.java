@@ -95,7 +95,8 @@ public final class IncidentsText {
             page.blank().line(0, 2, "The text logs also show " + English.count(chosen.truncatedChanges(), "lost voter change")
                 + ". See `kraft-audit voters --changes`.");
         }
-        RoutineWords.line(chosen.incidents(), chosen.changes()).ifPresent(line -> page.blank().line(0, 2, "Routine: " + line));
+        RoutineWords.line(chosen.incidents(), chosen.changes(), ids -> Names.nodes("broker", ids)).ifPresent(line -> page.blank()
+                .line(0, 2, "Routine: " + line));
         chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
             page.line(2, 4, Times.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "
             + IncidentWords.summary(routine)));

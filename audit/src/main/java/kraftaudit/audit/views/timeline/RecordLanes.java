@@ -30,12 +30,9 @@ final class RecordLanes {
             long first = branch.forkOffset().orElse(0);
             Map<Event, String> copies = new IdentityHashMap<>();
             branch.state().events().forEach(s -> copies.put(s.event(), s.copy()));
-            List<Item> transactions = new ArrayList<>();
-            for (Transaction transaction : branch.state().transactions()) {
-                if (transaction.begin().at().offset() >= first) {
-                    transactions.add(transaction(branch, transaction, copies.getOrDefault(transaction.begin(), "")));
-                }
-            }
+            List<Item> transactions = branch.state().transactions().stream().filter(transaction -> transaction.begin().at()
+                    .offset() >= first).map(transaction -> transaction(branch, transaction,
+                    copies.getOrDefault(transaction.begin(), ""))).toList();
             add(lanes, branch, clocks, "transactions", transactions);
             List<Item> brokers = new ArrayList<>();
             List<Item> controllers = new ArrayList<>();

@@ -138,11 +138,6 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
         return lanes.stream().filter(lane -> lane.subject().isMain(type)).flatMap(lane -> lane.items().stream());
     }
 
-    /** Number of items on all lanes. */
-    public long count() {
-        return lanes.stream().mapToLong(lane -> lane.items().size()).sum();
-    }
-
     /** Lower end of an axis. */
     public double start(Axis axis) {
         return axis == Axis.OFFSET ? offsetFrom : timeFrom;

@@ -122,10 +122,6 @@ final class VoterLanes {
         return Math.max(0, span.from() - 1);
     }
 
-    private Item item(Branch branch, int index, Kind kind, String label) {
-        return item(branch, branch.spans(), index, kind, label);
-    }
-
     private Item item(Branch branch, List<VoterSpan> spans, int index, Kind kind, String label) {
         VoterSpan span = spans.get(index);
         // The timestamp in a zero checkpoint is that of the format command, which has no place in the log.
@@ -155,13 +151,13 @@ final class VoterLanes {
             VoterSet now = span.voters().get();
             Kind kind = kind(span);
             for (Voter voter : now.voters()) {
-                add(voter, item(main, i, kind, span.isAsFormatted() ? "named by the zero checkpoint" : kind.words())
+                add(voter, item(main, main.spans(), i, kind, span.isAsFormatted() ? "named by the zero checkpoint" : kind.words())
                     .with(new Fact.Member(span.isAsFormatted())));
             }
             if (kind == Kind.PENDING || kind == Kind.LOST) {
                 Kind removal = kind == Kind.PENDING ? Kind.PENDING_REMOVAL : Kind.LOST_REMOVAL;
                 for (Voter gone : proven.changeTo(now).removed()) {
-                    add(gone, item(main, i, removal, removal.words()));
+                    add(gone, item(main, main.spans(), i, removal, removal.words()));
                 }
             } else {
                 proven = now;
@@ -198,10 +194,10 @@ final class VoterLanes {
             Kind removal = lost ? Kind.LOST_REMOVAL : Kind.PENDING_REMOVAL;
             String where = ", " + Timeline.ofBranch(other);
             for (Voter added : instead.changeTo(span.voters().get()).added()) {
-                add(added, item(other, i, addition, addition.words() + where));
+                add(added, item(other, other.spans(), i, addition, addition.words() + where));
             }
             for (Voter removed : instead.changeTo(span.voters().get()).removed()) {
-                add(removed, item(other, i, removal, removal.words() + where));
+                add(removed, item(other, other.spans(), i, removal, removal.words() + where));
             }
         }
     }

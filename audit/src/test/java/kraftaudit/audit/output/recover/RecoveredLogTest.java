@@ -131,7 +131,8 @@ final class RecoveredLogTest {
             sound.timestamp());
         RecoveryPlan wrong = new RecoveryPlan(plan.clusterId(), true, plan.source(), known, plan.former(), plan.sure(),
             plan.voters(), plan.nodes(), plan.metadataVersion(), plan.loss(), new Circumstances(false, List.of(), false,
-            List.of(), OptionalLong.empty()), new Preparation(Obstacles.NONE, Corrections.NONE, new TreeMap<>(), new TreeMap<>(),
+            List.of(), OptionalLong.empty()), new Preparation(new Obstacles(List.of(), List.of()), Corrections.NONE,
+                    new TreeMap<>(), new TreeMap<>(),
                     List.of(), true, false, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of(), false, Optional.empty(),
                     Optional.empty()));
         try (KafkaReplay leader = kafka(write(wrong).resolve("node1")); KafkaReplay former =

@@ -11,12 +11,14 @@ import kraftaudit.audit.Urgency;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.print.Style;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.audit.AnswersText;
 import kraftaudit.audit.views.changes.ClusterChanges;
 import kraftaudit.audit.views.changes.Outage;
+import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.quorum.changes.Transition;
@@ -89,7 +91,7 @@ class AnswersTest {
         CaptureInput capture = CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults());
         CaptureHistory cluster = capture.clusters().get(0);
         List<Outage> outages = new ArrayList<>();
-        new ClusterChanges(capture, cluster, 0, Moment.end(cluster)).outages(outages::add);
+        new ClusterChanges(capture, cluster, Wanted.ALL, Period.ofOffsets(0, Moment.end(cluster))).outages(outages::add);
         boolean ended = outages.stream().anyMatch(o -> o.problem() == Outage.Problem.NO_LEADER && o.to().isPresent());
         assertEquals(ended, PartitionLeaders.of(capture.analyses().get(0)).isMissing(), outages::toString);
     }

@@ -18,6 +18,7 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Escape;
 import kraftaudit.audit.print.Json;
@@ -117,8 +118,7 @@ class CsvAgainstJsonTest {
     void voters(String sample) throws Exception {
         CaptureInput capture = CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         List<List<String>> told = new ArrayList<>(List.of(VotersCsv.TABLE.header()));
-        for (JsonNode cluster : JSON.readTree(Json.write(Documents.voters(capture, OptionalLong.empty(),
-                branch -> OptionalLong.empty()))).get("clusters")) {
+        for (JsonNode cluster : JSON.readTree(Json.write(Documents.voters(capture, AskedFor.ALL, List.of()))).get("clusters")) {
             for (JsonNode branch : cluster.get("branches")) {
                 for (JsonNode span : branch.get("committedVoters")) {
                     List<String> head = List.of(text(cluster.get("clusterId")), text(span.get("highWatermarkFrom")),
@@ -244,7 +244,8 @@ class CsvAgainstJsonTest {
     void compare(String sample) throws Exception {
         CaptureInput capture = CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         Schemas schemas = Schemas.builtIn().with(capture.profile());
-        List<Comparison> comparisons = capture.clusters().stream().map(cluster -> Compare.compare(cluster, schemas, Set.of()))
+        List<Comparison> comparisons = capture.clusters().stream().map(cluster -> Compare.compare(cluster, schemas,
+                Recovering.recovery(cluster, Set.of())))
             .toList();
         List<Comparison.Unrelated> unrelated = Compare.unrelated(capture.clusters());
         List<List<String>> rows = parse(CompareCsv.render(comparisons, unrelated, new CsvForm(true, false)));

@@ -20,6 +20,7 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.facts.words.PartitionSentences;
 import kraftaudit.audit.facts.words.PartitionSentences.Event;
 import kraftaudit.audit.views.changes.Outage.Problem;
@@ -141,7 +142,7 @@ class GapsTest {
     void changesAfterAGapClaimNothingOfWhatWasBefore(String node, long from, long to) throws Exception {
         Map<String, Change> truth = new TreeMap<>();
         Set<String> shrunk = new HashSet<>();
-        new ClusterChanges(undamaged, undamaged.clusters().get(0), 0, Long.MAX_VALUE)
+        new ClusterChanges(undamaged, undamaged.clusters().get(0), Wanted.ALL, Period.ofOffsets(0, Long.MAX_VALUE))
             .each(logged -> {
                 truth.put(key(logged.change()), logged.change());
                 if (logged.change().has(Partitions.ISR) && PartitionSentences.event(logged.change()) == Event.ISR_SHRUNK) {
@@ -150,7 +151,8 @@ class GapsTest {
             });
         CaptureInput capture = damaged(node, from, to);
         int[] compared = {0};
-        new ClusterChanges(capture, capture.clusters().get(0), to + 1, Long.MAX_VALUE).each(logged -> {
+        new ClusterChanges(capture, capture.clusters().get(0), Wanted.ALL, Period.ofOffsets(to + 1, Long.MAX_VALUE))
+                .each(logged -> {
             Change told = logged.change();
             Change real = truth.get(key(told));
             if (real != null && !told.at().checkpoint()) {
@@ -176,7 +178,8 @@ class GapsTest {
 
     private static List<Outage> outages(CaptureInput capture) throws IOException {
         List<Outage> outages = new ArrayList<>();
-        new ClusterChanges(capture, capture.clusters().get(0), 0, Long.MAX_VALUE).outages(outages::add);
+        new ClusterChanges(capture, capture.clusters().get(0), Wanted.ALL, Period.ofOffsets(0, Long.MAX_VALUE))
+                .outages(outages::add);
         return outages.stream().filter(outage -> outage.problem() == Problem.NO_LEADER).toList();
     }
 

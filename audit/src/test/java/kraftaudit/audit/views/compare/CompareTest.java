@@ -20,6 +20,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Read;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.verdict.answers.StoppedAnswer;
 import kraftaudit.audit.views.compare.PairOfCopies.Relation;
@@ -50,7 +51,8 @@ public class CompareTest {
     }
 
     public static Comparison compare(CaptureHistory history) {
-        return Compare.compare(history, Schemas.builtIn().with(Profiles.builtIn().get(0)), Set.of());
+        return Compare.compare(history, Schemas.builtIn().with(Profiles.builtIn().get(0)), Recovering.recovery(history,
+                Set.of()));
     }
 
     private Comparison copies(ReplayOptions options, Object... namesAndNodes) {
