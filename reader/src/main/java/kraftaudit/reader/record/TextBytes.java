@@ -9,6 +9,7 @@ import java.util.Arrays;
 /** Text that grows as UTF-8. With a {@link StringBuilder} in its place, {@code dump} takes nearly twice as long. */
 public final class TextBytes {
     private static final int LONGEST_NUMBER = 20;
+    private static final byte[] HEX_DIGITS = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
     private byte[] bytes = new byte[512];
     private int length;
@@ -60,6 +61,15 @@ public final class TextBytes {
             return append((char) ('0' + number));
         }
         length = NumberOutput.outputLong(number, room(LONGEST_NUMBER), length);
+        return this;
+    }
+
+    /** The lowest hexadecimal digits of a number. Making a string of them for each batch slows {@code dump} down. */
+    public TextBytes hex(int number, int digits) {
+        byte[] out = room(digits);
+        for (int shift = 4 * (digits - 1); shift >= 0; shift -= 4) {
+            out[length++] = HEX_DIGITS[number >>> shift & 0xf];
+        }
         return this;
     }
 

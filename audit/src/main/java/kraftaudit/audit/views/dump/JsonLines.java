@@ -1,7 +1,6 @@
 package kraftaudit.audit.views.dump;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +22,6 @@ import kraftaudit.replay.Status;
  * converter prints them.
  */
 final class JsonLines extends Lines {
-    private static final HexFormat HEX = HexFormat.of();
-
     /** The name of the file, as a JSON string. */
     private byte[] file = new byte[0];
 
@@ -78,8 +75,8 @@ final class JsonLines extends Lines {
 
     /** The properties of a batch that have no column in CSV. */
     static void batchDetails(JsonText out, Batches batch, BatchPlace place) {
-        out.raw().ascii(",\"attributes\":\"0x").ascii(HEX.toHexDigits((short) batch.attributes())).ascii("\",\"crc\":\"0x")
-            .ascii(HEX.toHexDigits(batch.crc())).ascii("\",\"crcPasses\":true");
+        out.raw().ascii(",\"attributes\":\"0x").hex(batch.attributes(), 4).ascii("\",\"crc\":\"0x")
+            .hex(batch.crc(), 8).ascii("\",\"crcPasses\":true");
         out.field("records", batch.count());
         if (batch.maxTimestamp() != batch.baseTimestamp()) {
             out.field("maxTimestampMs", batch.maxTimestamp());

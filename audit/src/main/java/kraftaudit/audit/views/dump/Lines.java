@@ -1,6 +1,9 @@
 package kraftaudit.audit.views.dump;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +33,11 @@ abstract class Lines {
     static final int HEADER_LENGTH = 61;
     private static final long MINUTE = 60_000;
     private static final int[] DIGITS_WITHIN_MINUTE = {22, 21, 20, 18, 17};
+    private static final int[] DIGITS_OF_MINUTE = {15, 14, 12, 11};
 
     final DumpOptions options;
     private long minute = -1;
+    private OffsetDateTime formatted;
     private int typeKey;
     private byte[] type = new byte[0];
     private byte[] time = new byte[0];
@@ -113,21 +118,41 @@ abstract class Lines {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** The time as text, which the next call overwrites. Formatting takes longer than a line, so it is done once a minute. */
+    /** The time as text, which the next call overwrites. Formatting takes longer than many lines, so it is done once a day. */
     final byte[] time(long timestamp) {
         if (!Times.isTime(timestamp)) {
             return ascii(format(timestamp));
         }
         if (timestamp / MINUTE != minute) {
-            minute = timestamp / MINUTE;
+            enterMinute(timestamp);
+        }
+        putDigits((int) (timestamp % MINUTE), DIGITS_WITHIN_MINUTE);
+        return time;
+    }
+
+    private void enterMinute(long timestamp) {
+        minute = timestamp / MINUTE;
+        OffsetDateTime now = Instant.ofEpochMilli(timestamp).atOffset(offset(timestamp));
+        if (formatted == null || !now.toLocalDate().equals(formatted.toLocalDate())
+            || !now.getOffset().equals(formatted.getOffset())) {
+            formatted = now;
             time = ascii(format(timestamp));
         }
-        int rest = (int) (timestamp % MINUTE);
-        for (int at : DIGITS_WITHIN_MINUTE) {
+        putDigits(now.getHour() * 100 + now.getMinute(), DIGITS_OF_MINUTE);
+    }
+
+    /** @param places in the text of the time, the last digit first */
+    private void putDigits(int number, int[] places) {
+        int rest = number;
+        for (int at : places) {
             time[at] = (byte) ('0' + rest % 10);
             rest /= 10;
         }
-        return time;
+    }
+
+    /** How far the zone of {@link #format} is from UTC. */
+    ZoneOffset offset(long timestamp) {
+        return ZoneOffset.UTC;
     }
 
     /** Empty if the timestamp is not a time. */

@@ -1,6 +1,6 @@
 package kraftaudit.audit.views.dump;
 
-import java.util.HexFormat;
+import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,7 +30,6 @@ import kraftaudit.replay.Status;
  * </pre>
  */
 final class TextLines extends Lines {
-    private static final byte[] BATCH = ascii("batch ");
     private static final byte[] AT = ascii(" @");
     private static final byte[] EPOCH = ascii(" epoch ");
     private static final byte[] OPEN = ascii(" (");
@@ -42,23 +41,31 @@ final class TextLines extends Lines {
     private static final byte[] PASSES = ascii(" passes");
     private static final byte[] INDENT = ascii("  ");
     private static final int BYTES_A_LINE = 32;
-    private static final HexFormat HEX = HexFormat.of();
 
     private final String faint;
     private final String red;
     private final String plain;
+    private final byte[] beforeBatch;
+    private final byte[] afterBatch;
 
     TextLines(DumpOptions options) {
         super(options);
         this.faint = options.colour() ? "\u001b[2m" : "";
         this.red = options.colour() ? "\u001b[31m" : "";
         this.plain = options.colour() ? "\u001b[0m" : "";
+        this.beforeBatch = ascii(faint + "batch ");
+        this.afterBatch = ascii(plain + "\n");
     }
 
     /** In the zone of the run, and in words if the timestamp is not a time. */
     @Override
     String format(long timestamp) {
         return Times.local(timestamp).orElse(timestamp == -1 ? "no time" : "out of range");
+    }
+
+    @Override
+    ZoneOffset offset(long timestamp) {
+        return Times.offset(timestamp);
     }
 
     @Override
@@ -81,13 +88,23 @@ final class TextLines extends Lines {
 
     @Override
     void batch(JsonText out, Batches batch, BatchPlace place) {
-        TextBytes line = out.raw().ascii(faint).append(BATCH).append(batch.baseOffset()).append('-')
+        TextBytes line = out.raw().append(beforeBatch).append(batch.baseOffset()).append('-')
             .append(batch.endOffset() - 1).append(AT).append(batch.batchPosition()).append('+').append(batch.batchLength())
             .append(EPOCH).append(batch.epoch()).append(' ').append(time(batch.baseTimestamp())).append(OPEN)
             .append(batch.baseTimestamp()).append(batch.isControl() ? CONTROL : DATA)
-            .ascii(HEX.toHexDigits((short) batch.attributes())).append(COMMA).append(batch.count())
-            .append(batch.count() == 1 ? ONE_RECORD : RECORDS).ascii(HEX.toHexDigits(batch.crc()))
+            .hex(batch.attributes(), 4).append(COMMA).append(batch.count())
+            .append(batch.count() == 1 ? ONE_RECORD : RECORDS).hex(batch.crc(), 8)
                     .append(PASSES);
+        if (place != BatchPlace.USUAL || batch.hasProducer() || batch.maxTimestamp() != batch.baseTimestamp()) {
+            oddities(line, batch, place);
+        }
+        line.append(afterBatch);
+        if (options.hex()) {
+            bytes(out, batch, batch.batchPosition(), HEADER_LENGTH);
+        }
+    }
+
+    private void oddities(TextBytes line, Batches batch, BatchPlace place) {
         if (batch.maxTimestamp() != batch.baseTimestamp()) {
             line.append("; maxTimestamp " + format(batch.maxTimestamp()) + " (" + batch.maxTimestamp() + ")");
         }
@@ -104,10 +121,6 @@ final class TextLines extends Lines {
         if (place.resumes()) {
             line.append("; reading resumes here");
         }
-        line.ascii(plain).append('\n');
-        if (options.hex()) {
-            bytes(out, batch, batch.batchPosition(), HEADER_LENGTH);
-        }
     }
 
     @Override
@@ -116,7 +129,9 @@ final class TextLines extends Lines {
         TextBytes line = out.raw().append(INDENT).append(record.offset()).append(AT).append(record.recordPosition())
                 .append('+')
             .append(record.length()).append(' ');
-        status.ifPresent(known -> line.append(known.name()).append(' '));
+        if (status.isPresent()) {
+            line.ascii(status.get().name()).append(' ');
+        }
         int typeAt = line.length();
         line.append(typeBytes(payload)).append(' ').append('v').append(record.version()).append(' ');
         Decoder.Outcome outcome = payload.decode(out);
