@@ -141,7 +141,7 @@ final class BrokerProofs {
     }
 
     private static boolean holds(BranchRecords branch, RecordAt at) {
-        return branch.held().epochAt(at.offset()).equals(OptionalInt.of(at.epoch()));
+        return branch.held().has(at.offset(), at.epoch());
     }
 
     private void events() {

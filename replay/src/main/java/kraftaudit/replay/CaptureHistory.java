@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.directory.DirectoryScan;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Checkpoints;
@@ -109,7 +109,7 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
 
     /** A node that led an epoch had its records. If its log ends earlier, it has lost them since. */
     private boolean lacksOwnTerm(CopyHistory copy) {
-        return copy.scan().quorumState().flatMap(FileReading::value).filter(state -> state.leaderId().equals(copy.id().nodeId())
+        return copy.quorumState().filter(state -> state.leaderId().equals(copy.id().nodeId())
             && state.leaderEpoch() > copy.held().lastEpoch().orElse(-1)
             && state.leaderEpoch() <= branches.get(0).held().lastEpoch().orElse(-1)).isPresent();
     }
@@ -147,13 +147,12 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     public Status status(long offset, int epoch) {
         for (Branch branch : branches) {
             // Two records can then have this offset and epoch, and nobody says which one is meant.
-            if (branch.held().isDisputedAt(offset) && branch.held().epochAt(offset).equals(OptionalInt.of(epoch))
-                && !branch.isProven(offset)) {
+            if (branch.held().isDisputedAt(offset) && branch.held().has(offset, epoch) && !branch.isProven(offset)) {
                 return Status.UNPROVEN;
             }
         }
         for (Branch branch : branches) {
-            if (branch.held().epochAt(offset).equals(OptionalInt.of(epoch)) && branch.isProven(offset)) {
+            if (branch.held().has(offset, epoch) && branch.isProven(offset)) {
                 return Status.PROVEN;
             }
         }
@@ -164,8 +163,7 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     }
 
     private boolean mayBeForgotten(Branch excluding, long offset, int epoch) {
-        return copies.stream().filter(copy -> copy.held().epochAt(offset).equals(OptionalInt.of(epoch)))
-            .filter(series()::hasFormatSince)
+        return copies.stream().filter(copy -> copy.held().has(offset, epoch)).filter(series()::hasFormatSince)
             .anyMatch(holder -> !EmptiedVoters.behind(holder, excluding.held(), excluding.state(), copies).isEmpty());
     }
 
@@ -178,7 +176,7 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
         StaticVoters voters = excluding.staticVoters();
         return branches.stream().filter(other -> other != excluding && holds.test(other.held()))
             .anyMatch(other -> other.staticVoters().mayMiss(voters))
-            || copies.stream().filter(copy -> holds.test(copy.held())).flatMap(copy -> Quorum.quorumState(copy).stream())
+            || copies.stream().filter(copy -> holds.test(copy.held())).flatMap(copy -> copy.quorumState().stream())
                 .anyMatch(state -> voters.mayMiss(state.currentVoters().stream().distinct().toList()));
     }
 
@@ -204,5 +202,10 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     /** The copies that have these names. */
     public Stream<CopyHistory> named(List<String> names) {
         return names.stream().flatMap(name -> copy(name).stream());
+    }
+
+    /** The events of one type on the main branch. */
+    public <E extends Event> Stream<E> events(Class<E> type) {
+        return main().stream().flatMap(main -> main.state().events().only(type));
     }
 }

@@ -103,8 +103,7 @@ final class Contradictions {
 
     /** The log as described by a copy's leader-epoch-checkpoint. For its last epoch the file has only the first offset. */
     private static HeldOffsets described(CopyHistory copy) {
-        List<LeaderEpochs.Start> starts = copy.scan().leaderEpochs().flatMap(f -> f.value()).map(LeaderEpochs::starts)
-            .orElse(List.of());
+        List<LeaderEpochs.Start> starts = copy.epochStarts();
         boolean ascending = starts.equals(starts.stream().sorted(Comparator.comparingInt(LeaderEpochs.Start::epoch)
             .thenComparingLong(LeaderEpochs.Start::startOffset)).toList());
         List<EpochRange> ranges = new ArrayList<>();

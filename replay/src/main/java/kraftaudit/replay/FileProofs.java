@@ -72,8 +72,7 @@ final class FileProofs {
         boolean olderIndex = copy.scan().directory().files().stream()
             .filter(f -> f.kind() == FileKind.OFFSET_INDEX || f.kind() == FileKind.TIME_INDEX)
             .anyMatch(f -> f.offset().orElse(Long.MAX_VALUE) < base);
-        boolean olderEpoch = copy.scan().leaderEpochs().flatMap(f -> f.value()).map(LeaderEpochs::starts).orElse(List.of())
-            .stream()
+        boolean olderEpoch = copy.epochStarts().stream()
             .anyMatch(start -> start.startOffset() < base);
         // Kafka does not start with a log above 0 that no checkpoint covers. So if there is none, something was not copied.
         boolean covered = copy.checkpoints().stream().anyMatch(c -> c.id().endOffset() >= base);
@@ -98,8 +97,7 @@ final class FileProofs {
 
     /** The first entry of leader-epoch-checkpoint is raised to the log start. This shows if the epoch began earlier. */
     static List<Proof> cutEpoch(CopyHistory copy, List<CopyHistory> copies) {
-        List<LeaderEpochs.Start> starts = copy.scan().leaderEpochs().flatMap(f -> f.value()).map(LeaderEpochs::starts)
-            .orElse(List.of());
+        List<LeaderEpochs.Start> starts = copy.epochStarts();
         boolean ascending = starts.equals(starts.stream().sorted(Comparator.comparingLong(LeaderEpochs.Start::startOffset))
             .toList());
         if (starts.isEmpty() || !ascending) {
@@ -107,7 +105,7 @@ final class FileProofs {
         }
         LeaderEpochs.Start first = starts.get(0);
         boolean beganEarlier = copies.stream()
-            .filter(r -> r.held().epochAt(first.startOffset() - 1).equals(OptionalInt.of(first.epoch())))
+            .filter(r -> r.held().has(first.startOffset() - 1, first.epoch()))
             .anyMatch(r -> r.held().divergence(copy.held()).isEmpty());
         if (!beganEarlier || first.startOffset() > copy.held().endOffset()) {
             return List.of();

@@ -35,7 +35,7 @@ public record LeaderLists(CaptureHistory history, Branch branch) {
     Map<Integer, StaticList> byEpoch() {
         Map<Integer, StaticList> lists = new HashMap<>();
         for (CopyHistory copy : history.copies()) {
-            Quorum.quorumState(copy).filter(state -> isLeadersOwn(state, copy)).ifPresent(state -> stored(state, copy)
+            copy.quorumState().filter(state -> isLeadersOwn(state, copy)).ifPresent(state -> stored(state, copy)
                 .ifPresent(list -> lists.merge(state.leaderEpoch(), list, LeaderLists::better)));
         }
         branch.loggedLists().forEach((epoch, list) -> lists.merge(epoch, list,
@@ -72,14 +72,14 @@ public record LeaderLists(CaptureHistory history, Branch branch) {
     }
 
     private List<QuorumState> statesOf(int epoch) {
-        return history.copies().stream().flatMap(copy -> Quorum.quorumState(copy).stream())
+        return history.copies().stream().flatMap(copy -> copy.quorumState().stream())
             .filter(state -> state.leaderEpoch() == epoch && !state.currentVoters().isEmpty()).toList();
     }
 
     /** How many of the listed voters were copied in the same epoch. */
     private long votersIn(QuorumState state) {
         return history.copies().stream()
-            .filter(copy -> Quorum.quorumState(copy).filter(own -> own.leaderEpoch() == state.leaderEpoch()).isPresent())
+            .filter(copy -> copy.quorumState().filter(own -> own.leaderEpoch() == state.leaderEpoch()).isPresent())
             .flatMapToInt(copy -> copy.id().nodeId().stream()).distinct().filter(state.currentVoters()::contains).count();
     }
 

@@ -41,7 +41,7 @@ record MajorityProofs(Quorum quorum) {
         Set<Integer> held = quorum.branch().held().ranges().stream().map(EpochRange::epoch).collect(Collectors.toSet());
         Map<Integer, List<CopyHistory>> byEpoch = new TreeMap<>();
         for (CopyHistory copy : quorum.copies()) {
-            Quorum.quorumState(copy).filter(state -> held.contains(state.leaderEpoch()) && stayedIn(copy, state.leaderEpoch()))
+            copy.quorumState().filter(state -> held.contains(state.leaderEpoch()) && stayedIn(copy, state.leaderEpoch()))
                 .ifPresent(state -> byEpoch.computeIfAbsent(state.leaderEpoch(), first -> new ArrayList<>()).add(copy));
         }
         List<Electorate> electorates = electorates();
@@ -58,7 +58,7 @@ record MajorityProofs(Quorum quorum) {
 
     /** Whether no leader from an epoch on was elected by other voters. The voters of a static quorum can be reconfigured. */
     private boolean electedBy(VoterSet fixed, int epoch) {
-        boolean ledByAnother = quorum.copies().stream().flatMap(copy -> Quorum.quorumState(copy).stream())
+        boolean ledByAnother = quorum.copies().stream().flatMap(copy -> copy.quorumState().stream())
             .filter(state -> state.leaderEpoch() == epoch).anyMatch(StaticVoterFinder::omitsItsLeader);
         return !ledByAnother && StaticVoterFinder.electionsOfStatic(quorum.branch())
             .noneMatch(change -> change.at().epoch() >= epoch
@@ -121,7 +121,7 @@ record MajorityProofs(Quorum quorum) {
      */
     private static boolean stayedIn(CopyHistory copy, int epoch) {
         return copy.held().lastEpoch().orElse(-1) <= epoch
-            && Quorum.quorumState(copy).filter(state -> state.leaderEpoch() == epoch && state.leaderId().isPresent()).isPresent();
+            && copy.quorumState().filter(state -> state.leaderEpoch() == epoch && state.leaderId().isPresent()).isPresent();
     }
 
     private List<Electorate> electorates() {

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
@@ -167,10 +166,6 @@ final class Quorum {
     /** Whether a copy's voters can change: kraft.version is at least 1 at its end. */
     static boolean canChange(CopyHistory copy) {
         return copy.state().kraftVersion().at(copy.held().endOffset()).value().orElse(0) > 0;
-    }
-
-    static Optional<QuorumState> quorumState(CopyHistory copy) {
-        return copy.scan().quorumState().flatMap(file -> file.value());
     }
 
     static Place quorumStatePlace(CopyHistory copy) {

@@ -42,8 +42,7 @@ final class StaticVoterFinder {
         List<String> names = new ArrayList<>();
         TreeSet<List<Integer>> sets = new TreeSet<>(Comparator.comparing(Object::toString));
         for (CopyHistory copy : branch.on()) {
-            Quorum.quorumState(copy).filter(state -> !isOutdated(state, last)).map(q -> q.currentVoters())
-                .filter(v -> !v.isEmpty())
+            copy.quorumState().filter(state -> !isOutdated(state, last)).map(q -> q.currentVoters()).filter(v -> !v.isEmpty())
                 .ifPresent(voters -> {
                 sets.add(sorted(voters.stream()));
                 names.add(copy.id().name());

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.TreeSet;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.QuorumState;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -27,7 +28,7 @@ final class UnseenVoter {
             return false;
         }
         List<Optional<QuorumState>> states = set.voters().stream()
-            .map(voter -> quorum.copiesOf(voter).stream().findFirst().flatMap(Quorum::quorumState)).toList();
+            .map(voter -> quorum.copiesOf(voter).stream().findFirst().flatMap(CopyHistory::quorumState)).toList();
         if (states.stream().anyMatch(Optional::isEmpty)) {
             return true;
         }

@@ -1,7 +1,6 @@
 package kraftaudit.replay;
 
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
@@ -46,7 +45,7 @@ record VoterEvidence(CaptureHistory history, Branch branch, Cause cause) {
     }
 
     private Stream<Proof> covering(Branch other) {
-        if (!other.held().epochAt(cause.offset()).equals(OptionalInt.of(cause.epoch()))) {
+        if (!other.held().has(cause.offset(), cause.epoch())) {
             return Stream.empty();
         }
         return other.proofs().stream().filter(proof -> proof.endOffset() > cause.offset());
@@ -62,7 +61,7 @@ record VoterEvidence(CaptureHistory history, Branch branch, Cause cause) {
     }
 
     private boolean isHeldBy(CopyHistory copy) {
-        return copy.held().epochAt(cause.offset()).equals(OptionalInt.of(cause.epoch())) || copy.checkpoints().stream()
+        return copy.held().has(cause.offset(), cause.epoch()) || copy.checkpoints().stream()
             .anyMatch(file -> file.id().endOffset() - 1 == cause.offset() && file.id().epoch() == cause.epoch());
     }
 }

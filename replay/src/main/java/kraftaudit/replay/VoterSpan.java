@@ -41,4 +41,8 @@ public record VoterSpan(long from, long to, VoterSource source, Optional<Status>
     public boolean isAsFormatted() {
         return record.filter(cause -> cause.kind() == Cause.Kind.ZERO_CHECKPOINT).isPresent();
     }
+
+    public boolean isLost() {
+        return status.equals(Optional.of(Status.LOST));
+    }
 }

@@ -75,7 +75,7 @@ record WholeQuorumProof(Quorum quorum, long firmEnd) {
      */
     private boolean isOutdated(List<Succession.Elector> electors, List<Succession.Standing> winners) {
         int last = electors.stream().mapToInt(e -> Succession.whole(e).lastEpoch()).max().orElse(-1);
-        return quorum.copies().stream().flatMap(copy -> Quorum.quorumState(copy).stream())
+        return quorum.copies().stream().flatMap(copy -> copy.quorumState().stream())
             .filter(state -> state.leaderEpoch() > last).flatMapToInt(state -> state.leaderId().stream())
             .anyMatch(leader -> winners.stream().noneMatch(w -> w.elector().voter().id() == leader
                 && w.log() == w.elector().copy()));

@@ -45,6 +45,8 @@ import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.StateFold;
 import kraftaudit.replay.state.Unreplayable;
@@ -423,6 +425,11 @@ public final class Analysis {
             }
         }
         return walked;
+    }
+
+    /** None if the state at the end is unknown. */
+    public Stream<Entity> entitiesAtEnd(Kind kind) {
+        return end().stream().flatMap(state -> state.entities(kind));
     }
 
     /** The same history and profile give the same answers. */

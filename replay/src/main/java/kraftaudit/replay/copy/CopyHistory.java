@@ -1,12 +1,16 @@
 package kraftaudit.replay.copy;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.directory.DirectoryScan;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.LeaderEpochs;
+import kraftaudit.reader.identity.QuorumState;
 
 /**
  * One copy, replayed on its own.
@@ -59,5 +63,15 @@ public record CopyHistory(CopyId id, DirectoryScan scan, HeldOffsets held, List<
     /** The end offset of the newest checkpoint that Kafka could start from; 0 if there is none. */
     public long checkpointEnd() {
         return checkpoints.stream().filter(CheckpointFacts::startable).mapToLong(c -> c.id().endOffset()).max().orElse(0);
+    }
+
+    /** Empty if the file is missing, or Kafka would refuse it. */
+    public Optional<QuorumState> quorumState() {
+        return scan.quorumState().flatMap(FileReading::value);
+    }
+
+    /** The entries of leader-epoch-checkpoint; none if it is missing, or Kafka would refuse it. */
+    public List<LeaderEpochs.Start> epochStarts() {
+        return scan.leaderEpochs().flatMap(FileReading::value).map(LeaderEpochs::starts).orElse(List.of());
     }
 }

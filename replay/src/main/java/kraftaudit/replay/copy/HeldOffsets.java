@@ -184,6 +184,11 @@ public record HeldOffsets(List<EpochRange> ranges, OptionalLong firstBreak, Map<
         return gaps;
     }
 
+    /** Whether it holds the record that an epoch wrote at an offset. */
+    public boolean has(long offset, int epoch) {
+        return epochAt(offset).equals(OptionalInt.of(epoch));
+    }
+
     /** Written out because the generated method costs a short run some milliseconds. */
     @Override
     public boolean equals(Object other) {

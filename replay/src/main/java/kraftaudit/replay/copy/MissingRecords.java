@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.reader.batch.Damage;
@@ -149,12 +148,12 @@ public record MissingRecords(long end, List<Trace> after, List<Trace> before) {
      * without a record.
      */
     private static boolean hadFirstRecord(List<CopyHistory> copies, CopyHistory copy, LeaderEpochs.Start epoch) {
-        boolean followed = copy.id().nodeId().isPresent() && copy.scan().quorumState().flatMap(FileReading::value)
+        boolean followed = copy.id().nodeId().isPresent() && copy.quorumState()
             .filter(state -> state.leaderEpoch() == epoch.epoch() && state.leaderId().isPresent()
                 && !state.leaderId().equals(copy.id().nodeId())).isPresent();
         return copy.checkpoints().stream().noneMatch(checkpoint -> checkpoint.id().endOffset() == epoch.startOffset())
             && (followed || copies.stream().anyMatch(other ->
-            other.held().epochAt(epoch.startOffset()).equals(OptionalInt.of(epoch.epoch()))));
+            other.held().has(epoch.startOffset(), epoch.epoch())));
     }
 
     private static Set<Long> segments(CopyHistory copy) {

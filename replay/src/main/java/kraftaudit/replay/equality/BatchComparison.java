@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import kraftaudit.reader.batch.Batch;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Fingerprints;
@@ -148,7 +147,7 @@ public record BatchComparison(CopyHistory one, CopyHistory other) {
                 // If a batch begins before the range, only one side may have its base offset, because the other log
                 // begins here.
                 boolean both = batches.baseOffset() >= range.baseOffset()
-                    && one.held().epochAt(batches.baseOffset()).equals(OptionalInt.of(batches.epoch()));
+                    && one.held().has(batches.baseOffset(), batches.epoch());
                 if (both && (there == null || !there.sameContent(batches.batch()))) {
                     return Optional.of(new Difference(Optional.ofNullable(there), batches.batch()));
                 }

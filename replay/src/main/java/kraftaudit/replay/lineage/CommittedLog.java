@@ -17,7 +17,6 @@ import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.VoterKey;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
@@ -203,7 +202,7 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
 
     /** The file quorum-state still names the leader when retention has deleted its election. */
     IntStream leaders(int epoch) {
-        IntStream stored = copy.scan().quorumState().flatMap(FileReading::value).filter(state -> state.leaderEpoch() == epoch)
+        IntStream stored = copy.quorumState().filter(state -> state.leaderEpoch() == epoch)
             .stream().flatMapToInt(state -> state.leaderId().stream());
         return IntStream.concat(stored, spans.stream().filter(span -> span.epoch() == epoch)
             .flatMap(span -> span.leaderChange().stream()).mapToInt(Event.LeaderChange::leaderId));
@@ -230,7 +229,7 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
         Optional<Set<Integer>> elected = spans.stream().filter(span -> span.startOffset() < highWatermark)
             .flatMap(span -> span.leaderChange().stream())
             .reduce((earlier, later) -> later).map(last -> last.voters().stream().map(VoterKey::id).collect(Collectors.toSet()));
-        return recorded.or(() -> elected).orElseGet(() -> Set.copyOf(copy.scan().quorumState().flatMap(FileReading::value)
+        return recorded.or(() -> elected).orElseGet(() -> Set.copyOf(copy.quorumState()
             .map(QuorumState::currentVoters).orElse(List.of())));
     }
 }

@@ -14,7 +14,6 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -133,7 +132,7 @@ public final class Standings {
         Branch main = history.main().get();
         List<CopyHistory> own = history.series().of(node);
         // Retention can have deleted every election that lists a static voter.
-        boolean voted = own.stream().flatMap(copy -> copy.scan().quorumState().flatMap(FileReading::value).stream())
+        boolean voted = own.stream().flatMap(copy -> copy.quorumState().stream())
             .anyMatch(state -> state.currentVoters().contains(node) && state.leaderEpoch() < main.held().lastEpoch().orElse(0)
                 && state.leaderId().isPresent());
         Optional<VoterSpan> without = Optional.empty();

@@ -66,7 +66,7 @@ public record CopyDates(CopyHistory copy, Optional<CopyNotes> notes, Optional<In
     }
 
     int epoch() {
-        int stored = copy.scan().quorumState().flatMap(FileReading::value).map(QuorumState::leaderEpoch).orElse(-1);
+        int stored = copy.quorumState().map(QuorumState::leaderEpoch).orElse(-1);
         return Math.max(ledEpoch(), stored);
     }
 

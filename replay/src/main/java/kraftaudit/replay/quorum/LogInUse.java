@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
@@ -59,7 +58,6 @@ record LogInUse(QuorumEvidence quorum) {
 
     private static List<Integer> lastVotersOf(CopyHistory copy) {
         return copy.state().voters().at(copy.held().endOffset() - 1).value().map(set -> List.copyOf(set.ids()))
-            .orElseGet(() -> copy.scan().quorumState().flatMap(FileReading::value).stream()
-                .flatMap(state -> state.currentVoters().stream()).sorted().toList());
+            .orElseGet(() -> copy.quorumState().stream().flatMap(state -> state.currentVoters().stream()).sorted().toList());
     }
 }

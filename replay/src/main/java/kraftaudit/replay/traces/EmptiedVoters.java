@@ -7,7 +7,6 @@ import java.util.TreeSet;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
@@ -70,8 +69,7 @@ public final class EmptiedVoters {
     private static boolean isVoter(CopyHistory copy, Optional<VoterSet> voters) {
         int id = copy.id().nodeId().orElse(-1);
         if (voters.isEmpty()) {
-            List<Integer> listed = copy.scan().quorumState().flatMap(FileReading::value).map(QuorumState::currentVoters)
-                .orElse(List.of());
+            List<Integer> listed = copy.quorumState().map(QuorumState::currentVoters).orElse(List.of());
             return id >= 0 && (listed.isEmpty() || listed.contains(id));
         }
         return voters.get().voters().stream().anyMatch(voter -> VoterDisks.isOf(voter, copy.id()));

@@ -76,8 +76,7 @@ public record ForcedVoters(RecordAt first, long endOffset, long leaderEnd) {
         if (own.held().epochAt(first.offset() - 1).isPresent()) {
             return own;
         }
-        return all.stream().filter(other -> other.held().epochAt(first.offset() - 1).equals(OptionalInt.of(first.epoch())))
-            .findFirst().orElse(own);
+        return all.stream().filter(other -> other.held().has(first.offset() - 1, first.epoch())).findFirst().orElse(own);
     }
 
     /** A survivor that had voted for itself wins the same epoch again. */

@@ -198,8 +198,7 @@ public final class Histories {
             .filter(partition -> partitions.contains(partition.name())).toList();
         Stream<Value> changed = analysis.journal().changes().stream().filter(change -> change.has(UNCLEAN))
             .flatMap(change -> Stream.of(change.of(UNCLEAN).before(), change.of(UNCLEAN).after()));
-        Stream<Value> kept = analysis.end().stream().flatMap(end -> end.entities(Kind.CONFIG))
-            .map(config -> config.value(UNCLEAN));
+        Stream<Value> kept = analysis.entitiesAtEnd(Kind.CONFIG).map(config -> config.value(UNCLEAN));
         boolean everStored = Stream.concat(changed, kept).anyMatch(value -> value.toString().strip().equalsIgnoreCase("true"));
         List<ServerSettings> controllers = analysis.settings().values().stream().filter(ServerSettings::isController).toList();
         if (elected.isEmpty() || everStored

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
@@ -46,7 +45,7 @@ public final class QuorumSigns {
             return QuorumAtEnd.recovered(analysis.recovery().get().voters());
         }
         List<CopyHistory> copies = analysis.cluster().series().current();
-        List<Ballot> ballots = copies.stream().flatMap(copy -> state(copy).stream()
+        List<Ballot> ballots = copies.stream().flatMap(copy -> copy.quorumState().stream()
             .map(state -> new Ballot(copy.id().nodeId().orElse(-1), state.leaderEpoch(), state.leaderId().isPresent(),
                 CopyDates.lastWritten(copy).orElse(-1)))).toList();
         List<Integer> behind = analysis.whole().unplanned().stream()
@@ -95,7 +94,7 @@ public final class QuorumSigns {
     public static Map<Integer, QuorumState> states(Analysis analysis) {
         Map<Integer, QuorumState> states = new TreeMap<>();
         analysis.cluster().series().current()
-            .forEach(copy -> state(copy).ifPresent(state -> copy.id().nodeId().ifPresent(id -> states.put(id, state))));
+            .forEach(copy -> copy.quorumState().ifPresent(state -> copy.id().nodeId().ifPresent(id -> states.put(id, state))));
         return states;
     }
 
@@ -119,7 +118,8 @@ public final class QuorumSigns {
     /** The nodes whose quorum-state has a later epoch than their own metadata log. */
     public static Set<Integer> beyondOwnLog(Analysis analysis) {
         return analysis.cluster().series().current().stream()
-            .filter(copy -> state(copy).filter(state -> state.leaderEpoch() > copy.held().lastEpoch().orElse(0)).isPresent())
+            .filter(copy -> copy.quorumState().filter(state -> state.leaderEpoch() > copy.held().lastEpoch().orElse(0))
+                    .isPresent())
             .flatMap(copy -> copy.id().nodeId().stream().boxed()).collect(Collectors.toSet());
     }
 
@@ -139,10 +139,6 @@ public final class QuorumSigns {
         return found;
     }
 
-    private static Optional<QuorumState> state(CopyHistory copy) {
-        return copy.scan().quorumState().flatMap(FileReading::value);
-    }
-
     /** From the log, or else from what a node that has no log yet knows. */
     private static List<Integer> voters(Analysis analysis, List<CopyHistory> copies) {
         if (unlistedLeader(analysis).isPresent()) {
@@ -155,7 +151,8 @@ public final class QuorumSigns {
             .flatMap(main -> Stream.ofNullable(analysis.cluster().staticLists(main).get(analysis.last().epoch())))
             .map(StaticList::ids);
         Stream<Collection<Integer>> logged = analysis.cluster().main().flatMap(Branch::lastVoters).stream().map(VoterSet::ids);
-        Stream<Collection<Integer>> noted = copies.stream().flatMap(copy -> state(copy).stream()).map(QuorumState::currentVoters);
+        Stream<Collection<Integer>> noted = copies.stream().flatMap(copy -> copy.quorumState().stream())
+                .map(QuorumState::currentVoters);
         Stream<Collection<Integer>> formatted = copies.stream().flatMap(copy -> copy.state().voters().at(0).value().stream())
             .map(VoterSet::ids);
         Stream<Collection<Integer>> configured = analysis.settings().values().stream().map(ServerSettings::voterIds);

@@ -79,7 +79,7 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
     }
 
     private static List<Integer> registered(Analysis analysis, Kind kind) {
-        return analysis.end().stream().flatMap(end -> end.entities(kind)).map(Entity::nodeId).toList();
+        return analysis.entitiesAtEnd(kind).map(Entity::nodeId).toList();
     }
 
     /** The nodes during a recovery, which stops each of them before it starts it. */

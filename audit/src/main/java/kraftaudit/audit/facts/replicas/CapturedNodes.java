@@ -118,7 +118,7 @@ public final class CapturedNodes {
         all(cluster).forEach(node -> node.settings().ifPresent(settings -> ids.addAll(settings.voterIds())));
         cluster.main().flatMap(Branch::lastVoters).ifPresent(voters -> ids.addAll(voters.ids()));
         for (CopyHistory copy : cluster.copies()) {
-            copy.scan().quorumState().flatMap(FileReading::value).ifPresent(state -> ids.addAll(state.currentVoters()));
+            copy.quorumState().ifPresent(state -> ids.addAll(state.currentVoters()));
             copy.bootstraps().forEach(bootstrap -> bootstrap.voters().ifPresent(voters -> ids.addAll(voters.ids())));
         }
         return ids;
@@ -212,8 +212,7 @@ public final class CapturedNodes {
             return false;
         }
         List<String> advertised = file.value().orElseThrow().list("advertised.listeners");
-        List<String> registered = cluster.main().stream()
-            .flatMap(main -> main.state().events().only(Event.RegisterBroker.class))
+        List<String> registered = cluster.events(Event.RegisterBroker.class)
             .filter(registration -> registration.brokerId() == node.id())
             .flatMap(registration -> registration.endpoints().stream()).map(Endpoint::toString).toList();
         return !advertised.isEmpty() && !registered.isEmpty() && Collections.disjoint(advertised, registered);

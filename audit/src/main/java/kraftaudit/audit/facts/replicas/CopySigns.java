@@ -165,8 +165,7 @@ final class CopySigns {
         if (noted.isPresent()) {
             return noted.getAsLong() == epoch.number();
         }
-        int level = cluster.main().stream().flatMap(main -> main.state().events().only(Event.RegisterBroker.class))
-            .filter(registered -> registered.brokerId() == copy.id())
+        int level = cluster.events(Event.RegisterBroker.class).filter(registered -> registered.brokerId() == copy.id())
             .map(CopySigns::highestLevel).reduce((earlier, later) -> later).orElse(Integer.MAX_VALUE);
         boolean isCredible = level > ALWAYS_WRITES_FILE && disk.isClosed();
         // Before Kafka 3.3, a controlled shutdown leaves no other record than the fencing.

@@ -243,8 +243,7 @@ public final class Replicas {
 
     private synchronized ElectionForecast forecast() {
         if (forecast == null) {
-            OptionalInt newestLevel = cluster.main().stream()
-                .flatMap(main -> main.state().events().only(Event.RegisterBroker.class))
+            OptionalInt newestLevel = cluster.events(Event.RegisterBroker.class)
                 .map(registered -> registered.features().get(LogState.METADATA_VERSION)).filter(Objects::nonNull)
                 .mapToInt(VersionRange::max).max();
             forecast = new ElectionForecast(state.orElseThrow(), settings.get(), states(), newestLevel);

@@ -106,7 +106,7 @@ public record Releases(List<Release> possible) {
     /** The levels of the cluster's features at the end of the log, by name. */
     public static Map<String, Integer> levels(Analysis analysis) {
         Map<String, Integer> levels = new TreeMap<>();
-        for (Entity feature : analysis.end().stream().flatMap(end -> end.entities(Kind.FEATURE)).toList()) {
+        for (Entity feature : analysis.entitiesAtEnd(Kind.FEATURE).toList()) {
             if (feature.value("level") instanceof Value.Number level) {
                 levels.put(feature.name(), (int) level.number());
             }

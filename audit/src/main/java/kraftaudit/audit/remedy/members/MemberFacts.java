@@ -165,7 +165,7 @@ final class MemberFacts {
     /** A text log can be that of an earlier process than the one that has registered last. */
     private Optional<ServerSettings> startedWith(int id) {
         List<String> logged = lines.incarnations(id);
-        boolean isOfEarlierProcess = !logged.isEmpty() && analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER))
+        boolean isOfEarlierProcess = !logged.isEmpty() && analysis.entitiesAtEnd(Kind.BROKER)
             .anyMatch(broker -> broker.nodeId() == id && !logged.contains(broker.value(Brokers.INCARNATION).toString()));
         return isOfEarlierProcess ? Optional.empty() : lines.startedWith(id);
     }

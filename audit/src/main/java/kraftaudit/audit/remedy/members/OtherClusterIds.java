@@ -126,7 +126,7 @@ public final class OtherClusterIds {
 
     /** The partitions that have no in-sync replica on any broker with the right id. */
     List<Entity> dependingOn(int node) {
-        return analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION))
+        return analysis.entitiesAtEnd(Kind.PARTITION)
             .filter(partition -> isLastReplica(partition.partitionState(), node)).toList();
     }
 

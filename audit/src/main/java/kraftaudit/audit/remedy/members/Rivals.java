@@ -47,8 +47,7 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
 
     /** Their names, sorted. */
     public static List<String> topics(Analysis history) {
-        return history.end().stream().flatMap(end -> end.entities(kraftaudit.replay.state.Kind.TOPIC)).map(Entity::name).sorted()
-            .toList();
+        return history.entitiesAtEnd(kraftaudit.replay.state.Kind.TOPIC).map(Entity::name).sorted().toList();
     }
 
     static boolean haveOtherIds(Analysis one, Analysis other) {

@@ -122,7 +122,7 @@ public record RouteSummary(Members members, Route route) {
     /** How many partitions have this many replicas in sync, of which one is on a broker that restarts. */
     private long restartedPartitions(int replicas) {
         Set<Integer> brokers = Set.copyOf(restartedBrokers());
-        return members.analysis().end().stream().flatMap(end -> end.entities(kraftaudit.replay.state.Kind.PARTITION))
+        return members.analysis().entitiesAtEnd(kraftaudit.replay.state.Kind.PARTITION)
             .map(partition -> partition.partitionState().isr())
             .filter(inSync -> inSync.count() == replicas && brokers.stream().anyMatch(inSync::has)).count();
     }

@@ -176,7 +176,7 @@ public final class BestLog {
         if (!anyCrashed || behind.isEmpty() || !isMajority(behind.size() + unfit)) {
             return List.of();
         }
-        long lastChange = lastChange(analysis.end().stream().flatMap(state -> state.entities(Kind.PARTITION)));
+        long lastChange = lastChange(analysis.entitiesAtEnd(Kind.PARTITION));
         List<Integer> lacking = behind.stream().filter(id -> agreed.get(id) <= lastChange).toList();
         return isMajority(lacking.size() + unfit) ? lacking : List.of();
     }

@@ -73,8 +73,7 @@ public final class RepairActions {
     /** Whether a Kafka whose rules for elections are unknown may have written the log. */
     public static boolean isUntried(Analysis analysis) {
         return Releases.isConfluentServer(analysis) || !Releases.unsupported(Release.NEWEST, Releases.levels(analysis)).isEmpty()
-            || analysis.cluster().main().stream().flatMap(main -> main.state().events().only(Event.UnknownRecord.class)).findAny()
-                .isPresent();
+            || analysis.cluster().events(Event.UnknownRecord.class).findAny().isPresent();
     }
 
     private void afterwards(Repair repair) {

@@ -23,8 +23,7 @@ public record SeenLimits(int epoch, long end) {
     private static IntStream epochs(CopyHistory copy) {
         Stream<Integer> log = copy.held().ranges().stream().map(range -> range.epoch());
         Stream<Integer> checkpoints = copy.checkpoints().stream().map(checkpoint -> checkpoint.id().epoch());
-        Stream<Integer> state = copy.scan().quorumState().flatMap(file -> file.value()).map(quorum -> quorum.leaderEpoch())
-            .stream();
+        Stream<Integer> state = copy.quorumState().map(quorum -> quorum.leaderEpoch()).stream();
         Stream<Integer> starts = copy.scan().leaderEpochs().flatMap(file -> file.value()).stream()
             .flatMap(epochs -> epochs.starts().stream()).map(LeaderEpochs.Start::epoch);
         return Stream.of(log, checkpoints, state, starts).flatMap(epochs -> epochs).mapToInt(Integer::intValue);

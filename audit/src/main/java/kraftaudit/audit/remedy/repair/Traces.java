@@ -12,7 +12,6 @@ import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.remedy.fix.MetadataRepair;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
@@ -26,8 +25,7 @@ public final class Traces {
 
     /** The last record of each repair in the metadata log. */
     public static Stream<Event.ProducerIds> marks(CaptureHistory cluster) {
-        return cluster.main().stream().flatMap(main -> main.state().events().only(Event.ProducerIds.class))
-            .filter(RepairBatch::isSignature);
+        return cluster.events(Event.ProducerIds.class).filter(RepairBatch::isSignature);
     }
 
     public static Trace of(CaptureHistory cluster, CopyHistory copy) {
@@ -93,7 +91,7 @@ public final class Traces {
      */
     private static boolean hasOnlyNewEpoch(CaptureHistory cluster, CopyHistory copy) {
         long logs = cluster.copies().stream().mapToInt(any -> any.held().lastEpoch().orElse(0)).max().orElse(0);
-        return copy.scan().leaderEpochs().isEmpty() && copy.scan().quorumState().flatMap(FileReading::value)
+        return copy.scan().leaderEpochs().isEmpty() && copy.quorumState()
             .filter(state -> state.leaderId().isEmpty() && state.votedId().isEmpty())
             .filter(state -> state.leaderEpoch() >= logs + SeenLimits.EPOCH_MARGIN).isPresent();
     }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Verdict;
@@ -61,7 +60,7 @@ final class CheckpointBorders {
         long last = checkpoint.id().endOffset() - 1;
         List<CopyHistory> ownFirst = new ArrayList<>(List.of(own));
         ownFirst.addAll(input.cluster().copies());
-        return ownFirst.stream().filter(r -> r.held().epochAt(last).equals(OptionalInt.of(checkpoint.id().epoch()))).findFirst();
+        return ownFirst.stream().filter(r -> r.held().has(last, checkpoint.id().epoch())).findFirst();
     }
 
     private static void read(CopyHistory holder, NavigableMap<Long, List<Asked>> ends, List<Border> borders, Verdict verdict) {

@@ -218,8 +218,7 @@ final class CheckpointRules {
             return copy.state();
         }
         return input.cluster().branches().stream()
-            .filter(b -> b.held().epochAt(last).equals(OptionalInt.of(checkpoint.id().epoch())))
-            .findFirst().map(Branch::state).orElse(copy.state());
+            .filter(b -> b.held().has(last, checkpoint.id().epoch())).findFirst().map(Branch::state).orElse(copy.state());
     }
 
     /** Whether a step comes from something other than the checkpoint itself. Otherwise there is nothing to compare. */

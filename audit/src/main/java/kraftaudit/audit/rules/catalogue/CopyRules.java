@@ -39,7 +39,6 @@ import kraftaudit.audit.rules.start.Joint;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -154,7 +153,7 @@ final class CopyRules {
 
     private static int highestEpoch(CopyHistory copy) {
         // Without a leader for its last records, the file was written anew, and the node may have known a later epoch.
-        int noted = copy.scan().quorumState().flatMap(FileReading::value)
+        int noted = copy.quorumState()
             .filter(state -> state.leaderId().isPresent() || state.leaderEpoch() > Copies.tip(copy).epoch())
             .map(QuorumState::leaderEpoch).orElse(Integer.MAX_VALUE);
         return Math.max(noted, copy.held().lastEpoch().orElse(0));
@@ -226,8 +225,7 @@ final class CopyRules {
     /** Whether the quorum elected a leader after {@code collect} had copied a node, which can have run again since. */
     static boolean isOutdated(String copy, CaptureHistory cluster) {
         long noted = CopyDates.of(cluster.copy(copy).orElseThrow()).noted().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
-        return cluster.main().stream().flatMap(main -> main.state().events().only(Event.LeaderChange.class))
-            .anyMatch(election -> election.at().timestamp() > noted);
+        return cluster.events(Event.LeaderChange.class).anyMatch(election -> election.at().timestamp() > noted);
     }
 
     private static void formattedAnew(Reformatted pair, Nodes nodes, Verdict verdict) {

@@ -47,7 +47,7 @@ final class ElectionRules {
             copy.checkpoints().forEach(checkpoint -> recorded.add(checkpoint.id().epoch()));
         });
         SortedMap<Integer, List<CopyHistory>> named = new TreeMap<>();
-        input.cluster().copies().forEach(copy -> copy.scan().quorumState().flatMap(file -> file.value())
+        input.cluster().copies().forEach(copy -> copy.quorumState()
             .ifPresent(state -> named.computeIfAbsent(state.leaderEpoch(), e -> new ArrayList<>()).add(copy)));
         named.forEach((epoch, by) -> {
             verdict.examined(by.size());

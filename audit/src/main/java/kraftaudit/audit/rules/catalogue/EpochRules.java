@@ -224,7 +224,7 @@ final class EpochRules {
 
     private static void quorumState(ClusterInput input, Verdict verdict) {
         for (CopyHistory copy : input.cluster().copies()) {
-            Optional<QuorumState> state = copy.scan().quorumState().flatMap(r -> r.value());
+            Optional<QuorumState> state = copy.quorumState();
             if (state.isEmpty() || copy.held().lastEpoch().isEmpty()) {
                 continue;
             }

@@ -153,7 +153,7 @@ final class HealthRules {
 
     static Where where(CaptureHistory cluster, Origin at) {
         long offset = at.offset() + (at.checkpoint() ? 1 : 0);
-        String copy = cluster.copies().stream().filter(one -> one.held().epochAt(offset).equals(OptionalInt.of(at.epoch())))
+        String copy = cluster.copies().stream().filter(one -> one.held().has(offset, at.epoch()))
             .map(one -> one.id().name()).findFirst().orElse("");
         return new Where(copy, OptionalLong.of(offset), OptionalInt.of(at.epoch()), OptionalLong.of(at.timestamp()),
             Optional.empty(), false);

@@ -73,7 +73,7 @@ final class IdentityRules {
         }
         Map<List<Integer>, List<CopyHistory>> byVoters = new LinkedHashMap<>();
         for (CopyHistory copy : input.cluster().series().current()) {
-            copy.scan().quorumState().flatMap(FileReading::value).filter(state -> !state.currentVoters().isEmpty())
+            copy.quorumState().filter(state -> !state.currentVoters().isEmpty())
                 .filter(state -> !Members.of(input.analysis()).isRetired(copy.id().nodeId().orElse(-1)))
                 .filter(state -> !wasLeftBehind(input.cluster().main().orElseThrow(), copy, state)).ifPresent(state -> {
                 verdict.examined();

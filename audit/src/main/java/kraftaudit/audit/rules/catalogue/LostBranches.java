@@ -55,7 +55,7 @@ final class LostBranches {
     private static Optional<Incident> incident(Analysis analysis, Branch branch, Incident.Type type) {
         return analysis.unplanned().stream().filter(incident -> incident.type() == type
             && incident.from().offset() >= branch.forkOffset().orElse(Long.MAX_VALUE)
-            && branch.held().epochAt(incident.from().offset()).equals(OptionalInt.of(incident.from().epoch()))).findFirst();
+            && branch.held().has(incident.from().offset(), incident.from().epoch())).findFirst();
     }
 
     /** Nothing if the branch changed nothing, as after most elections. */

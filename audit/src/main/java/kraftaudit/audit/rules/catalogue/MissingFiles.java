@@ -203,7 +203,7 @@ public final class MissingFiles {
 
     /** A leader that has not committed its first record truncates it if it follows a later leader without that record. */
     private static boolean mayHaveTruncated(Leader leader, CopyHistory copy, Branch main) {
-        return copy.scan().quorumState().flatMap(FileReading::value).filter(state -> state.leaderEpoch() > leader.epoch())
+        return copy.quorumState().filter(state -> state.leaderEpoch() > leader.epoch())
             .isPresent() && main.proofs().stream().noneMatch(proof -> proof.kind() == ProofKind.EPOCH_DATA
             && proof.epoch().equals(OptionalInt.of(leader.epoch()))
             && main.held().epochAt(proof.shownAt()).equals(proof.epoch()));

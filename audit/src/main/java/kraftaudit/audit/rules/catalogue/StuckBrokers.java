@@ -64,8 +64,7 @@ final class StuckBrokers {
             || trouble.events().stream().noneMatch(event -> event.is("UNKNOWN_TOPIC_ID"))) {
             return false;
         }
-        return analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION))
-            .filter(partition -> partition.partitionState().leader() == lag.node())
+        return analysis.entitiesAtEnd(Kind.PARTITION).filter(partition -> partition.partitionState().leader() == lag.node())
             .flatMap(partition -> partition.origin(Partitions.LEADER).stream()).anyMatch(led -> led.timestamp() > lag.since());
     }
 

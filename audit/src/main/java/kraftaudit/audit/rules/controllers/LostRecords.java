@@ -130,7 +130,7 @@ public final class LostRecords {
         NavigableMap<Long, Long> written = new TreeMap<>();
         changes.forEach(change -> change.timestamp().ifPresent(time -> written.put(change.offset().orElseThrow(), time)));
         for (Branch branch : cluster.branches()) {
-            if (branch.held().epochAt(offset).equals(OptionalInt.of(epoch))) {
+            if (branch.held().has(offset, epoch)) {
                 LogClock clock = new LogClock(cluster, branch);
                 long last = branch.held().endOfEpoch(epoch, Long.MAX_VALUE - 1) - 1;
                 written.put(offset, clock.timeAt(offset));
@@ -164,7 +164,7 @@ public final class LostRecords {
     }
 
     private List<Integer> copiesWith(long offset, int epoch) {
-        return cluster.copies().stream().filter(copy -> copy.held().epochAt(offset).equals(OptionalInt.of(epoch)))
+        return cluster.copies().stream().filter(copy -> copy.held().has(offset, epoch))
             .flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
     }
 

@@ -46,7 +46,7 @@ final class Roles {
         all.addAll(branch.isMain() && !cluster.conflict() ? watermarks.table().spans() : cluster.spansOf(branch));
         long latest = Long.MIN_VALUE;
         for (VoterSpan span : all) {
-            if (span.from() <= span.to() && !span.status().equals(Optional.of(Status.LOST))) {
+            if (span.from() <= span.to() && !span.isLost()) {
                 // The order of the log counts, even if a clock went back.
                 latest = Math.max(latest, beginning(span, branch, clock));
                 spans.put(latest, span);

@@ -36,7 +36,7 @@ public record BrokerOverride(int broker, String key, Optional<String> value, boo
     private static List<BrokerOverride> find(Analysis analysis) {
         Map<ConfigResource, Integer> brokers = Nodes.of(analysis).brokers().stream()
             .collect(Collectors.toMap(ConfigResource::broker, id -> id));
-        List<Entity> configs = analysis.end().stream().flatMap(end -> end.entities(Kind.CONFIG))
+        List<Entity> configs = analysis.entitiesAtEnd(Kind.CONFIG)
             .filter(config -> config.resource().filter(brokers::containsKey).isPresent()).toList();
         List<BrokerOverride> overrides = new ArrayList<>();
         for (Entity config : configs) {
@@ -60,10 +60,10 @@ public record BrokerOverride(int broker, String key, Optional<String> value, boo
 
     /** Its offset; -1 if there is none, or no broker has registered with that id since. */
     private static long lastUnregistration(Analysis analysis, int broker) {
-        if (analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER)).noneMatch(one -> one.nodeId() == broker)) {
+        if (analysis.entitiesAtEnd(Kind.BROKER).noneMatch(one -> one.nodeId() == broker)) {
             return -1;
         }
-        return analysis.cluster().main().stream().flatMap(main -> main.state().events().only(Event.UnregisterBroker.class))
+        return analysis.cluster().events(Event.UnregisterBroker.class)
             .filter(event -> event.brokerId() == broker).mapToLong(event -> event.at().offset()).max().orElse(-1);
     }
 

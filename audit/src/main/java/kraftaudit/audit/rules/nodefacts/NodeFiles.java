@@ -124,7 +124,7 @@ record NodeFiles(Analysis analysis, int id, Optional<NodeCopy> copy, Optional<No
 
     /** Kafka prints the values that were set with kafka-configs.sh in place of those of the file. */
     boolean isDynamic(String key) {
-        Stream<Entity> now = analysis.end().stream().flatMap(end -> end.entities(Kind.CONFIG));
+        Stream<Entity> now = analysis.entitiesAtEnd(Kind.CONFIG);
         return now.anyMatch(config -> config.resource().filter(resource -> !resource.isTopic()).isPresent()
             && config.origin(key).isPresent());
     }

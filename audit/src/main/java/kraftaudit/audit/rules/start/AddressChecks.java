@@ -47,7 +47,7 @@ final class AddressChecks {
 
     /** The step that gives a broker the addresses that it had; empty if it never registered. */
     static Optional<Action> asLastRegistered(Analysis analysis, int node) {
-        return analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER)).filter(broker -> broker.nodeId() == node)
+        return analysis.entitiesAtEnd(Kind.BROKER).filter(broker -> broker.nodeId() == node)
             .findFirst().map(broker -> Action.of(Type.CHANGE_SETTING, "Set advertised.listeners="
                 + Quote.property(String.join(",", listeners(broker))) + " in its settings, as it last registered, or its new "
                 + "address."));

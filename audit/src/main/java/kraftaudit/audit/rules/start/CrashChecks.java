@@ -285,6 +285,6 @@ final class CrashChecks {
                 + "running nodes, and nothing in these files shows a crash.")
             .needs(Action.of(Type.CHECK, "If the cluster has crashed, run this command before you start any node. If it is "
                 + "running, add --running to the audit.").tool("plan", "--stopped"));
-        return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
+        return Optional.of(Problem.note(RULE, what, assessment));
     }
 }

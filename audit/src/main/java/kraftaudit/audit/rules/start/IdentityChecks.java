@@ -189,8 +189,7 @@ final class IdentityChecks {
     }
 
     private boolean hasOnlyKnownTopics(Disk disk) {
-        List<Optional<DirectoryId>> known = analysis.end().stream().flatMap(end -> end.entities(Kind.TOPIC)).map(Entity::id)
-            .toList();
+        List<Optional<DirectoryId>> known = analysis.entitiesAtEnd(Kind.TOPIC).map(Entity::id).toList();
         return disk.hasFolders() && disk.contents().folders().stream()
             .allMatch(folder -> folder.topicId().isPresent() && known.contains(folder.topicId()));
     }

@@ -34,7 +34,7 @@ public record Joint(CopyHistory copy, long offset, CaptureHistory first, Capture
     }
 
     private static List<String> topicsOnlyIn(Analysis old, Analysis other) {
-        return old.end().stream().flatMap(end -> end.entities(Kind.TOPIC))
+        return old.entitiesAtEnd(Kind.TOPIC)
             .filter(topic -> topic.isNamed() && other.end().flatMap(end -> end.topicWithId(topic.id().orElseThrow())).isEmpty())
             .map(Entity::name).toList();
     }

@@ -86,7 +86,7 @@ record LostMessages(Analysis analysis) {
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, RULE.rootCause(), IncidentWords.sentence(what))
             .affecting(losses.stream().map(loss -> loss.outlook().name()).toList())
             .shownBy(losses.stream().map(loss -> loss.witness().place()).toList()).needs(KEEP_EARLIER);
-        return Optional.of(new Problem(RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
+        return Optional.of(Problem.note(RULE, what, assessment));
     }
 
     /** Nothing behind a hole is read, so it is unknown whether another replica had the same. */
@@ -100,7 +100,7 @@ record LostMessages(Analysis analysis) {
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, RootCause.own(LostMessages.class, "hole"),
             IncidentWords.sentence(what)).affecting(names).shownBy(earlier.stream().map(Replica::place).toList())
             .needs(Action.of(Action.Type.FOLLOW_UP, "Keep the earlier capture. It may hold lost messages."));
-        return Optional.of(new Problem(RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
+        return Optional.of(Problem.note(RULE, what, assessment));
     }
 
     /**

@@ -70,8 +70,7 @@ final class MembershipChecks {
         if (node.given().isBroker() || !node.given().isController() || accepted(node.id()).isEmpty()) {
             return;
         }
-        boolean registered = analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER))
-            .anyMatch(broker -> broker.nodeId() == node.id());
+        boolean registered = analysis.entitiesAtEnd(Kind.BROKER).anyMatch(broker -> broker.nodeId() == node.id());
         List<PartitionState> replicas = !registered ? List.of() : analysis.end().orElseThrow().entities(Kind.PARTITION)
             .map(Entity::partitionState).filter(partition -> partition.replicas().has(node.id())).toList();
         Optional<BrokerCopy> copy = analysis.replicas().node(node.id());

@@ -154,4 +154,9 @@ public record Problem(RuleId rule, Effect effect, int node, Where where, String 
     Problem affecting(List<Replica> replicas) {
         return assessed(one -> one.affecting(replicas.stream().map(Replica::partition).distinct().toList()));
     }
+
+    /** Something to know about the whole cluster, which keeps no node from starting. */
+    static Problem note(RuleId rule, String what, Assessment assessment) {
+        return new Problem(rule, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment));
+    }
 }

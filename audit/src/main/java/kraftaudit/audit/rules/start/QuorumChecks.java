@@ -57,8 +57,8 @@ final class QuorumChecks {
 
     /** The last voters of a static quorum; none for a dynamic one. */
     private static List<Integer> staticVoters(Analysis analysis) {
-        return QuorumSigns.wasEverDynamic(analysis.cluster()) ? List.of() : analysis.cluster().main().stream()
-            .flatMap(main -> main.state().events().only(Event.LeaderChange.class)).reduce((first, last) -> last).stream()
+        return QuorumSigns.wasEverDynamic(analysis.cluster()) ? List.of() : analysis.cluster().events(Event.LeaderChange.class)
+                .reduce((first, last) -> last).stream()
             .flatMap(change -> change.voters().stream()).map(VoterKey::id).sorted().toList();
     }
 

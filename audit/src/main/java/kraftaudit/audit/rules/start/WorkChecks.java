@@ -121,7 +121,7 @@ final class WorkChecks {
 
     /** Those that have registered, and those that are still to start. */
     private long brokers() {
-        Stream<Integer> registered = analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER)).map(Entity::nodeId);
+        Stream<Integer> registered = analysis.entitiesAtEnd(Kind.BROKER).map(Entity::nodeId);
         // The plan formats a broker with another metadata log again, and then starts it.
         List<Integer> returning = Members.of(analysis).quorum().map(quorum -> quorum.ids(member ->
             member.disk() == Member.Disk.FOREIGN && member.role() != Member.Role.CONTROLLER)).orElse(List.of());

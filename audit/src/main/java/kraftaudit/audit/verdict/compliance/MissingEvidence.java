@@ -15,7 +15,6 @@ import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.collect.Months;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
@@ -97,7 +96,7 @@ final class MissingEvidence {
         return !cluster.copies().isEmpty() && cluster.copies().stream().allMatch(copy -> copy.checkpoints().isEmpty()
             && copy.scan().segments().size() == 1 && copy.scan().segments().get(0).length() == 0
             && copy.scan().segments().get(0).file().offset().equals(OptionalLong.of(0))
-            && copy.scan().quorumState().flatMap(FileReading::value).filter(state -> state.leaderId().isEmpty()).isPresent());
+            && copy.quorumState().filter(state -> state.leaderId().isEmpty()).isPresent());
     }
 
     static Ruling records(QuorumRow stretch, HistoryCoverage period, CaptureHistory cluster) {

@@ -16,7 +16,6 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.verdict.table.Extents;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -31,8 +30,7 @@ import kraftaudit.replay.traces.RaftMessage;
 record NodeList(Analysis analysis, int node) {
     /** The list in a copy's quorum-state; empty if it has none. */
     static Set<Integer> storedIn(CopyHistory copy) {
-        return copy.scan().quorumState().flatMap(FileReading::value).map(state -> Set.copyOf(state.currentVoters()))
-            .orElse(Set.of());
+        return copy.quorumState().map(state -> Set.copyOf(state.currentVoters())).orElse(Set.of());
     }
 
     /** An empty list is unknown, and differs from none. */

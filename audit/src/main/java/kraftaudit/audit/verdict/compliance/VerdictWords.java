@@ -201,7 +201,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, Map<C
         CaptureHistory cluster = rulings.period().cluster().cluster();
         QuorumSigns.withOtherDisk(rulings.period().cluster().analysis()).forEach(node -> notes.add("The newest copy of "
             + "controller " + node + " has a disk with which it cannot vote. `kraft-audit audit` prints the safe steps."));
-        boolean asksForDynamic = cluster.main().stream().flatMap(main -> main.state().events().only(Event.FeatureLevel.class))
+        boolean asksForDynamic = cluster.events(Event.FeatureLevel.class)
             .anyMatch(feature -> feature.name().equals("kraft.version") && feature.level() > 0);
         if (asksForDynamic && QuorumSigns.isStatic(cluster)) {
             notes.add("The quorum is still static. An upgrade wrote kraft.version 1 as a feature level, which Kafka ignores.");

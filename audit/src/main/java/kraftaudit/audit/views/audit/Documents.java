@@ -36,7 +36,6 @@ import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Assumption;
@@ -258,7 +257,7 @@ public final class Documents {
     }
 
     public static CopyDocument copy(CopyHistory copy) {
-        Optional<QuorumState> state = copy.scan().quorumState().flatMap(FileReading::value);
+        Optional<QuorumState> state = copy.quorumState();
         return new CopyDocument(copy.id().name(), copy.id().label(), copy.id().nodeId(),
             copy.id().directoryId().map(DirectoryId::toString), copy.id().clusterId(), copy.held().startOffset(),
             copy.endOffset(), copy.held().lastEpoch(),

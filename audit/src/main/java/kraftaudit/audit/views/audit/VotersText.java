@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,7 +20,6 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
@@ -141,17 +139,13 @@ public final class VotersText {
     private static List<List<String>> rows(Watermarks watermarks, List<VoterSpan> spans) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("high watermark", "voters", "status", "recorded at", "proof"));
-        spans.forEach(span -> rows.add(List.of(isLost(span) ? "never" : span.from() == span.to() ? Long.toString(span.from())
+        spans.forEach(span -> rows.add(List.of(span.isLost() ? "never" : span.from() == span.to() ? Long.toString(span.from())
             : span.from() + " to " + span.to(),
             span.voters().map(Words::ids).orElse("unknown"), watermarks.evenIfLost(span.to()).filter(VoterAnswer::stalled)
                     .isPresent() ? "STALLED"
                 : status(span) + QuorumWords.provenTo(watermarks, span),
             recorded(span), proof(span))));
         return rows;
-    }
-
-    private static boolean isLost(VoterSpan span) {
-        return span.status().equals(Optional.of(Status.LOST));
     }
 
     /** The last voters of the main branch, with their status. */
@@ -182,8 +176,8 @@ public final class VotersText {
     /** A header, then each distinct voter once, with the high watermarks at which it was a voter. */
     static List<List<String>> voters(List<VoterSpan> spans) {
         Map<Voter, List<long[]>> ranges = new LinkedHashMap<>();
-        boolean lost = !spans.isEmpty() && spans.stream().allMatch(VotersText::isLost);
-        for (VoterSpan span : spans.stream().filter(any -> isLost(any) == lost).toList()) {
+        boolean lost = !spans.isEmpty() && spans.stream().allMatch(VoterSpan::isLost);
+        for (VoterSpan span : spans.stream().filter(any -> any.isLost() == lost).toList()) {
             for (Voter voter : span.voters().map(set -> set.voters()).orElse(List.of())) {
                 List<long[]> known = ranges.computeIfAbsent(voter, v -> new ArrayList<>());
                 if (!known.isEmpty() && known.get(known.size() - 1)[1] + 1 == span.from()) {

@@ -26,7 +26,6 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -142,7 +141,7 @@ public final class Words {
 
     /** A bound of a span. Lost voters never had a high watermark, which is -1 as in Kafka: programs expect a number. */
     public static long highWatermark(VoterSpan span, long bound) {
-        return span.status().equals(Optional.of(Status.LOST)) ? -1 : bound;
+        return span.isLost() ? -1 : bound;
     }
 
     /** Every file that was seen and not used, by name. */

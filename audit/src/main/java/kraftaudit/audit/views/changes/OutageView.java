@@ -44,7 +44,7 @@ record OutageView(Analysis analysis, long to) {
         view.spells(Episode.only(Episode.Type.BELOW_MIN_ISR, chosen), spells);
         spells.sort(Comparator.comparingLong(spell -> spell.from().offset()));
         boolean partitions = !chosen.isEmpty() || wanted.isAll() && analysis.health().hasPartitions()
-            || analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION)).anyMatch(wanted::wants)
+            || analysis.entitiesAtEnd(Kind.PARTITION).anyMatch(wanted::wants)
             || analysis.journal().changes().stream().anyMatch(change -> change.entity().kind() == Kind.TOPIC
             && wanted.wants(change));
         return new ClusterChanges.Outages(spells, Episode.only(Episode.Type.UNCLEAN_ELECTION, chosen).stream()

@@ -131,7 +131,7 @@ record Forks(List<BranchContent> branches, List<TopicClash> clashes) {
         }
 
         private void record(Batches record) {
-            if (record.offset() < next || !branch.held().epochAt(record.offset()).equals(OptionalInt.of(record.epoch()))) {
+            if (record.offset() < next || !branch.held().has(record.offset(), record.epoch())) {
                 return;
             }
             next = record.offset() + 1;

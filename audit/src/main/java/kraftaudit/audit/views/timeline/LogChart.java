@@ -213,7 +213,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
     }
 
     private static boolean holds(Branch branch, LostTail tail) {
-        return branch.held().epochAt(tail.offset()).equals(OptionalInt.of(tail.epoch()));
+        return branch.held().has(tail.offset(), tail.epoch());
     }
 
     private static String nodes(List<Integer> ids) {

@@ -15,7 +15,6 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
@@ -189,7 +188,7 @@ final class VoterLanes {
             }
             VoterSet instead = main.spans().stream().filter(m -> from(m) <= from(span)).reduce((a, b) -> b)
                 .flatMap(VoterSpan::voters).orElse(new VoterSet(List.of()));
-            boolean lost = span.status().equals(Optional.of(Status.LOST));
+            boolean lost = span.isLost();
             Kind addition = lost ? Kind.LOST : Kind.PENDING;
             Kind removal = lost ? Kind.LOST_REMOVAL : Kind.PENDING_REMOVAL;
             String where = ", " + Timeline.ofBranch(other);

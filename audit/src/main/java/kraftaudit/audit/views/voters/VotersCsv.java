@@ -21,7 +21,6 @@ import kraftaudit.audit.verdict.table.RangeColumns;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
@@ -109,7 +108,7 @@ public final class VotersCsv {
                 boolean examined = span.voters().isPresent() || branch.held().epochAt(Math.max(0, highWatermark - 1)).isPresent();
                 Standing standing = examined ? asked.standing(watermarks.evenIfLost(highWatermark).orElseThrow())
                     : Standing.NOT_EXAMINED;
-                boolean isLost = span.status().equals(Optional.of(Status.LOST));
+                boolean isLost = span.isLost();
                 String check = isLost ? "" : checks.between(highWatermark, at.orElse(span.to()));
                 OptionalLong provenTo = watermarks.table().reachedTo(span);
                 Table.orNone(span.voters().map(VoterSet::voters).orElse(List.of()))

@@ -229,7 +229,7 @@ final class LoggedChanges {
         Optional<LogLine> onlySign = without.filter(line -> !dropped);
         Optional<Event.LeaderChange> next = elections.headMap(offset, true).descendingMap().values().stream().limit(1)
             .filter(election -> !recordedIn(best.record()).contains(election.at().epoch()) || replaced)
-            .filter(election -> main.held().epochAt(offset).equals(OptionalInt.of(election.at().epoch()))).findFirst();
+            .filter(election -> main.held().has(offset, election.at().epoch())).findFirst();
         List<Integer> emptied = emptied(same, next);
         return !emptied.isEmpty() ? new Fate.Forgotten(emptied, onlySign)
             : new Fate.Lost(next.stream().mapToInt(Event.LeaderChange::leaderId).findFirst(), replaced ? main.proofsOf(offset)

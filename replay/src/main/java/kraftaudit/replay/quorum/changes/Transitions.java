@@ -158,7 +158,7 @@ public final class Transitions {
 
     private List<Proof> provenElsewhere(Cause cause) {
         return history.branches().stream()
-            .filter(other -> other.held().epochAt(cause.offset()).equals(OptionalInt.of(cause.epoch())))
+            .filter(other -> other.held().has(cause.offset(), cause.epoch()))
             .flatMap(other -> other.proofsOf(cause.offset()).stream()).distinct().toList();
     }
 
@@ -167,7 +167,7 @@ public final class Transitions {
     }
 
     private static boolean holds(CopyHistory copy, Cause cause) {
-        return cause.kind() == Cause.Kind.RECORD ? copy.held().epochAt(cause.offset()).equals(OptionalInt.of(cause.epoch()))
+        return cause.kind() == Cause.Kind.RECORD ? copy.held().has(cause.offset(), cause.epoch())
             : copy.checkpoints().stream().anyMatch(c -> c.id().endOffset() - 1 == cause.offset()
             && c.id().epoch() == cause.epoch());
     }

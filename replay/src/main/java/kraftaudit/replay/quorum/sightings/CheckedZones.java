@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -83,7 +82,7 @@ public final class CheckedZones {
             } else if (message instanceof RaftMessage.Entered entered) {
                 keepsUpFrom = time.written() + (entered.leads() ? 0 : NodeReplay.CATCHING_UP_MS);
             } else if (message instanceof RaftMessage.Committed commit && time.written() >= keepsUpFrom) {
-                boolean held = main.held().epochAt(commit.endOffset() - 1).equals(OptionalInt.of(commit.epoch()));
+                boolean held = main.held().has(commit.endOffset() - 1, commit.epoch());
                 offset = held ? offsetBetween(time, clock.timeAt(commit.endOffset() - 1)) : Optional.empty();
             }
             if (offset.isPresent() && !lines.get(i).mayBeForged()) {
