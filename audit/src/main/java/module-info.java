@@ -10,6 +10,7 @@ module kraftaudit.audit {
 
     exports kraftaudit;
     exports kraftaudit.audit;
+    exports kraftaudit.audit.analysis;
     exports kraftaudit.audit.answers;
 
     exports kraftaudit.audit.cli to kraftaudit.gui;

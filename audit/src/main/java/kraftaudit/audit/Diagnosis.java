@@ -3,6 +3,7 @@ package kraftaudit.audit;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.health.Incident;
 
 /**

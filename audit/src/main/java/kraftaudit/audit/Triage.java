@@ -2,6 +2,7 @@ package kraftaudit.audit;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.analysis.Urgency;
 
 /**
  * What is wrong with a capture, and what to do about it.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;

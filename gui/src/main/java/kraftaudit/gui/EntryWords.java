@@ -2,7 +2,7 @@ package kraftaudit.gui;
 
 import java.util.List;
 import java.util.Locale;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.facts.words.IncidentWords;

@@ -43,7 +43,7 @@ class ArchitectureTest {
         in("kraftaudit.audit.remedy.."),
         in("kraftaudit.audit.facts.."),
         in("kraftaudit.audit.print"),
-        in("kraftaudit.audit", "kraftaudit.audit.answers"),
+        in("kraftaudit.audit", "kraftaudit.audit.analysis", "kraftaudit.audit.answers"),
         in("kraftaudit.replay.quorum.."),
         in("kraftaudit.replay..").and(DescribedPredicate.not(in("kraftaudit.replay.quorum.."))),
         in("kraftaudit.reader.."));

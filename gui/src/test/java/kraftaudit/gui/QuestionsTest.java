@@ -29,7 +29,7 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Severity;

@@ -3,7 +3,7 @@ package kraftaudit.audit.cli;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.verdict.answers.Answers;

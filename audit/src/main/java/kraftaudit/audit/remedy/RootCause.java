@@ -2,7 +2,7 @@ package kraftaudit.audit.remedy;
 
 import java.util.List;
 import java.util.Objects;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Examined;
 import kraftaudit.audit.Examined.Source;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.nodes.NodeTable;

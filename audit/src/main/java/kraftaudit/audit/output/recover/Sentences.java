@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.trouble.UnreadLog;
 import kraftaudit.audit.output.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.print.English;

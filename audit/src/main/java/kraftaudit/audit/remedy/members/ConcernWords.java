@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.settings.ClusterSettings;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;

@@ -2,7 +2,7 @@ package kraftaudit.audit.rules.catalogue;
 
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;

@@ -2,7 +2,7 @@ package kraftaudit.audit.rules.start;
 
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.nodes.Nodes;

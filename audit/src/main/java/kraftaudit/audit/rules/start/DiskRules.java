@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import kraftaudit.audit.DiskUsage.Obstacle;
 import kraftaudit.audit.DiskUsage.Why;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.remedy.members.Addresses;
 import kraftaudit.audit.remedy.members.ConcernWords;

@@ -3,7 +3,7 @@ package kraftaudit.audit.verdict.answers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.history.StallOutages;

@@ -3,7 +3,7 @@ package kraftaudit.audit.verdict.answers;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.trouble.LogWords;

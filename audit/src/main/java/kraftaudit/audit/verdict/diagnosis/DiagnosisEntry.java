@@ -2,7 +2,7 @@ package kraftaudit.audit.verdict.diagnosis;
 
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 
 /**
  * A diagnosis in JSON and CSV.

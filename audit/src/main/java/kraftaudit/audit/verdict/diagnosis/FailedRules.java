@@ -3,7 +3,7 @@ package kraftaudit.audit.verdict.diagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;

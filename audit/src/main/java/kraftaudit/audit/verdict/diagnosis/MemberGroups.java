@@ -3,7 +3,7 @@ package kraftaudit.audit.verdict.diagnosis;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.ClusterReport;

@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.FirstSentences;
 import kraftaudit.audit.rules.Finding;

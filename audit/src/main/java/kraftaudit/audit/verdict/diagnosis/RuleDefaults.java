@@ -3,7 +3,7 @@ package kraftaudit.audit.verdict.diagnosis;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.rules.Finding;

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.Examined;
 import kraftaudit.audit.Examined.Source;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.disk.Disks;
 import kraftaudit.audit.facts.history.EndState;

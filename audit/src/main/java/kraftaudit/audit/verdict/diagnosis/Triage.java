@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.Examined;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Attachment;
 import kraftaudit.audit.remedy.Purpose;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;

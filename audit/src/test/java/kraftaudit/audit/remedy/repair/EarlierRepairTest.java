@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.replay.crash.Step;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import kraftaudit.Inside;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Triage;

@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.Simulated;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.CsvForm;

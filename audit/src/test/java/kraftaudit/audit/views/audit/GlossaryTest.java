@@ -14,7 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.GeneratedPage;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.replicas.Fate;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.quorum.timing.TimeBasis;

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.Urgency;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.CliAccess;
 import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;

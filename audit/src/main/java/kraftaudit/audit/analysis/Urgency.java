@@ -1,4 +1,4 @@
-package kraftaudit.audit;
+package kraftaudit.audit.analysis;
 
 /** How urgent a diagnosis is, the most urgent first. */
 public enum Urgency {
