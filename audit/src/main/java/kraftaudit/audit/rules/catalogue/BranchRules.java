@@ -2,6 +2,7 @@ package kraftaudit.audit.rules.catalogue;
 
 import static kraftaudit.audit.facts.Severity.NOTE;
 import static kraftaudit.audit.facts.Severity.VIOLATION;
+import static kraftaudit.audit.rules.catalogue.RuleRows.captureRule;
 import static kraftaudit.audit.rules.catalogue.RuleRows.rule;
 
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -42,11 +42,10 @@ import kraftaudit.replay.traces.StrayElection;
 final class BranchRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.R01, "No two copies have committed records that contradict each other", VIOLATION,
-        Set.of(Need.SEVERAL_COPIES, Need.LOG), (Check.OnCluster) BranchRules::noConflict),
+        Set.of(Need.SEVERAL_COPIES, Need.LOG), BranchRules::noConflict),
         rule(RuleId.R02, "The copies of a cluster do not diverge", NOTE, Set.of(Need.SEVERAL_COPIES, Need.LOG),
-            (Check.OnCluster) BranchRules::noDivergence),
-        rule(RuleId.R03, "One cluster id means one history", VIOLATION, Set.of(),
-        (Check.OnCapture) BranchRules::oneHistory));
+            BranchRules::noDivergence),
+        captureRule(RuleId.R03, "One cluster id means one history", VIOLATION, Set.of(), BranchRules::oneHistory));
 
     private BranchRules() {
     }

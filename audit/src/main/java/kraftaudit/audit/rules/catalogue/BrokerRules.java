@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.words.RegistrationWords;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -23,9 +22,8 @@ import kraftaudit.replay.quorum.evidence.Registry;
 final class BrokerRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.M06, "Every record about a broker carries the epoch of its registration", VIOLATION, Set.of(Need.LOG),
-        (Check.OnCluster) BrokerRules::epochs),
-        rule(RuleId.M07, "Producer id blocks never go backwards", VIOLATION, Set.of(Need.LOG),
-        (Check.OnCluster) ProducerIdBlocks::check));
+        BrokerRules::epochs),
+        rule(RuleId.M07, "Producer id blocks never go backwards", VIOLATION, Set.of(Need.LOG), ProducerIdBlocks::check));
 
     private BrokerRules() {
     }

@@ -3,6 +3,7 @@ package kraftaudit.audit.rules.catalogue;
 import static kraftaudit.audit.facts.Severity.IRREGULAR;
 import static kraftaudit.audit.facts.Severity.NOTE;
 import static kraftaudit.audit.facts.Severity.VIOLATION;
+import static kraftaudit.audit.rules.catalogue.RuleRows.captureRule;
 import static kraftaudit.audit.rules.catalogue.RuleRows.rule;
 
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -32,13 +32,13 @@ import kraftaudit.replay.copy.VoterSet;
 final class CheckpointPairRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.C09, "A checkpoint ends between two batches", IRREGULAR, Set.of(Need.CHECKPOINT, Need.SEGMENT),
-        (Check.OnCluster) CheckpointPairRules::onBorder),
+        CheckpointPairRules::onBorder),
         rule(RuleId.C10, "A checkpoint's header has the time of the last batch that it covers", NOTE,
-        Set.of(Need.CHECKPOINT, Need.SEGMENT), (Check.OnCluster) CheckpointPairRules::headerTime),
+        Set.of(Need.CHECKPOINT, Need.SEGMENT), CheckpointPairRules::headerTime),
         rule(RuleId.C11, "A checkpoint holds the state of the cluster at its end", VIOLATION, Set.of(Need.CHECKPOINT),
-            (Check.OnCluster) CheckpointStates::check),
-        rule(RuleId.C12, "The zero checkpoints of the initial voters agree", VIOLATION, Set.of(Need.BOOTSTRAP),
-            (Check.OnCapture) CheckpointPairRules::zeroCheckpoints));
+            CheckpointStates::check),
+        captureRule(RuleId.C12, "The zero checkpoints of the initial voters agree", VIOLATION, Set.of(Need.BOOTSTRAP),
+            CheckpointPairRules::zeroCheckpoints));
 
     private CheckpointPairRules() {
     }
@@ -50,7 +50,7 @@ final class CheckpointPairRules {
             verdict.examined();
             if (border.isInside()) {
                 long end = border.checkpoint().id().endOffset();
-                verdict.broken(at(border), "checkpoint end " + end,
+                verdict.broken(CheckpointRules.checkpointAt(border.copy(), border.checkpoint()), "checkpoint end " + end,
                     border.batch().baseOffset() + " or " + border.batch().endOffset()
                     + ", where a batch ends", "inside the batch of offsets " + batch(border)
                     + "; releases 3.6 to 3.9 could end one where a transaction begins, otherwise its name was changed");
@@ -63,12 +63,6 @@ final class CheckpointPairRules {
         return Offsets.range(border.batch().baseOffset(), border.batch().endOffset() - 1);
     }
 
-    private static Where at(Border border) {
-        return Where.file(border.copy().id().name(), border.checkpoint().file())
-            .atOffset(border.checkpoint().id().endOffset() - 1)
-            .inEpoch(border.checkpoint().id().epoch());
-    }
-
     private static void headerTime(ClusterInput input, Verdict verdict) {
         for (Border border : CheckpointBorders.of(input, verdict)) {
             long recorded = border.checkpoint().timestamp();
@@ -77,7 +71,7 @@ final class CheckpointPairRules {
                 verdict.examined();
                 long apart = recorded - border.batch().maxTimestamp();
                 if (apart != 0) {
-                    verdict.broken(at(border), "header time " + recorded,
+                    verdict.broken(CheckpointRules.checkpointAt(border.copy(), border.checkpoint()), "header time " + recorded,
                         border.batch().maxTimestamp() + ", the time of the batch of offsets "
                         + batch(border), Math.abs(apart) + " ms " + (apart < 0 ? "before" : "after")
                         + " that of the last batch it covers; Kafka uses it to decide how long to keep the checkpoint");

@@ -13,7 +13,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -41,22 +40,19 @@ import kraftaudit.replay.copy.VoterSet;
 final class CheckpointRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.C01, "The start of every log is covered by a checkpoint", VIOLATION, Set.of(Need.SEGMENT),
-            (Check.OnCluster) CheckpointRules::startCovered),
+            CheckpointRules::startCovered),
         rule(RuleId.C02, "Every checkpoint is complete: header first, footer last, no damage in between", IRREGULAR, Set.of(),
-        (Check.OnCluster) CheckpointRules::whole),
+        CheckpointRules::whole),
         rule(RuleId.C03, "A checkpoint holds the voters and the kraft.version of the log before its end", VIOLATION,
-        Set.of(Need.CHECKPOINT), (Check.OnCluster) CheckpointRules::sameVoters),
+        Set.of(Need.CHECKPOINT), CheckpointRules::sameVoters),
         rule(RuleId.C04, "A checkpoint holds the feature levels of the log before its end", VIOLATION, Set.of(Need.CHECKPOINT),
-            (Check.OnCluster) CheckpointRules::sameFeatures),
+            CheckpointRules::sameFeatures),
         rule(RuleId.C05, "A checkpoint's name has the epoch of the last record before its end", VIOLATION,
-            Set.of(Need.CHECKPOINT),
-        (Check.OnCluster) CheckpointRules::epochInName),
-        rule(RuleId.C06, "No checkpoint ends beyond its log", IRREGULAR, Set.of(Need.CHECKPOINT),
-        (Check.OnCluster) CheckpointRules::insideLog),
+            Set.of(Need.CHECKPOINT), CheckpointRules::epochInName),
+        rule(RuleId.C06, "No checkpoint ends beyond its log", IRREGULAR, Set.of(Need.CHECKPOINT), CheckpointRules::insideLog),
         rule(RuleId.C07, "A bootstrap file holds a metadata.version that a start would accept", IRREGULAR, Set.of(Need.BOOTSTRAP),
-            (Check.OnCluster) CheckpointRules::bootstrapLevel),
-        rule(RuleId.C08, "The bootstrap files of a node agree", NOTE, Set.of(Need.BOOTSTRAP),
-            (Check.OnCluster) CheckpointRules::bootstrapsAgree));
+            CheckpointRules::bootstrapLevel),
+        rule(RuleId.C08, "The bootstrap files of a node agree", NOTE, Set.of(Need.BOOTSTRAP), CheckpointRules::bootstrapsAgree));
 
     private CheckpointRules() {
     }
@@ -250,7 +246,7 @@ final class CheckpointRules {
         verdict.otherwise("no log reaches back to before a checkpoint");
     }
 
-    private static Where checkpointAt(CopyHistory copy, CheckpointFacts checkpoint) {
+    static Where checkpointAt(CopyHistory copy, CheckpointFacts checkpoint) {
         return Where.file(copy.id().name(), checkpoint.file()).atOffset(checkpoint.id().endOffset() - 1)
             .inEpoch(checkpoint.id().epoch());
     }

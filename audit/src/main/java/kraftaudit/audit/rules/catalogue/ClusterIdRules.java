@@ -2,6 +2,7 @@ package kraftaudit.audit.rules.catalogue;
 
 import static kraftaudit.audit.facts.Severity.NOTE;
 import static kraftaudit.audit.facts.Severity.VIOLATION;
+import static kraftaudit.audit.rules.catalogue.RuleRows.captureRule;
 import static kraftaudit.audit.rules.catalogue.RuleRows.rule;
 
 import java.util.ArrayList;
@@ -17,7 +18,6 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.facts.Lookalikes;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -46,23 +46,23 @@ import kraftaudit.replay.quorum.clusterid.UnnamedVoters;
 final class ClusterIdRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.M10, "A cluster id is recorded at every high watermark whose metadata.version supports it", VIOLATION,
-            Set.of(Need.PROFILE), (Check.OnCluster) ClusterIdPresence::present),
+            Set.of(Need.PROFILE), ClusterIdPresence::present),
         rule(RuleId.M11, "The cluster id is written together with the first metadata.version that supports it", VIOLATION,
-            Set.of(Need.LOG, Need.PROFILE), (Check.OnCluster) ClusterIdPresence::beside),
+            Set.of(Need.LOG, Need.PROFILE), ClusterIdPresence::beside),
         rule(RuleId.M12, "At most one distinct cluster id is recorded", VIOLATION, Set.of(Need.PROFILE),
-            (Check.OnCluster) ClusterIdRules::distinct),
+            ClusterIdRules::distinct),
         rule(RuleId.M13, "No cluster id is recorded below the first level that supports it", VIOLATION, Set.of(Need.PROFILE),
-            (Check.OnCluster) ClusterIdRules::notPremature),
+            ClusterIdRules::notPremature),
         rule(RuleId.M14, "The recorded cluster id equals that of every meta.properties", VIOLATION,
-            Set.of(Need.META_PROPERTIES, Need.PROFILE), (Check.OnCluster) ClusterIdRules::equalsIdentity),
+            Set.of(Need.META_PROPERTIES, Need.PROFILE), ClusterIdRules::equalsIdentity),
         rule(RuleId.M15, "Every node has persisted the cluster id that its log holds", NOTE,
-            Set.of(Need.META_PROPERTIES, Need.PROFILE), (Check.OnCluster) ClusterIdRules::persisted),
-        rule(RuleId.M16, "Nodes of one quorum are formatted with one cluster id", VIOLATION, Set.of(),
-            (Check.OnCapture) FormattedIds::check),
+            Set.of(Need.META_PROPERTIES, Need.PROFILE), ClusterIdRules::persisted),
+        captureRule(RuleId.M16, "Nodes of one quorum are formatted with one cluster id", VIOLATION, Set.of(),
+            FormattedIds::check),
         rule(RuleId.M17, "A checkpoint at a level that supports it holds exactly one cluster id", VIOLATION, Set.of(Need.PROFILE),
-        (Check.OnCluster) ClusterIdRules::checkpoints),
+        ClusterIdRules::checkpoints),
         rule(RuleId.M18, "No record looks like a ClusterIdRecord under another key", NOTE, Set.of(Need.LOG),
-            (Check.OnCluster) ClusterIdRules::lookalikes));
+            ClusterIdRules::lookalikes));
 
     private ClusterIdRules() {
     }

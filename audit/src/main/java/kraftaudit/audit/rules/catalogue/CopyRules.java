@@ -3,6 +3,7 @@ package kraftaudit.audit.rules.catalogue;
 import static kraftaudit.audit.facts.Severity.IRREGULAR;
 import static kraftaudit.audit.facts.Severity.NOTE;
 import static kraftaudit.audit.facts.Severity.VIOLATION;
+import static kraftaudit.audit.rules.catalogue.RuleRows.captureRule;
 import static kraftaudit.audit.rules.catalogue.RuleRows.rule;
 
 import java.time.Instant;
@@ -29,7 +30,6 @@ import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.remedy.repair.Traces;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -55,16 +55,15 @@ import kraftaudit.replay.order.CopyDates;
 /** R04 to R08: how copies relate to each other and to the quorum. */
 final class CopyRules {
     static final List<Rule> ROWS = List.of(
-        rule(RuleId.R04, "No node id is claimed by two copies", IRREGULAR, Set.of(Need.SEVERAL_COPIES),
-        (Check.OnCluster) CopyRules::claimed),
+        rule(RuleId.R04, "No node id is claimed by two copies", IRREGULAR, Set.of(Need.SEVERAL_COPIES), CopyRules::claimed),
         rule(RuleId.R05, "Copies hold equal bytes for equal offsets and epochs", VIOLATION, Set.of(Need.SEVERAL_COPIES, Need.LOG),
-        (Check.OnCluster) EqualBytes::check),
+        EqualBytes::check),
         rule(RuleId.R06, "No proven record is missing from a copy that moved on to a later epoch", VIOLATION,
-        Set.of(Need.SEVERAL_COPIES, Need.LOG), (Check.OnCluster) CopyRules::lostProven),
-        rule(RuleId.R07, "No observer is epochs ahead of every voter", VIOLATION, Set.of(Need.LOG),
-        (Check.OnCapture) CopyRules::observersBehind),
+        Set.of(Need.SEVERAL_COPIES, Need.LOG), CopyRules::lostProven),
+        captureRule(RuleId.R07, "No observer is epochs ahead of every voter", VIOLATION, Set.of(Need.LOG),
+        CopyRules::observersBehind),
         rule(RuleId.R08, "A majority of the last proven voters has a copy here", NOTE, Set.of(Need.LOG),
-            (Check.OnCluster) CopyRules::majorityHere));
+            CopyRules::majorityHere));
 
     /** In a live capture, voters may be copied before observers, with a few elections in between. */
     private static final int EPOCHS_OF_SKEW = 10;

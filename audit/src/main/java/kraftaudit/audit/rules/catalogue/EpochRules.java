@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.lineage.Generations;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -46,32 +45,28 @@ import kraftaudit.replay.health.QuorumHealth;
  */
 final class EpochRules {
     static final List<Rule> ROWS = List.of(
-        rule(RuleId.E01, "Leader epochs never decrease along a log", VIOLATION, Set.of(Need.SEGMENT),
-            (Check.OnCluster) EpochRules::monotonic),
-        rule(RuleId.E02, "An epoch has one leader", VIOLATION, Set.of(Need.LOG),
-        (Check.OnCluster) EpochRules::oneLeader),
-        rule(RuleId.E03, "An epoch begins with its only LeaderChange record", IRREGULAR, Set.of(Need.LOG),
-        (Check.OnCluster) EpochRules::begins),
+        rule(RuleId.E01, "Leader epochs never decrease along a log", VIOLATION, Set.of(Need.SEGMENT), EpochRules::monotonic),
+        rule(RuleId.E02, "An epoch has one leader", VIOLATION, Set.of(Need.LOG), EpochRules::oneLeader),
+        rule(RuleId.E03, "An epoch begins with its only LeaderChange record", IRREGULAR, Set.of(Need.LOG), EpochRules::begins),
         rule(RuleId.E04, "No quorum-state is behind its log", IRREGULAR, Set.of(Need.LOG, Need.QUORUM_STATE),
-            (Check.OnCluster) EpochRules::quorumState),
+            EpochRules::quorumState),
         rule(RuleId.E05, "Every leader-epoch-checkpoint agrees with its log", IRREGULAR, Set.of(Need.LOG, Need.LEADER_EPOCHS),
-            (Check.OnCluster) EpochRules::leaderEpochs),
+            EpochRules::leaderEpochs),
         rule(RuleId.E06, "A leader is among the voters that its LeaderChange record lists", IRREGULAR, Set.of(Need.LOG),
-        (Check.OnCluster) LeaderChangeRules::leaderListed),
+        LeaderChangeRules::leaderListed),
         rule(RuleId.E07, "A majority of the listed voters granted every leader its epoch", VIOLATION, Set.of(Need.LOG),
-        (Check.OnCluster) LeaderChangeRules::granted),
+        LeaderChangeRules::granted),
         rule(RuleId.E08, "A LeaderChange record lists the voters in force before it", IRREGULAR, Set.of(Need.LOG),
-            (Check.OnCluster) LeaderChangeRules::votersListed),
+            LeaderChangeRules::votersListed),
         rule(RuleId.E09, "Every epoch that a quorum-state names has left a record", NOTE, Set.of(Need.LOG, Need.QUORUM_STATE),
-        (Check.OnCluster) ElectionRules::leftRecord),
+        ElectionRules::leftRecord),
         rule(RuleId.E10, "Fewer than " + QuorumHealth.STORM + " leaders take over within an hour", NOTE, Set.of(Need.LOG),
-        (Check.OnCluster) ElectionRules::churn),
+        ElectionRules::churn),
         rule(RuleId.E11, "A log with regular NoOpRecords never pauses for a minute", NOTE, Set.of(Need.SEGMENT),
-        (Check.OnCluster) ElectionRules::silence),
+        ElectionRules::silence),
         rule(RuleId.E12, "A majority of the voters in force elected every leader", VIOLATION, Set.of(Need.LOG, Need.VOTERS),
-        (Check.OnCluster) LeaderChangeRules::elected),
-        rule(RuleId.E13, "The quorum has a leader at the end", IRREGULAR, Set.of(),
-            (Check.OnCluster) LeaderAtEnd::check));
+        LeaderChangeRules::elected),
+        rule(RuleId.E13, "The quorum has a leader at the end", IRREGULAR, Set.of(), LeaderAtEnd::check));
 
     private EpochRules() {
     }

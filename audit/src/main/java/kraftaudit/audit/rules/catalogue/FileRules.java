@@ -3,6 +3,7 @@ package kraftaudit.audit.rules.catalogue;
 import static kraftaudit.audit.facts.Severity.IRREGULAR;
 import static kraftaudit.audit.facts.Severity.NOTE;
 import static kraftaudit.audit.facts.Severity.VIOLATION;
+import static kraftaudit.audit.rules.catalogue.RuleRows.captureRule;
 import static kraftaudit.audit.rules.catalogue.RuleRows.rule;
 
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -40,33 +40,27 @@ import kraftaudit.replay.copy.LogState;
 /** F: files and bytes. The C rules cover damage in checkpoints. */
 final class FileRules {
     static final List<Rule> ROWS = List.of(
-        rule(RuleId.F01, "Every file and folder of the capture could be read", IRREGULAR, Set.of(),
-            (Check.OnCapture) MissingFiles::readable),
+        captureRule(RuleId.F01, "Every file and folder of the capture could be read", IRREGULAR, Set.of(),
+            MissingFiles::readable),
         rule(RuleId.F02, "Every byte of every segment and checkpoint is accounted for", IRREGULAR, Set.of(),
-            (Check.OnCluster) FileRules::accounted),
+            FileRules::accounted),
         rule(RuleId.F03, "The checksum of every batch matches its bytes", VIOLATION, Set.of(Need.SEGMENT),
-            (Check.OnCluster) (in, v) -> damage(in, v, EnumSet.of(Damage.Reason.CHECKSUM))),
+            (in, v) -> damage(in, v, EnumSet.of(Damage.Reason.CHECKSUM))),
         rule(RuleId.F04, "The length and header of every batch are possible", VIOLATION, Set.of(Need.SEGMENT),
-            (Check.OnCluster) (in, v) -> damage(in, v, EnumSet.of(Damage.Reason.FRAMING))),
+            (in, v) -> damage(in, v, EnumSet.of(Damage.Reason.FRAMING))),
         rule(RuleId.F05, "No batch is torn", VIOLATION, Set.of(Need.SEGMENT),
-            (Check.OnCluster) (in, v) -> damage(in, v, EnumSet.of(Damage.Reason.TORN))),
-        rule(RuleId.F06, "No segment ends in zeros", VIOLATION, Set.of(Need.SEGMENT),
-        (Check.OnCluster) FileRules::zeros),
+            (in, v) -> damage(in, v, EnumSet.of(Damage.Reason.TORN))),
+        rule(RuleId.F06, "No segment ends in zeros", VIOLATION, Set.of(Need.SEGMENT), FileRules::zeros),
         rule(RuleId.F07, "Every record of an audited type in a sound batch can be decoded", IRREGULAR, Set.of(Need.SEGMENT),
-        (Check.OnCluster) FileRules::decodable),
-        rule(RuleId.F08, "Every record type and version is known", NOTE, Set.of(), (Check.OnCluster) FileRules::known),
-        rule(RuleId.F09, "Batches and records have the form that KRaft writes", IRREGULAR, Set.of(),
-            (Check.OnCluster) FileRules::form),
+        FileRules::decodable),
+        rule(RuleId.F08, "Every record type and version is known", NOTE, Set.of(), FileRules::known),
+        rule(RuleId.F09, "Batches and records have the form that KRaft writes", IRREGULAR, Set.of(), FileRules::form),
         rule(RuleId.F10, "A segment is named after the offset of its first batch", IRREGULAR, Set.of(Need.SEGMENT),
-            (Check.OnCluster) FileRules::names),
-        rule(RuleId.F11, "No file is left over from a write, rename or deletion", NOTE, Set.of(),
-            (Check.OnCluster) FileRules::leftOver),
-        rule(RuleId.F12, "Every timestamp is a possible time", NOTE, Set.of(),
-            (Check.OnCluster) FileRules::times),
-        rule(RuleId.F13, "No segment that should have records is empty", IRREGULAR, Set.of(Need.SEGMENT),
-            (Check.OnCluster) FileRules::empty),
-        rule(RuleId.F14, "A log reaches as far as the files next to it show", IRREGULAR, Set.of(),
-            (Check.OnCluster) MissingFiles::complete));
+            FileRules::names),
+        rule(RuleId.F11, "No file is left over from a write, rename or deletion", NOTE, Set.of(), FileRules::leftOver),
+        rule(RuleId.F12, "Every timestamp is a possible time", NOTE, Set.of(), FileRules::times),
+        rule(RuleId.F13, "No segment that should have records is empty", IRREGULAR, Set.of(Need.SEGMENT), FileRules::empty),
+        rule(RuleId.F14, "A log reaches as far as the files next to it show", IRREGULAR, Set.of(), MissingFiles::complete));
 
     private static final Set<FileKind> LEFT_OVER = EnumSet.of(FileKind.DELETED, FileKind.TEMPORARY, FileKind.ALMOST,
         FileKind.CHECKPOINT_PART, FileKind.CHECKPOINT_DELETED, FileKind.SEGMENT_DELETED);

@@ -52,18 +52,14 @@ final class HealthRules {
             episode -> episode.type() == Episode.Type.NO_QUORUM_LEADER),
         row(RuleId.H08, "Every copied voter follows the log to its end", NOTE, NOTE,
             episode -> episode.type() == Episode.Type.VOTER_DOWN || episode.type() == Episode.Type.VOTER_ENDS_EARLY),
-        rule(RuleId.H09, "A node restarts only as part of planned work", NOTE, Set.of(),
-            (Check.OnCluster) HealthRules::planned),
+        rule(RuleId.H09, "A node restarts only as part of planned work", NOTE, Set.of(), HealthRules::planned),
         rule(RuleId.H10, "Kafka's text logs report no fatal error and no serious trouble", IRREGULAR, Set.of(),
-            (Check.OnCluster) LoggedTrouble::check),
-        rule(RuleId.H11, "Every replica is on a registered broker", IRREGULAR, Set.of(),
-            (Check.OnCluster) EndRules::replicasOnBrokers),
-        rule(RuleId.H12, "Every node answers the others at the end", IRREGULAR, Set.of(),
-            (Check.OnCluster) EndRules::nodesAnswer),
-        rule(RuleId.H13, "The active controller neither freezes nor is cut off", NOTE, Set.of(),
-            (Check.OnCluster) HealthRules::leadersStay),
+            LoggedTrouble::check),
+        rule(RuleId.H11, "Every replica is on a registered broker", IRREGULAR, Set.of(), EndRules::replicasOnBrokers),
+        rule(RuleId.H12, "Every node answers the others at the end", IRREGULAR, Set.of(), EndRules::nodesAnswer),
+        rule(RuleId.H13, "The active controller neither freezes nor is cut off", NOTE, Set.of(), HealthRules::leadersStay),
         rule(RuleId.H14, "The disks, addresses and settings of the controllers make a sound quorum", IRREGULAR, Set.of(),
-            (Check.OnCluster) MemberAdvice::check));
+            MemberAdvice::check));
 
     private HealthRules() {
     }

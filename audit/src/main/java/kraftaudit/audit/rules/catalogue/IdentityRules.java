@@ -3,6 +3,7 @@ package kraftaudit.audit.rules.catalogue;
 import static kraftaudit.audit.facts.Severity.IRREGULAR;
 import static kraftaudit.audit.facts.Severity.NOTE;
 import static kraftaudit.audit.facts.Severity.VIOLATION;
+import static kraftaudit.audit.rules.catalogue.RuleRows.captureRule;
 import static kraftaudit.audit.rules.catalogue.RuleRows.rule;
 
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.history.EmptyClusterId;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.remedy.members.Members;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -43,21 +43,19 @@ import kraftaudit.replay.quorum.clusterid.UnnamedVoters;
 final class IdentityRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.I01, "Every meta.properties has the format that Kafka writes", IRREGULAR, Set.of(),
-            (Check.OnCluster) (in, v) -> readings(in, v, DirectoryScan::metaProperties, IRREGULAR, "no meta.properties")),
+            (in, v) -> readings(in, v, DirectoryScan::metaProperties, IRREGULAR, "no meta.properties")),
         rule(RuleId.I02, "Every quorum-state has the format that Kafka writes", IRREGULAR, Set.of(),
-            (Check.OnCluster) (in, v) -> readings(in, v, DirectoryScan::quorumState, IRREGULAR, "no quorum-state")),
+            (in, v) -> readings(in, v, DirectoryScan::quorumState, IRREGULAR, "no quorum-state")),
         rule(RuleId.I03, "Every leader-epoch-checkpoint has the format that Kafka writes", IRREGULAR, Set.of(),
-            (Check.OnCluster) IdentityRules::leaderEpochs),
+            IdentityRules::leaderEpochs),
         rule(RuleId.I04, "Every partition.metadata names the topic of the metadata log", NOTE, Set.of(),
-            (Check.OnCluster) IdentityRules::partitionMetadata),
-        rule(RuleId.I05, "Every copy has its meta.properties", IRREGULAR, Set.of(),
-        (Check.OnCluster) IdentityRules::hasIdentity),
-        rule(RuleId.I06, "Every copy has its quorum-state", IRREGULAR, Set.of(Need.LOG),
-        (Check.OnCluster) IdentityRules::hasQuorumState),
-        rule(RuleId.I07, "No two nodes share a directory id", VIOLATION, Set.of(Need.META_PROPERTIES),
-            (Check.OnCapture) IdentityRules::directoryIds),
+            IdentityRules::partitionMetadata),
+        rule(RuleId.I05, "Every copy has its meta.properties", IRREGULAR, Set.of(), IdentityRules::hasIdentity),
+        rule(RuleId.I06, "Every copy has its quorum-state", IRREGULAR, Set.of(Need.LOG), IdentityRules::hasQuorumState),
+        captureRule(RuleId.I07, "No two nodes share a directory id", VIOLATION, Set.of(Need.META_PROPERTIES),
+            IdentityRules::directoryIds),
         rule(RuleId.I08, "Every quorum-state of a static quorum lists the same voters", IRREGULAR, Set.of(Need.QUORUM_STATE),
-        (Check.OnCluster) IdentityRules::staticVoters));
+        IdentityRules::staticVoters));
 
     private IdentityRules() {
     }

@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -36,11 +35,11 @@ import kraftaudit.replay.quorum.clusterid.ClusterIdWrites;
 final class LevelRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.M03, "metadata.version has a level that the newest releases can read", NOTE, Set.of(Need.LOG),
-            (Check.OnCluster) LevelRules::read),
+            LevelRules::read),
         rule(RuleId.M04, "Every record type and version is one that metadata.version allows", IRREGULAR, Set.of(),
-        (Check.OnCluster) LevelRules::allowed),
+        LevelRules::allowed),
         rule(RuleId.M05, "Every feature has a known level and its dependencies are in force", IRREGULAR, Set.of(Need.LOG),
-        (Check.OnCluster) LevelRules::dependencies));
+        LevelRules::dependencies));
 
     private static final int ANY = -1;
 

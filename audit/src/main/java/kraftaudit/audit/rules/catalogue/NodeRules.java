@@ -2,6 +2,7 @@ package kraftaudit.audit.rules.catalogue;
 
 import static kraftaudit.audit.facts.Severity.IRREGULAR;
 import static kraftaudit.audit.facts.Severity.NOTE;
+import static kraftaudit.audit.rules.catalogue.RuleRows.captureRule;
 import static kraftaudit.audit.rules.catalogue.RuleRows.rule;
 
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause.Shared;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -41,15 +41,13 @@ import kraftaudit.replay.lineage.Standings;
 /** I09 to I12: nodes and their log directories. */
 final class NodeRules {
     static final List<Rule> ROWS = List.of(
-        rule(RuleId.I09, "The log directories of a node have one node id", IRREGULAR, Set.of(Need.META_PROPERTIES),
-            (Check.OnCapture) NodeRules::oneNodeId),
-        rule(RuleId.I10, "A node has one metadata log directory", NOTE, Set.of(Need.META_PROPERTIES),
-        (Check.OnCluster) NodeRules::oneMetadataLog),
+        captureRule(RuleId.I09, "The log directories of a node have one node id", IRREGULAR, Set.of(Need.META_PROPERTIES),
+            NodeRules::oneNodeId),
+        rule(RuleId.I10, "A node has one metadata log directory", NOTE, Set.of(Need.META_PROPERTIES), NodeRules::oneMetadataLog),
         rule(RuleId.I11, "Every voter has the directory id that the voter set names", IRREGULAR, Set.of(Need.VOTERS),
-        (Check.OnCluster) NodeRules::votersDirectory),
+        NodeRules::votersDirectory),
         rule(RuleId.I12, "Every .kafka_cleanshutdown has the format that Kafka writes", NOTE, Set.of(),
-            (Check.OnCluster) (in, v) -> IdentityRules.readings(in, v, DirectoryScan::cleanShutdown, NOTE,
-            "no .kafka_cleanshutdown")));
+            (in, v) -> IdentityRules.readings(in, v, DirectoryScan::cleanShutdown, NOTE, "no .kafka_cleanshutdown")));
 
     private NodeRules() {
     }

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -28,9 +27,9 @@ import kraftaudit.replay.copy.CopyHistory;
 final class OffsetRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.O01, "Offsets follow each other inside and across segments", VIOLATION, Set.of(Need.SEGMENT),
-            (Check.OnCluster) OffsetRules::contiguous),
+            OffsetRules::contiguous),
         rule(RuleId.O02, "Timestamps never step back by more than a second while one leader writes", NOTE, Set.of(Need.SEGMENT),
-            (Check.OnCluster) OffsetRules::timeGoesOn));
+            OffsetRules::timeGoesOn));
 
     /** A clock that is only corrected in small steps never jumps this far. */
     private static final long SKEW_MS = 1000;

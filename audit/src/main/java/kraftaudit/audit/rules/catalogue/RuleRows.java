@@ -12,7 +12,11 @@ final class RuleRows {
     private RuleRows() {
     }
 
-    static Rule rule(RuleId id, String title, Severity severity, Set<Need> needs, Check check) {
+    static Rule rule(RuleId id, String title, Severity severity, Set<Need> needs, Check.OnCluster check) {
+        return new Rule(id, title, severity, needs, check);
+    }
+
+    static Rule captureRule(RuleId id, String title, Severity severity, Set<Need> needs, Check.OnCapture check) {
         return new Rule(id, title, severity, needs, check);
     }
 }

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -35,11 +34,10 @@ import kraftaudit.replay.quorum.clusterid.ClusterIdSpans;
 final class TransactionRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.T01, "No transaction begins inside another or ends without a beginning", VIOLATION, Set.of(Need.LOG),
-            (Check.OnCluster) TransactionRules::paired),
-        rule(RuleId.T02, "Every transaction takes effect", NOTE, Set.of(Need.LOG),
-        (Check.OnCluster) TransactionRules::takesEffect),
+            TransactionRules::paired),
+        rule(RuleId.T02, "Every transaction takes effect", NOTE, Set.of(Need.LOG), TransactionRules::takesEffect),
         rule(RuleId.T03, "A log begins with metadata.version, in a transaction from level 13 on", NOTE, Set.of(Need.LOG),
-        (Check.OnCluster) TransactionRules::bootstrap));
+        TransactionRules::bootstrap));
 
     /** 3.6-IV1, the first level with metadata transactions. */
     private static final int FIRST_WITH_TRANSACTIONS = 13;

@@ -8,7 +8,6 @@ import static kraftaudit.audit.rules.catalogue.RuleRows.rule;
 import java.util.List;
 import java.util.Set;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.rules.Check;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -23,9 +22,8 @@ import kraftaudit.replay.copy.Steps;
 public final class VersionRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.M01, "Every metadata.version is a level that a release knows", VIOLATION, Set.of(Need.LOG),
-            (Check.OnCluster) VersionRules::known),
-        rule(RuleId.M02, "metadata.version never goes down", IRREGULAR, Set.of(Need.LOG),
-        (Check.OnCluster) VersionRules::rises));
+            VersionRules::known),
+        rule(RuleId.M02, "metadata.version never goes down", IRREGULAR, Set.of(Need.LOG), VersionRules::rises));
 
     private VersionRules() {
     }
