@@ -22,6 +22,7 @@ import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
@@ -29,6 +30,7 @@ import kraftaudit.audit.verdict.answers.FindingLine;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.audit.views.changes.ClusterChanges;
+import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.archive.ArchiveLimits;
@@ -115,7 +117,8 @@ final class AuditedCapture implements Serializable {
             for (CaptureHistory cluster : capture.clusters()) {
                 if (cluster.main().isPresent()) {
                     String id = String.join(";", cluster.clusterIds());
-                    new ClusterChanges(capture, cluster, 0, Moment.end(cluster)).each(change -> add(id, change));
+                    new ClusterChanges(capture, cluster, Wanted.ALL, Period.ofOffsets(0, Moment.end(cluster)))
+                        .each(change -> add(id, change));
                 }
             }
         }

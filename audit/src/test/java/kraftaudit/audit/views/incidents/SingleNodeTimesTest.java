@@ -61,7 +61,7 @@ class SingleNodeTimesTest {
         Origin end = at(1000);
         Reach none = Reach.of(List.of(), end);
         return OutageLength.of(new Incident(Incident.Type.PARTITIONS_OFFLINE, List.of(episodes), end, false, Status.PROVEN, none,
-            none, none, List.of(), List.of(), List.of(), List.of()), List.of(episodes));
+            none, none, List.of(), List.of(), List.of(), List.of()), Episode.only(Episode.Type.OFFLINE, List.of(episodes)));
     }
 
     private static Episode silence(int from, int until) {
