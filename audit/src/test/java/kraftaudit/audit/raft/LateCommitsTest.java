@@ -45,6 +45,14 @@ class LateCommitsTest {
         }
     }
 
+    /** The broker's heartbeats timed out nine times, although it ran and was connected throughout. */
+    @Test
+    void heartbeatsThatWaitForTheQuorumAreNoOutageOfTheBroker() {
+        String name = "slow-default-timeouts/input";
+        String text = run("incidents", name) + run("changes", name, "--outages");
+        assertTrue(text.contains("committed late") && !text.contains("lost contact"), text);
+    }
+
     /** The removal was committed at 03:08:02.6 or a little later. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

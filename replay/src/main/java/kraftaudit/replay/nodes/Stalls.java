@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.CopyNotes;
@@ -252,7 +253,9 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
 
     /** The times when a node got no answer from a leader that wrote on. It can have been frozen or cut off. */
     Stream<Absence> unanswered(int node) {
-        return contacts.timeoutRows(node).stream().flatMap(row -> {
+        // A link on which votes were answered meanwhile was only slow.
+        Predicate<List<FailedCalls>> isSilent = row -> row.stream().allMatch(calls -> calls.answers() == 0);
+        return contacts.timeoutRows(node).stream().filter(isSilent).flatMap(row -> {
             Notice notice = new Notice(node, Notice.Type.STALL, row.get(0).unansweredSince(),
                 row.stream().mapToLong(calls -> calls.last().millis() + ANSWERED_AFTER_MS).max());
             return row.stream().limit(1).filter(calls -> calls.waited() > 0 && missedWorkingLeader(node, calls)).map(calls ->

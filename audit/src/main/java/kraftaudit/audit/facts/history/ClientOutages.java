@@ -23,6 +23,9 @@ import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.nodes.TimeIndex;
+import kraftaudit.replay.quorum.timing.CommitTimes;
+import kraftaudit.replay.quorum.timing.LateCommits;
+import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 import kraftaudit.replay.state.Origin;
 
@@ -45,7 +48,12 @@ public final class ClientOutages {
         List<Absence> known = Stream.concat(recorded, Histories.of(analysis).chronicle().unrecorded().stream()).toList();
         TimeIndex<Absence> byTime = new TimeIndex<>();
         known.forEach(absence -> byTime.add(absence, absence.extent()));
+        // A controller answers a heartbeat only when its earlier writes are committed.
+        List<Interval> heldUp = Stream.concat(Stalls.of(analysis.quorum()).all().stream().map(StallOutages::during),
+            LateCommits.of(analysis.quorum()).all().stream().map(StallOutages::during)).toList();
         lostContacts = analysis.absences().lostContacts().stream()
+            .filter(lost -> heldUp.stream().noneMatch(lost.extent()::overlaps))
+            .filter(lost -> lost.calls().filter(this::waitedForCommit).isEmpty())
             .filter(lost -> byTime.near(lost.extent()).noneMatch(other -> explains(other, lost))).toList();
         Stream.concat(known.stream(), lostContacts.stream()).filter(this::mayStopClients)
             .sorted(Comparator.comparingLong(Absence::from)).map(this::outage).filter(outage -> !outage.episodes().isEmpty())
@@ -72,6 +80,13 @@ public final class ClientOutages {
     public List<Absence> lostContacts(Interval period) {
         return lostContacts.stream().filter(lost -> byNotice.containsKey(lost.notice()) && lost.extent().overlaps(period))
             .toList();
+    }
+
+    /** A wait that is too short to count as late commits can still outlast a heartbeat. */
+    private boolean waitedForCommit(FailedCalls calls) {
+        CommitTimes times = CommitTimes.of(analysis.quorum(), analysis.cluster().main().orElseThrow());
+        return calls.purpose() == FailedCalls.Purpose.CONTROLLER && analysis.absences().terms().stream().anyMatch(term ->
+            term.leader() == calls.peer() && times.wasWaiting(term.epoch(), calls.first().millis(), calls.waited()));
     }
 
     private static boolean explains(Absence known, Absence lost) {

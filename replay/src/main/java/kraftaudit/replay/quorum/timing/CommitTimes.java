@@ -164,6 +164,12 @@ public final class CommitTimes {
         return clocks.slowAt(time);
     }
 
+    /** Whether the leader of an epoch logged a write that waited at least so many milliseconds, and still did at a time. */
+    public boolean wasWaiting(int epoch, long time, long atLeast) {
+        return waits.asLogged(epoch).stream()
+            .anyMatch(wait -> wait.millis() >= atLeast && wait.from() <= time && time <= wait.until());
+    }
+
     /** The most by which any leader's clock may have been wrong. */
     public Skew widestSkew() {
         return clocks.widest();
