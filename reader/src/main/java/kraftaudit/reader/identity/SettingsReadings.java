@@ -143,7 +143,7 @@ final class SettingsReadings {
     private static SortedMap<String, String> kept(Map<String, String> settings) {
         SortedMap<String, String> kept = new TreeMap<>(settings);
         kept.keySet().removeIf(key -> !HarmlessKeys.contains(key));
-        kept.replaceAll(SettingValues::kept);
+        kept.replaceAll((key, value) -> SettingValues.kept(key, settings));
         return kept;
     }
 }

@@ -49,7 +49,7 @@ public record ComparableSettings(Map<String, SettingValue> values, Set<String> p
         Map<String, SettingValue> values = new HashMap<>();
         written.forEach((key, text) -> {
             if (isDefined(key, isHarmless)) {
-                values.put(key, value(key, text.strip(), isHarmless.test(key)));
+                values.put(key, value(key, text.strip(), isHarmless.test(key) && !SettingValues.isStrayName(key, written)));
             }
         });
         values.values().removeIf(SettingValue.DEFAULT::equals);

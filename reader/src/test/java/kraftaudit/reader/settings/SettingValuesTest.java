@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.config.ConfigDef;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingValuesTest {
@@ -56,7 +58,12 @@ class SettingValuesTest {
         "leader.replication.throttled.replicas=0:1,1:2", "follower.replication.throttled.replicas=*",
         "message.format.version=2.8-IV1", "listener.name.x.plain.connections.max.reauth.ms=5", "match=client_id=acme.*",
         "ssl.cipher.suites=TLS_AES_256_GCM_SHA384", "ssl.enabled.protocols=TLSv1.2,TLSv1.3", "broker.rack=euw1-az2",
-        "metric.reporters=com.acme.Reporter", "unclean.leader.election.enable=TRUE", "share.auto.offset.reset=by_duration:PT1H"})
+        "metric.reporters=com.acme.Reporter", "unclean.leader.election.enable=TRUE", "share.auto.offset.reset=by_duration:PT1H",
+        "ssl.keystore.location=zq7node.jks", "ssl.keystore.location=C:\\zq7x\\store", "ssl.keystore.location=acme/zqstore",
+        "log.dirs=zqdata1,/mnt/zq7x", "metrics=org.apache.kafka.producer.,com.acme.", "authorizer.class.name=AcmeAuthorizer",
+        "metric.reporters=io.zq7x.myTeam.S3Reporter, org.apache.kafka.common.metrics.JmxReporter", "config.providers=zqvault",
+        "zookeeper.connect=zq1,zq2:2181/acme", "sasl.oauthbearer.expected.audience=acme-kafka",
+                "inter.broker.listener.name=zQ7x"})
     void aValueOfItsKeysTypeIsShown(String setting) {
         assertTrue(isHarmless(setting));
     }
@@ -66,9 +73,22 @@ class SettingValuesTest {
         "ssl.keystore.type=PKCS12 ssl.key.password=123456", "ssl.keystore.location=/etc/k.p12ssl.key.password=123456",
         "sasl.oauthbearer.token.endpoint.url=https://svc:admin@idp/token", "sasl.oauthbearer.jwks.endpoint.url=https://idp/a?b",
         "sasl.oauthbearer.token.endpoint.url=svc:admin@idp/token", "sasl.oauthbearer.token.endpoint.url=https://svc:admin/a",
-        "sasl.oauthbearer.token.endpoint.url=ZqMadeUp01x", "cleanup.policy=deleteZqMadeUp01x"})
+        "sasl.oauthbearer.token.endpoint.url=ZqMadeUp01x", "cleanup.policy=deleteZqMadeUp01x",
+        "ssl.keystore.location=Zq7madeUp", "ssl.keystore.location=zqmadeup", "ssl.keystore.location=Zq7m/adeUp",
+                "log.dirs=Zq7madeUp",
+        "metric.reporters=Zq7.made.Up", "metric.reporters=com.acme.Reporter,zqmadeup", "metrics=Zq7madeUp", "metrics=zqmadeup",
+        "authorizer.class.name=Zq7madeUp", "sasl.kerberos.service.name=zqmadeup", "ssl.principal.mapping.rules=zqmadeup",
+        "config.providers=Zq7madeUp", "zookeeper.connect=Zq7madeUp", "sasl.oauthbearer.expected.audience=Zq7madeUp",
+        "remote.log.metadata.manager.listener.name=Zq7madeUp"})
     void anyOtherValueIsNot(String setting) {
         assertFalse(isHarmless(setting));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Zq7madeUp, INTERNAL, (not shown)", "Zq7madeUp, ZQ7MADEUP, Zq7madeUp", "INTERNL, INTERNAL, INTERNL"})
+    void anOddNameOfAListenerStaysOnlyIfThereIsSuchAListener(String name, String listener, String kept) {
+        String key = "inter.broker.listener.name";
+        assertEquals(kept, SettingValues.kept(key, Map.of(key, name, "listeners", listener + "://:9092")));
     }
 
     private static boolean isHarmless(String setting) {

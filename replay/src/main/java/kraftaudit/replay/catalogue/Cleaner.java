@@ -3,6 +3,8 @@ package kraftaudit.replay.catalogue;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.reader.text.KnownWords;
 
 /**
@@ -21,11 +23,13 @@ public final class Cleaner {
         "[A-Za-z]?[a-z]{0,24}(?:['/-][a-z]{1,16}){0,3}", "[A-Z]{2,5}s?|I/O|[A-Z]+(?:_[A-Z]+){1,8}",
         "SCRAM-SHA-(?:256|512)|GSSAPI|OAUTHBEARER|PLAINTEXT|CONTROLLER|METADATA|KRaft|SSLEngine",
         "[A-Za-z][a-z]{1,20}(?:[A-Z][a-z]{1,20}){1,8}", "-?[0-9]{1,12}(?:\\.[0-9]{1,3}){0,3}(?:ms|s|-IV[0-9])?", QUALIFIED_NAME));
-    /** A class, a path, a file, an address or a partition can have any words. */
-    private static final Pattern CHOSEN_NAME = Pattern.compile(String.join("|", "(?:[a-z]+\\.){2,12}(?:[A-Z]+[a-z]+\\$?){1,9}",
+    private static final Pattern PARTITION = Pattern.compile("[a-z_][a-z_.-]{0,100}-[0-9]{1,4}");
+    private static final Pattern PATH = Pattern.compile(String.join("|",
         "(?:[A-Z]:\\\\|\\.?/)[\\w.+-]{1,255}(?:[/\\\\][\\w.+-]{1,255}){1,30}/?",
-        "(?:[\\w.-]{1,100}[/\\\\]){0,10}[\\w.-]{1,100}\\.(?:properties|conf|yaml|jks|p12|pem|keytab)",
-        "[a-z0-9.-]{0,100}/?[a-z0-9.-]{1,100}:[0-9]{2,5}", "[a-z_][a-z_.-]{0,100}-[0-9]{1,4}"));
+        "(?:[\\w.-]{1,100}[/\\\\]){0,10}[\\w.-]{1,100}\\.(?:properties|conf|yaml|jks|p12|pem|keytab)"));
+    /** A class, an address or a partition can have any words. Those of a path are left to {@link #withKnownPaths}. */
+    private static final Pattern CHOSEN_NAME = Pattern.compile(String.join("|", "(?:[a-z]+\\.){2,12}(?:[A-Z]+[a-z]+\\$?){1,9}",
+        PATH.pattern(), "[a-z0-9.-]{0,100}/?[a-z0-9.-]{1,100}:[0-9]{2,5}", PARTITION.pattern()));
     /** Fixed words and numbers of Kafka, ZooKeeper and TLS that look unusual. They stay unless credentials are the subject. */
     private static final Pattern KNOWN = Pattern.compile(String.join("|",
         "[0-9]{1,3}-[0-9]{1,3}", "(?:voters=|controller\\.quorum\\.voters=)?(?:Set\\(|Optional(?:Int|Long)?\\[)[0-9]{1,10}",
@@ -98,6 +102,15 @@ public final class Cleaner {
             previous = shown;
         }
         return cleaned.toString().strip();
+    }
+
+    /** Hides the unknown parts of the paths in a cleaned message. The names of a capture are known only after all its files. */
+    public static String withKnownPaths(String cleaned, KnownWords words) {
+        return words.cover(cleaned) ? cleaned : Stream.of(cleaned.split(" ")).map(word -> {
+            Matcher parts = WORD.matcher(word);
+            return parts.matches() && PATH.matcher(parts.group(2)).matches()
+                ? words.hideOthers(word, part -> PARTITION.matcher(part).matches() ? part : HIDDEN) : word;
+        }).collect(Collectors.joining(" "));
     }
 
     /** Whether cleaning has left something out of an exception's message. */

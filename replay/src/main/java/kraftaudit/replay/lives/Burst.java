@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import kraftaudit.reader.text.Entry;
+import kraftaudit.reader.text.KnownWords;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.reader.text.Thrown;
 import kraftaudit.replay.catalogue.Catalogue.Match;
+import kraftaudit.replay.catalogue.Cleaner;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
@@ -29,7 +31,7 @@ final class Burst {
     private final KnownMessage message;
     private final KnownMessage reason;
     private final Map<Field, String> fields = new EnumMap<>(Field.class);
-    private final Optional<RootException> exception;
+    private Optional<RootException> exception;
     private final LogLine line;
     private Stamp first;
     private Stamp last;
@@ -171,6 +173,12 @@ final class Burst {
     /** Gives it the cleaned text of an entry that the catalogue does not know. */
     void describe(String text) {
         fields.put(Field.TEXT, text);
+    }
+
+    void keepKnownPaths(KnownWords words) {
+        fields.computeIfPresent(Field.TEXT, (field, text) -> Cleaner.withKnownPaths(text, words));
+        exception = exception.map(root ->
+            new RootException(root.type(), Cleaner.withKnownPaths(root.message(), words), root.thrownIn()));
     }
 
     /** A client could have written one of its entries. */

@@ -55,6 +55,10 @@ public final class NodeFolders {
         return ofSecondMachine.test(file);
     }
 
+    Set<String> names() {
+        return below.keySet();
+    }
+
     Set<Node> all() {
         return below.getOrDefault("", Set.of());
     }

@@ -15,7 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.text.Entry;
+import kraftaudit.reader.text.KnownWords;
 import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
@@ -53,6 +55,7 @@ public final class NodeLogs {
     public static TextLogs of(List<ScannedFile> scanned, LogZones zones, RecordedTimes records, NodeFolders folders) {
         List<ScannedFile> files = Quotations.setAside(scanned, folders);
         List<Run> runs = files.stream().flatMap(file -> file.runs.stream()).toList();
+        keepKnownPaths(runs, folders);
         Owners.assign(runs, folders);
         Continuations continuations = new Continuations(runs);
         Map<Owner, List<Run>> byOwner = new TreeMap<>(OWNERS);
@@ -80,6 +83,17 @@ public final class NodeLogs {
         parts.forEach((owner, part) -> nodes.add(continuations.after(byOwner.get(owner))
             .map(end -> continued(part, parts.get(Owner.of(end, folders)))).orElse(part)));
         return new TextLogs(nodes, reads);
+    }
+
+    /** A path can be a secret, unless the capture's folders, harmless settings or known messages have its words. */
+    private static void keepKnownPaths(List<Run> runs, NodeFolders folders) {
+        KnownWords words = KnownWords.ofKafka();
+        List<Burst> bursts = runs.stream().flatMap(run -> Stream.concat(run.bursts.stream(), run.unknownComplaints.stream()))
+            .toList();
+        Stream<String> logged = bursts.stream().flatMap(burst -> Stream.of(Field.PATH, Field.PARTITION).map(burst::field));
+        Stream.of(folders.names().stream(), runs.stream().flatMap(run -> run.dumps.paths.stream()), logged)
+            .flatMap(names -> names).filter(Objects::nonNull).forEach(words::add);
+        bursts.forEach(burst -> burst.keepKnownPaths(words));
     }
 
     private static NodeLog continued(NodeLog part, NodeLog last) {

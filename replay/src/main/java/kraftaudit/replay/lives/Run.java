@@ -74,7 +74,7 @@ final class Run {
     int serverEntries;
     boolean hasContext;
     ServerSettings settings;
-    private final SettingsDumps dumps;
+    final SettingsDumps dumps;
     private List<String> dump;
     private Stamp lastNamed;
 

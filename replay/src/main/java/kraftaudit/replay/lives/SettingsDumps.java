@@ -2,6 +2,7 @@ package kraftaudit.replay.lives;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +29,11 @@ final class SettingsDumps {
     private static final Set<String> KEYS = ServerSettings.KEYS.stream().filter(NEEDED.asMatchPredicate())
         .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> HARMLESS = Set.copyOf(ServerSettings.KEYS);
+    private static final Pattern OF_PATH = Pattern.compile(".*\\.(dirs?|location|file|path)");
     private static final String EQUALS = " = ";
 
+    /** The harmless values of all its dumps that can be paths. */
+    final Set<String> paths = new HashSet<>();
     /** Nearly all processes of a node print the same dump, and then share the result. */
     private String lastDump = "";
     private Set<String> lastKeys = Set.of();
@@ -51,9 +55,10 @@ final class SettingsDumps {
         }
         lastKeys = lastKeys.equals(printed.keySet()) ? lastKeys : Set.copyOf(printed.keySet());
         printed.values().removeIf("null"::equals);
+        printed.entrySet().stream().filter(one -> OF_PATH.matcher(one.getKey()).matches())
+            .filter(one -> SettingValues.isHarmless(one.getKey(), one.getValue())).forEach(one -> paths.add(one.getValue()));
         SortedMap<String, String> kept = new TreeMap<>();
-        KEYS.stream().filter(printed::containsKey)
-            .forEach(key -> kept.put(key, SettingValues.kept(key, printed.get(key)).intern()));
+        KEYS.stream().filter(printed::containsKey).forEach(key -> kept.put(key, SettingValues.kept(key, printed).intern()));
         lastDump = dump;
         lastSettings = kept.isEmpty() ? Optional.empty() : Optional.of(new ServerSettings(kept, ServerSettings.Form.TEXT_LOG,
             Collections.emptySortedMap(), Optional.empty(), ComparableSettings.of(printed, lastKeys, HARMLESS::contains)));

@@ -23,6 +23,7 @@ import kraftaudit.reader.record.Malformed;
 import kraftaudit.reader.record.MessageHead;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.text.KnownWords;
 
 /** Replaces what the decoder masks or does not know in the records of a sound batch. Everything else keeps its bytes. */
@@ -260,7 +261,8 @@ final class RecordRedactor {
         String setting = new String(fields.secret(field), StandardCharsets.UTF_8);
         int ofKey = fields.field(DecodedRecord.ROOT, "name");
         String called = fields.isMasked(ofKey) ? new String(fields.secret(ofKey), StandardCharsets.UTF_8) : fields.text(ofKey);
-        return new Subject(removals.kindOf(field == ofKey ? "" : called, setting), Removals.shownKey(called) + " of " + resource);
+        return new Subject(removals.kindOf(field == ofKey ? "" : called, setting),
+            Removals.shownKey(called) + (SettingValues.isKnownKey(called) ? " of " : ", set for ") + resource);
     }
 
     private String text(String field) {

@@ -153,7 +153,7 @@ final class Removals {
             return key;
         }
         return !KEY.matcher(key).matches() ? UNKNOWN_KEY
-            : PART_OF_KEY.matcher(key).replaceAll(part -> KnownWords.areKafkas(part.group()) ? part.group() : Masker.MASK);
+            : "a key like " + PART_OF_KEY.matcher(key).replaceAll(one -> KnownWords.areKafkas(one.group()) ? one.group() : "*");
     }
 
     /** A JAAS value, a URL or a JSON object has its passwords inside. */

@@ -200,7 +200,7 @@ class KeptByStructureTest {
                 + "KAFKA_PLUGIN_HOST=kafka-1:9092\nKAFKA_PLUGIN_PIN=" + SECRET + "\n")).get("REDACTED.txt");
 
         String toRotate = summary.substring(summary.indexOf("Secrets to rotate"), summary.indexOf("Left out"));
-        assertTrue(toRotate.contains("plugin.(hidden)") && !toRotate.contains("plugin.host"), summary);
+        assertTrue(toRotate.contains("a key like plugin.*") && !toRotate.contains("plugin.host"), summary);
         assertFalse(toRotate.contains("heap"), summary);
         assertFalse(summary.contains("keystore"), summary);
     }
