@@ -9,9 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.reader.collect.Collector;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -168,5 +171,17 @@ class ShortLogsTest {
         collect(Way.INTO, 1, data(1));
         collect(Way.INTO, 1, data(1));
         assertEquals(transitions, stored().lines().filter(line -> line.contains("Completed transition")).count());
+    }
+
+    @Test
+    void aCollectorThatStartedBeforeKafkaSaysWhenItFindsTheLogs() throws Exception {
+        Path away = Files.move(logs(1), folder.resolve("away"));
+        Instant now = Instant.now();
+        try (Collector collector = new Collector(copies, List.of(data(1)), Optional.empty(), Optional.empty())) {
+            assertTrue(collector.collect(now).toString().contains(NONE));
+            Files.move(away, logs(1));
+            String notices = collector.collect(now.plusSeconds(3600)).toString();
+            assertTrue(notices.contains("has now found the text logs"), notices);
+        }
     }
 }

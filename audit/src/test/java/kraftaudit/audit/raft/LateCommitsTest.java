@@ -17,6 +17,7 @@ import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.watermark.Certainty;
 import kraftaudit.written.Captures;
+import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,15 @@ class LateCommitsTest {
         String name = "slow-default-timeouts/input";
         String text = run("incidents", name) + run("changes", name, "--outages");
         assertTrue(text.contains("committed late") && !text.contains("lost contact"), text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slow-default-timeouts/input", "large-answers-lost/after"})
+    void theTableRanksAsTheTextDoes(String name) throws Exception {
+        String text = run("incidents", name);
+        CSVRecord late = Ran.run("incidents", folder(name).toString(), "--format", "csv").csv().stream()
+            .filter(row -> row.get("kind").equals("LATE_COMMITS")).findFirst().orElseThrow();
+        assertTrue(text.contains(" " + late.get("rank") + " " + late.get("summary")), text);
     }
 
     /** The removal was committed at 03:08:02.6 or a little later. */

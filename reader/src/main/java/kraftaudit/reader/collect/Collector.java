@@ -263,9 +263,10 @@ public final class Collector implements AutoCloseable {
         }
         Map<Path, Instant> found = logFolders.find(directories, now);
         found.forEach((source, since) -> collectTextLogs(source, Optional.of(since), inMonth, now));
-        if (found.isEmpty() && !directories.isEmpty() && !hasMissedTextLogs) {
-            hasMissedTextLogs = true;
-            notices.add(new Notice(Kind.EVENT, "found no text log of this node. " + LogFolders.ADVICE));
+        if (!directories.isEmpty() && found.isEmpty() != hasMissedTextLogs) {
+            hasMissedTextLogs = found.isEmpty();
+            notices.add(new Notice(Kind.EVENT, hasMissedTextLogs ? "found no text log of this node. " + LogFolders.ADVICE
+                : "has now found the text logs of this node in " + found.keySet().iterator().next()));
         }
     }
 

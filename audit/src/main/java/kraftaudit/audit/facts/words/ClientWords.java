@@ -30,8 +30,11 @@ public final class ClientWords {
         ClientImpact led = impact.leadersDown();
         ClientImpact waiting = impact.waiting();
         if (!led.isEmpty()) {
-            clauses.add("the leader of " + partitions(led, end) + (isOngoing(led) ? " has been down " : " was down ")
-                + length(led, end));
+            boolean isOne = Reach.of(led.episodes(), end).partitions() == 1
+                || led.episodes().stream().map(Episode::node).distinct().count() == 1;
+            String were = isOngoing(led) ? (isOne ? " has" : " have") + " been" : isOne ? " was" : " were";
+            clauses.add((isOne ? "the leader of " : "the leaders of ") + partitions(led, end) + were + " down "
+                    + length(led, end));
         }
         if (!waiting.isEmpty()) {
             clauses.add("writes with acks=all to " + partitions(waiting, end)

@@ -1,5 +1,6 @@
 package kraftaudit.audit.views.incidents;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -32,6 +33,7 @@ import kraftaudit.audit.rules.controllers.MissedFetches;
 import kraftaudit.audit.rules.controllers.Replacements;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Absence;
@@ -113,6 +115,33 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             }
         }
         return Collections.unmodifiableMap(breaks);
+    }
+
+    /** The breaks, incidents, stalls and times of late commits that have an entry of their own, worst first. */
+    List<Object> worstFirst() {
+        List<Incident> own = incidents.stream().filter(one -> !one.planned() && !isToldAsBreak(one)).toList();
+        long longest = Stream.concat(stallsByThemselves().stream().map(StallOutages::during),
+            late.stream().map(StallOutages::during)).mapToLong(time -> time.last() - time.first()).max().orElse(0);
+        // Only a loss of data, offline partitions or a longer time without a leader are worse than commits that wait.
+        List<Incident> worse = own.stream().takeWhile(one -> one.mayLoseData() || !one.offline().isEmpty()
+            || one.of(Episode.Type.NO_QUORUM_LEADER).stream().anyMatch(gap -> gap.milliseconds(analysis.last()) >= longest))
+            .toList();
+        return Stream.of(breaks.keySet(), worse, stallsByThemselves(), late, own.subList(worse.size(), own.size()))
+            .<Object>flatMap(Collection::stream).toList();
+    }
+
+    /** The rank of each fault. Those of {@link #worstFirst} are followed by the other incidents, and then by the rest. */
+    Map<Object, Integer> ranks() {
+        Map<Object, Integer> ranks = new IdentityHashMap<>();
+        Stream.of(worstFirst(), incidents, unrecorded, stalls, discards).flatMap(List::stream)
+            .forEach(fault -> ranks.putIfAbsent(fault, ranks.size() + 1));
+        return ranks;
+    }
+
+    /** The faults of followers during a time of late commits. */
+    List<Unrecorded> faultsIn(LateSpell spell) {
+        return unrecorded.stream().filter(fault -> fault.lasts() == spell.isOngoing() && !fault.nodes().isEmpty()
+            && spell.followers().containsAll(fault.nodes()) && fault.during().overlaps(StallOutages.during(spell))).toList();
     }
 
     /** The stalls that are no part of an incident of the metadata log. */

@@ -2,12 +2,14 @@ package kraftaudit.audit.views.incidents;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.words.DiscardWords;
@@ -34,7 +36,7 @@ public final class IncidentsCsv {
     }
 
     public record Row(
-        @Means("1 is the worst. Routine events follow, and then the faults that left no record.") int rank,
+        @Means("1 is the worst, as in the text. Routine events follow, and then the faults that left no record.") int rank,
         @Means("The type of incident, such as BELOW_MIN_ISR. An UNRECORDED fault is not in the metadata log, so its partitions "
             + "are not counted, its offsets are those that the log had reached, and its status is UNPROVEN. RESTORE, WIPE, "
             + "RESTORE_OR_WIPE, CLONE and LEFTOVER are breaks in the history. During a STALLED_VOTER_CHANGE, the quorum "
@@ -72,10 +74,10 @@ public final class IncidentsCsv {
      *
      * @param until -1 if it has no end
      */
-    private record Other(String kind, long from, long until, long fromOffset, OptionalLong untilOffset, boolean isProven,
-        List<Integer> brokers, String summary, List<Integer> nodes) {
+    private record Other(int rank, String kind, long from, long until, long fromOffset, OptionalLong untilOffset,
+        boolean isProven, List<Integer> brokers, String summary, List<Integer> nodes) {
         /** A program that reads incidents finds in each column what it finds there for them. */
-        Row row(int rank) {
+        Row row() {
             return new Row(rank, kind, false, Times.iso(from), Times.iso(until), fromOffset, untilOffset,
                 isProven ? Status.PROVEN : Status.UNPROVEN, brokers, 0, 0, 0, summary, 0, Optional.empty(), List.of(),
                 Times.iso(from), nodes, 0, 0, OptionalLong.empty(),
@@ -86,11 +88,9 @@ public final class IncidentsCsv {
     public static String render(List<ChosenIncidents> clusters, CsvForm form) throws IOException {
         List<Within<String, Row>> rows = new ArrayList<>();
         for (ChosenIncidents cluster : clusters) {
-            IncidentsDocument.entries(cluster).forEach(entry -> rows.add(new Within<>(cluster.clusterId(), row(entry))));
-            int rank = cluster.incidents().size();
-            for (Other fault : others(cluster)) {
-                rows.add(new Within<>(cluster.clusterId(), fault.row(++rank)));
-            }
+            Stream.concat(IncidentsDocument.entries(cluster).stream().map(IncidentsCsv::row),
+                    others(cluster).stream().map(Other::row))
+                .sorted(Comparator.comparingInt(Row::rank)).forEach(row -> rows.add(new Within<>(cluster.clusterId(), row)));
         }
         return TABLE.csv(form, rows.stream());
     }
@@ -111,39 +111,40 @@ public final class IncidentsCsv {
     private static List<Other> others(ChosenIncidents cluster) throws IOException {
         List<Other> others = new ArrayList<>();
         Map<Long, Long> offsets = offsets(cluster);
+        Map<Object, Integer> ranks = cluster.ranks();
         for (Unrecorded fault : cluster.unrecorded()) {
             long end = fault.during().hasEnd() ? fault.during().last() : -1;
-            others.add(new Other("UNRECORDED", fault.time(), end, offsets.get(fault.time()),
+            others.add(new Other(ranks.get(fault), "UNRECORDED", fault.time(), end, offsets.get(fault.time()),
                 end < 0 ? OptionalLong.empty() : OptionalLong.of(offsets.get(end)), false,
                 fault.nodes().stream().filter(cluster.brokers()::contains).toList(), fault.clause(), fault.nodes()));
         }
         for (Break event : cluster.breaks().keySet()) {
             long offset = event.fork().map(Break.Fork::offset).orElse(0L);
             boolean isOver = event.during().hasEnd();
-            others.add(new Other(event.cause().name(), event.time(), isOver ? event.during().last() : -1, offset,
-                isOver ? OptionalLong.of(offset) : OptionalLong.empty(), event.isCertain(), List.of(), BreakWords.clause(event),
-                event.nodes()));
+            others.add(new Other(ranks.get(event), event.cause().name(), event.time(), isOver ? event.during().last() : -1,
+                offset, isOver ? OptionalLong.of(offset) : OptionalLong.empty(), event.isCertain(), List.of(),
+                BreakWords.clause(event), event.nodes()));
         }
         for (Stall stall : cluster.stalls()) {
             Branch main = cluster.cluster().main().orElseThrow();
             OptionalLong untilOffset = stall.isOngoing() ? OptionalLong.empty()
                 : OptionalLong.of(new LogEnds(cluster.cluster(), main).at(stall.until() - 1));
-            others.add(new Other(FaultFilter.Own.STALLED_VOTER_CHANGE.name(), stall.record().timestamp(),
+            others.add(new Other(ranks.get(stall), FaultFilter.Own.STALLED_VOTER_CHANGE.name(), stall.record().timestamp(),
                 stall.isOngoing() ? -1 : stall.until(), stall.record().offset(), untilOffset, stall.isFinal(), List.of(),
                 StallWords.outage(stall), List.of()));
         }
         for (LateSpell spell : cluster.late()) {
             long until = spell.isOngoing() ? -1 : spell.time().until();
             Branch main = cluster.cluster().main().orElseThrow();
-            others.add(new Other(FaultFilter.Own.LATE_COMMITS.name(), spell.time().from(), until, spell.offset(),
+            others.add(new Other(ranks.get(spell), FaultFilter.Own.LATE_COMMITS.name(), spell.time().from(), until,
+                    spell.offset(),
                 until < 0 ? OptionalLong.empty() : OptionalLong.of(new LogEnds(cluster.cluster(), main).at(until)),
                 main.isProven(spell.offset()), List.of(), LateWords.outage(spell), spell.followers()));
         }
         for (Discard lost : cluster.discards()) {
-            others.add(new Other(FaultFilter.Own.DISCARDED_WRITES.name(), lost.from(), lost.until().orElse(lost.from()),
-                    lost.offset(),
-                OptionalLong.of(lost.offset() + lost.count()), true, List.of(), DiscardWords.clause(lost),
-                lost.leader().stream().boxed().toList()));
+            others.add(new Other(ranks.get(lost), FaultFilter.Own.DISCARDED_WRITES.name(), lost.from(),
+                lost.until().orElse(lost.from()), lost.offset(), OptionalLong.of(lost.offset() + lost.count()), true, List.of(),
+                DiscardWords.clause(lost), lost.leader().stream().boxed().toList()));
         }
         return others;
     }

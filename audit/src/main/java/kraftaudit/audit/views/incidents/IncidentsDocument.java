@@ -1,10 +1,10 @@
 package kraftaudit.audit.views.incidents;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
 import kraftaudit.audit.facts.history.ClientImpact;
 import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.history.Discard;
@@ -142,8 +142,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
     }
 
     static List<IncidentEntry> entries(ChosenIncidents cluster) {
-        return IntStream.range(0, cluster.incidents().size())
-            .mapToObj(i -> entry(i + 1, cluster.incidents().get(i), cluster)).toList();
+        Map<Object, Integer> ranks = cluster.ranks();
+        return cluster.incidents().stream().map(incident -> entry(ranks.get(incident), incident, cluster)).toList();
     }
 
     private static IncidentEntry entry(int rank, Incident incident, ChosenIncidents cluster) {

@@ -1,7 +1,6 @@
 package kraftaudit.audit.views.incidents;
 
 import java.util.List;
-import java.util.Map;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.trouble.StatedCause;
 import kraftaudit.audit.facts.words.CoverageWords;
@@ -36,52 +35,30 @@ public final class IncidentsText {
      * @param details    whether to tell the course of each incident, and to list the routine
      */
     public static void write(Page page, ChosenIncidents chosen, String chosenBy, boolean details) {
-        List<String> unrecorded = chosen.unrecorded().stream().map(fault -> IncidentWords.sentence(fault.clause())).toList();
-        List<Incident> incidents = chosen.incidents().stream().filter(one -> !one.planned() && !chosen.isToldAsBreak(one))
-            .toList();
+        List<Unrecorded> told = chosen.late().stream().flatMap(spell -> chosen.faultsIn(spell).stream()).toList();
+        List<String> unrecorded = chosen.unrecorded().stream().filter(fault -> !told.contains(fault))
+            .map(fault -> IncidentWords.sentence(fault.clause())).toList();
+        List<Object> faults = chosen.worstFirst();
         page.line(0, 2, Words.cluster(chosen.cluster()) + Overview.period(chosen.coverage()).map(period -> ", " + period)
             .orElse("") + chosen.endedBy().map(end -> ", before " + BreakWords.name(end)).orElse(""));
         String none = "The metadata log records no incident, but other files do";
         if (unrecorded.isEmpty()) {
             none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";
         }
-        int count = chosen.breaks().size() + chosen.stallsByThemselves().size() + chosen.late().size() + incidents.size();
+        int count = faults.size();
         page.line(0, 2, (count == 0 ? none : English.count(count, "incident")) + chosenBy + (count > 1 ? ", worst first." : "."));
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
-        int rank = 0;
-        for (Map.Entry<Break, List<String>> event : chosen.breaks().entrySet()) {
-            page.blank().line(0, 3, ++rank + "  " + BreakWords.sentence(event.getKey()));
-            if (!event.getValue().isEmpty()) {
-                fact(page, "Lost", String.join(" ", event.getValue()));
+        for (int rank = 1; rank <= count; rank++) {
+            Object fault = faults.get(rank - 1);
+            if (fault instanceof Break event) {
+                historyBreak(page, rank, event, chosen);
+            } else if (fault instanceof Stall stall) {
+                stall(page, rank, stall);
+            } else if (fault instanceof LateSpell spell) {
+                late(page, rank, spell, chosen);
+            } else if (fault instanceof Incident incident) {
+                incident(page, rank, incident, chosen, details);
             }
-            if (!event.getKey().holders().isEmpty()) {
-                String log = event.getKey().kind().isSuccession() ? "the earlier log" : "one of the two logs";
-                fact(page, "Ongoing", log + " is still on " + Names.nodes("node", event.getKey().holders()));
-            }
-            chosen.faultsIn(event.getKey()).forEach(fault -> fact(page, "With it", fault));
-            if (event.getKey().kind() == Break.Kind.INTERLUDE) {
-                fact(page, "Not counted", "the outages while the other log was in use");
-            }
-            fact(page, "Evidence", BreakWords.evidence(event.getKey()));
-        }
-        // Only a loss of data or offline partitions are worse than a quorum that commits nothing.
-        List<Incident> worse = incidents.stream().takeWhile(one -> one.mayLoseData() || !one.offline().isEmpty()).toList();
-        for (Incident incident : worse) {
-            incident(page, ++rank, incident, chosen, details);
-        }
-        for (Stall stall : chosen.stallsByThemselves()) {
-            stall(page, ++rank, stall);
-        }
-        for (LateSpell spell : chosen.late()) {
-            page.blank().line(0, 3, ++rank + "  " + LateWords.outage(spell));
-            fact(page, "Began", Times.second(spell.time().from()) + ", metadata offset " + Names.number(spell.offset()));
-            fact(page, spell.isOngoing() ? "Ongoing" : "Lasted", spell.isOngoing() ? "at the end of the log"
-                : Times.lasted(spell.time().millis()));
-            fact(page, "Why", String.join(" ", LateWords.why(spell)));
-            fact(page, "Evidence", LateWords.evidence(spell));
-        }
-        for (Incident incident : incidents.subList(worse.size(), incidents.size())) {
-            incident(page, ++rank, incident, chosen, details);
         }
         if (!unrecorded.isEmpty()) {
             page.heading("Not recorded in the metadata log");
@@ -100,6 +77,32 @@ public final class IncidentsText {
         chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
             page.line(2, 4, Times.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "
             + IncidentWords.summary(routine)));
+    }
+
+    private static void historyBreak(Page page, int rank, Break event, ChosenIncidents chosen) {
+        page.blank().line(0, 3, rank + "  " + BreakWords.sentence(event));
+        if (!chosen.breaks().get(event).isEmpty()) {
+            fact(page, "Lost", String.join(" ", chosen.breaks().get(event)));
+        }
+        if (!event.holders().isEmpty()) {
+            String log = event.kind().isSuccession() ? "the earlier log" : "one of the two logs";
+            fact(page, "Ongoing", log + " is still on " + Names.nodes("node", event.holders()));
+        }
+        chosen.faultsIn(event).forEach(fault -> fact(page, "With it", fault));
+        if (event.kind() == Break.Kind.INTERLUDE) {
+            fact(page, "Not counted", "the outages while the other log was in use");
+        }
+        fact(page, "Evidence", BreakWords.evidence(event));
+    }
+
+    private static void late(Page page, int rank, LateSpell spell, ChosenIncidents chosen) {
+        page.blank().line(0, 3, rank + "  " + LateWords.outage(spell));
+        fact(page, "Began", Times.second(spell.time().from()) + ", metadata offset " + Names.number(spell.offset()));
+        fact(page, spell.isOngoing() ? "Ongoing" : "Lasted", spell.isOngoing() ? "at the end of the log"
+            : Times.lasted(spell.time().millis()));
+        fact(page, "Why", String.join(" ", LateWords.why(spell)));
+        chosen.faultsIn(spell).forEach(fault -> fact(page, "With it", fault.clause()));
+        fact(page, "Evidence", LateWords.evidence(spell));
     }
 
     private static void stall(Page page, int rank, Stall stall) {
