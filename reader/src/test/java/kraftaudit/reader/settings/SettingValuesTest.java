@@ -63,7 +63,7 @@ class SettingValuesTest {
         "log.dirs=zqdata1,/mnt/zq7x", "metrics=org.apache.kafka.producer.,com.acme.", "authorizer.class.name=AcmeAuthorizer",
         "metric.reporters=io.zq7x.myTeam.S3Reporter, org.apache.kafka.common.metrics.JmxReporter", "config.providers=zqvault",
         "zookeeper.connect=zq1,zq2:2181/acme", "sasl.oauthbearer.expected.audience=acme-kafka",
-                "inter.broker.listener.name=zQ7x"})
+        "inter.broker.listener.name=zQ7x"})
     void aValueOfItsKeysTypeIsShown(String setting) {
         assertTrue(isHarmless(setting));
     }
@@ -75,7 +75,7 @@ class SettingValuesTest {
         "sasl.oauthbearer.token.endpoint.url=svc:admin@idp/token", "sasl.oauthbearer.token.endpoint.url=https://svc:admin/a",
         "sasl.oauthbearer.token.endpoint.url=ZqMadeUp01x", "cleanup.policy=deleteZqMadeUp01x",
         "ssl.keystore.location=Zq7madeUp", "ssl.keystore.location=zqmadeup", "ssl.keystore.location=Zq7m/adeUp",
-                "log.dirs=Zq7madeUp",
+        "log.dirs=Zq7madeUp",
         "metric.reporters=Zq7.made.Up", "metric.reporters=com.acme.Reporter,zqmadeup", "metrics=Zq7madeUp", "metrics=zqmadeup",
         "authorizer.class.name=Zq7madeUp", "sasl.kerberos.service.name=zqmadeup", "ssl.principal.mapping.rules=zqmadeup",
         "config.providers=Zq7madeUp", "zookeeper.connect=Zq7madeUp", "sasl.oauthbearer.expected.audience=Zq7madeUp",
