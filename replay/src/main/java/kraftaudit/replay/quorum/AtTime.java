@@ -117,7 +117,7 @@ final class AtTime {
     private Optional<VoterAnswer> beforeCheckpoint(VoterAnswer voters) {
         VoterSpan first = firstSpanOf(voters);
         return history.onBranchOrMain(first.from() - 1).filter(before -> before.ids().isEmpty()
-            && first.source() == VoterSource.CHECKPOINT && bounds.atLeast() < first.from());
+            && time < times.waitedUntil(first).orElse(time));
     }
 
     private boolean heldAtLowerBound(VoterAnswer voters) {

@@ -34,6 +34,10 @@ record EffectiveTimes(Analysis analysis, Branch branch) {
             } else if (changesNodes && isUnnamedStart(written.get(i - 1)) && from >= 0) {
                 from = Math.min(Math.max(from, heldUpUntil(row.first().orElseThrow() - 1)), Math.max(from, row.until()));
             }
+            if (changesNodes && nodes(written.get(i - 1)).isEmpty()) {
+                from = Math.max(from, Math.min(row.until(),
+                    CommitTimes.of(analysis.quorum(), branch).waitedUntil(row.facts().orElseThrow().voters().span()).orElse(-1)));
+            }
             if (from != row.from() && i > 0) {
                 rows.set(i - 1, rows.get(i - 1).endingAt(from));
             }

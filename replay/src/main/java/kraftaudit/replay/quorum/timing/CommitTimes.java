@@ -10,12 +10,15 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Series;
+import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.Cause;
@@ -223,6 +226,21 @@ public final class CommitTimes {
         Skew skew = LongStream.concat(from.stream(), by.stream().mapToLong(Commit::time)).mapToObj(this::skewAt)
             .reduce(Skew.NONE, Skew::orWider);
         return new TookEffect(from.stream().map(time -> time - skew.ahead()).findFirst(), by, wasHeldUp, skew);
+    }
+
+    /**
+     * Until when the last record of a checkpoint can have waited for its commit, if the checkpoint was written long after it. An
+     * unknown voter change can have waited with it.
+     */
+    public OptionalLong waitedUntil(VoterSpan span) {
+        Optional<Cause> last = span.record().filter(cause -> span.source() == VoterSource.CHECKPOINT && cause.timestamp() > 0);
+        long committed = last.flatMap(cause -> bounds.firstAbove(cause.offset())).map(AtLeast::time).orElse(Bounds.END);
+        if (committed == Bounds.END || committed <= last.get().timestamp() + Bounds.SLOWEST_FETCH_MS + Bounds.HIDDEN_SKEW_MS) {
+            return OptionalLong.empty();
+        }
+        long written = last.get().timestamp();
+        int millis = (int) Math.min(committed - written, Integer.MAX_VALUE);
+        return OptionalLong.of(written + Sorted.first(millis, later -> at(written + later).atLeast() > last.get().offset()));
     }
 
     /** The followers that only got a change at or after a time, the earliest first. */
