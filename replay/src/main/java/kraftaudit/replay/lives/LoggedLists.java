@@ -31,8 +31,12 @@ public final class LoggedLists {
     public static CaptureHistory addedTo(CaptureHistory cluster, TextLogs logs) {
         Map<Integer, StaticList> lists = new HashMap<>();
         Set<Integer> disputed = new HashSet<>();
+        // A leader that has made its quorum dynamic lists the later voters when it steps down.
+        long dynamicSince = cluster.branches().stream().flatMap(branch -> branch.state().voters().steps().stream())
+            .filter(step -> step.value().isPresent() && step.cause().timestamp() > 0).mapToLong(step -> step.cause().timestamp())
+            .min().orElse(Long.MAX_VALUE);
         for (NodeLog log : logs.nodes()) {
-            of(log).forEach((epoch, list) -> {
+            of(log, dynamicSince).forEach((epoch, list) -> {
                 if (!lists.computeIfAbsent(epoch, first -> list).ids().equals(list.ids()) || !mayHaveLed(log, epoch, cluster)) {
                     disputed.add(epoch);
                 }
@@ -43,12 +47,13 @@ public final class LoggedLists {
     }
 
     /** If a node enters an epoch that it had passed, its earlier lines belong to a log that was wiped. */
-    private static Map<Integer, StaticList> of(NodeLog log) {
+    private static Map<Integer, StaticList> of(NodeLog log, long dynamicSince) {
         NavigableMap<Integer, StaticList> lists = new TreeMap<>();
         for (NodeLog.RaftLine line : log.raftLines()) {
             if (line.message() instanceof RaftMessage.Entered entered) {
                 lists.tailMap(entered.epoch()).clear();
             } else if (line.message() instanceof RaftMessage.Led led && !line.mayBeForged()
+                && line.time().millis() < dynamicSince
                 && log.nodeId().stream().anyMatch(led.voters()::contains)) {
                 lists.put(led.epoch(), new StaticList(led.voters(), StaticList.Basis.LEADER, line.line().toString()));
             }
