@@ -51,7 +51,7 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
         OptionalLong until = end.table().period().lastTime();
         if (until.isPresent() && answer.span().source() == VoterSource.VOTERS_RECORD && !wasCommittedBy(until.getAsLong())) {
             return Optional.of(unproven(NextStep.of("End the period later and add the controllers' server.log, which shows "
-                + "when the change took effect, or give --until as a high watermark.")
+                + "when the change took effect.")
                 .by(Way.CHOOSE_PERIOD, Way.CHANGE_FILES)));
         }
         return changes().filter(change -> change.timestamp().orElse(-1) <= end.time() && isInProgress(change)).findFirst()

@@ -77,14 +77,10 @@ public final class CoverageSentences {
         AskedPeriod asked = coverage.period();
         Optional<String> first = asked.since().flatMap(CoverageSentences::offset);
         Optional<String> last = asked.until().flatMap(CoverageSentences::offset);
-        return times(coverage.from(), coverage.inclusive(coverage.until())) + (first.isEmpty() && last.isEmpty() ? ""
-            : Stream.of(first.map("from "::concat), last.map(CoverageSentences::upTo)).flatMap(Optional::stream)
-                .collect(Collectors.joining(" ", " (", ")")));
-    }
-
-    /** The time beside an offset is that of its record, which can have been committed much later. */
-    private static String upTo(String offset) {
-        return "up to " + offset + ", which was written then";
+        // The record at an offset can have been committed long after its time, so the period does not claim that time.
+        String span = last.map(offset -> Times.ifKnown("from ", coverage.from()) + " up to " + offset)
+            .orElseGet(() -> times(coverage.from(), coverage.inclusive(coverage.until())));
+        return span.strip() + first.map(offset -> " (from " + offset + ")").orElse("");
     }
 
     private static Optional<String> offset(AskedPeriod.Bound bound) {
