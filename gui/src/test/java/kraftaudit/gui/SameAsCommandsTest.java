@@ -80,7 +80,8 @@ class SameAsCommandsTest {
             Function<Stream<String>, List<String>> listed = marks -> (hasPast ? marks.distinct() : marks).sorted().toList();
             assertEquals(rows("voters", "--changes", "--format", "csv", path)
                     .map(row -> String.join(" ", row[5], millis(row[1]), row[2], outcome(row))).sorted().toList(),
-                listed.apply(lanes(all, "voter changes").flatMap(lane -> lane.items().stream().map(mark -> change(lane, mark)))));
+                listed.apply(withoutRepeats(lanes(all, "voter changes")
+                    .flatMap(lane -> lane.items().stream().map(mark -> change(lane, mark))).toList())));
             List<String[]> incidents = rows("incidents", "--format", "csv", path).toList();
             // A stall is drawn at the mark of its change.
             incidents.stream().filter(row -> row[2].equals(STALL)).forEach(row -> assertTrue(lanes(all, "voter changes")
@@ -165,6 +166,13 @@ class SameAsCommandsTest {
     private static Stream<Item> timed(Explorer cluster, String lanes) {
         return lanes(List.of(cluster), lanes).flatMap(lane -> lane.items().stream())
             .filter(item -> item.locator().isEmpty() && item.timestampFrom() > 0);
+    }
+
+    /** The timeline of the present repeats the marks of an earlier log, without the offsets of that log. */
+    private static Stream<String> withoutRepeats(List<String> marks) {
+        Set<String> repeats = marks.stream().filter(mark -> !mark.contains("  "))
+            .map(mark -> mark.replaceFirst(" [0-9]+ ([A-Z]+)$", "  $1")).collect(Collectors.toSet());
+        return marks.stream().filter(mark -> !mark.contains("  ") || !repeats.contains(mark));
     }
 
     private static Stream<Lane> lanes(List<Explorer> clusters, String name) {

@@ -52,10 +52,17 @@ public record Leadership(long from, long until, OptionalInt leader, int epoch, b
                 whole.pauseUntil(from, ended).ifPresent(pause -> all.addAll(pause.unlessUndone(analysis)));
             }
             Leader leader = leaders.get(range.epoch());
-            OptionalInt id = leader == null ? OptionalInt.empty() : OptionalInt.of(leader.id());
+            OptionalInt id = leader == null ? inEarlierLog(analysis, range, from) : OptionalInt.of(leader.id());
             all.add(new Leadership(from, until, id, range.epoch(), false));
         }
         return all;
+    }
+
+    /** A restored log can have lost an election that a copy from before the restore still has. */
+    private static OptionalInt inEarlierLog(Analysis analysis, EpochRange range, long time) {
+        CaptureHistory then = analysis.lineage().inUseAt(time).history();
+        return then.main().filter(main -> main.held().epochAt(range.baseOffset()).equals(OptionalInt.of(range.epoch())))
+            .flatMap(main -> Leaders.of(then, main, range.epoch())).stream().mapToInt(Leader::id).findFirst();
     }
 
     List<Leadership> dividedAt(long time) {

@@ -29,7 +29,9 @@ record EffectiveTimes(Analysis analysis, Branch branch) {
                 // The high watermark has not got here yet, so the row before lasts until the log ends.
                 from = written.get(written.size() - 1).until();
             } else if (effect.isPresent()) {
-                long earliest = effect.get().from().orElse(from);
+                // A text log can show that an open change still waited after the last record.
+                long latest = row.standing() == Standing.UNDECIDED ? written.get(written.size() - 1).until() : Long.MAX_VALUE;
+                long earliest = Math.min(effect.get().from().orElse(from), Math.max(from, latest));
                 from = changesNodes ? earliest : Math.max(from, earliest);
             } else if (changesNodes && isUnnamedStart(written.get(i - 1)) && from >= 0) {
                 from = Math.min(Math.max(from, heldUpUntil(row.first().orElseThrow() - 1)), Math.max(from, row.until()));
