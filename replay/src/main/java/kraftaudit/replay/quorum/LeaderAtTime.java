@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.replay.quorum.QuorumAnswer.Change;
 import kraftaudit.replay.quorum.QuorumAnswer.Leadership;
+import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.Skew;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.quorum.watermark.Watermarks;
@@ -34,12 +35,17 @@ final class LeaderAtTime {
         goesOn = history.branch().held().epochAt(logEnd).equals(epoch);
     }
 
-    /** Between two epochs, the old leader is only known to be there while it writes. */
+    /** Between two epochs, the old leader is only known to be there while it writes, or until it logs that it steps down. */
     Optional<Leadership> leadership() {
         boolean isSilent = history.quorum().cluster().copies().stream().flatMap(copy -> copy.epochs().stream())
             .filter(span -> epoch.equals(OptionalInt.of(span.epoch())))
             .allMatch(span -> span.lastTimestamp() + SILENCE_MS < time);
-        return !goesOn && isSilent ? Optional.empty() : history.leaderOf(epoch);
+        return !goesOn && isSilent && !awaitsMajority() ? Optional.empty() : history.leaderOf(epoch);
+    }
+
+    private boolean awaitsMajority() {
+        CommitTimes times = CommitTimes.of(history.quorum(), history.branch());
+        return history.branch().isMain() && epoch.stream().anyMatch(own -> time < times.resignedOnTime(own).orElse(time));
     }
 
     /** A change that it had written, but not committed. */

@@ -35,6 +35,9 @@ import kraftaudit.replay.quorum.watermark.VoterAnswer;
  * voters of each later change that is open are a further candidate.
  */
 final class Present {
+    /** Without text logs, the interval of a healthy change is six seconds by default. */
+    private static final long ROUGH_MS = 10_000;
+
     private final BranchHistory history;
     private final QuorumEvidence quorum;
     private final CaptureHistory cluster;
@@ -145,8 +148,12 @@ final class Present {
             .intervalOf(WrittenChange.of(record.get(), span.voters().orElseThrow()));
         boolean hadStalled = branch.isMain()
             && Stalls.of(quorum).outages().stream().anyMatch(stall -> stall.record().equals(record.get()));
-        return voters.inEffectBy(effect.until().orElse(effect.from().orElse(written)))
-            .with(hadStalled ? List.of(new Proviso.AfterStall(effect, written)) : List.of());
+        Committed dated = voters.inEffectBy(effect.until().orElse(effect.from().orElse(written)));
+        if (hadStalled) {
+            return dated.with(List.of(new Proviso.AfterStall(effect, written)));
+        }
+        boolean isRough = effect.until().orElse(Long.MAX_VALUE) - effect.from().orElse(written) > ROUGH_MS;
+        return dated.with(isRough ? List.of(new Proviso.RoughlyDated(effect)) : List.of());
     }
 
     /** Says why the voters are unknown, and names the last ones that were written. */

@@ -33,7 +33,10 @@ final class SourceWords {
         if (committed.source().orElseThrow().span().source() == VoterSource.STATIC) {
             return "static quorum";
         }
-        return committed.since().stream().filter(Times::isTime).mapToObj(time -> "last set at " + Times.second(time))
+        String when = committed.proviso(Proviso.RoughlyDated.class).map(rough -> rough.effect().until().isEmpty() ? "after "
+                : "by ")
+            .orElse("at ");
+        return committed.since().stream().filter(Times::isTime).mapToObj(time -> "last set " + when + Times.second(time))
             .findFirst().orElse("");
     }
 

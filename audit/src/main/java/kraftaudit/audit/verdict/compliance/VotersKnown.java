@@ -90,7 +90,7 @@ final class VotersKnown implements PeriodControl {
         }
         if (!stretch.facts().get().nodesAreKnown()) {
             String when = answer.span().record().filter(record -> record.kind() == Cause.Kind.RECORD)
-                .map(record -> "have been committed since they were written" + Times.ifKnown(" at ", record.timestamp()))
+                .map(record -> "were committed after they were written" + Times.ifKnown(" at ", record.timestamp()))
                 .orElseGet(() -> "were committed " + MissingEvidence.during(stretch, period));
             return Judgement.incomplete("Nothing proves that the voters " + QuorumWords.voters(answer.span()) + " " + when + ".",
                 MissingEvidence.proof(whole.cluster().analysis(), stopped -> isDecidedIn(stopped, answer.span())));

@@ -18,6 +18,8 @@ import kraftaudit.audit.verdict.answers.Overview;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.quorum.timing.LateCommits;
 import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.watermark.Stall;
 
@@ -48,6 +50,12 @@ public final class IncidentsText {
         int count = faults.size();
         page.line(0, 2, (count == 0 ? none : English.count(count, "incident")) + chosenBy + (count > 1 ? ", worst first." : "."));
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
+        List<Interval> bursts = LateCommits.unobserved(chosen.analysis().quorum()).stream()
+            .map(burst -> new Interval(burst.from(), burst.until())).filter(chosen.analysis().times()::overlaps).toList();
+        if (!bursts.isEmpty()) {
+            page.line(0, 2, "Commits may have been late after " + English.count(bursts.size(), "burst") + " of writes, last at "
+                + Times.second(bursts.get(bursts.size() - 1).first()) + ". Only the text log of a leader on Kafka 4 shows that.");
+        }
         for (int rank = 1; rank <= count; rank++) {
             Object fault = faults.get(rank - 1);
             if (fault instanceof Break event) {

@@ -21,6 +21,7 @@ import kraftaudit.audit.verdict.table.RangeColumns;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
@@ -42,8 +43,9 @@ public final class VotersCsv {
         .with("cluster_id", row -> Words.clusterId(row.analysis().cluster()))
         .with("high_watermark_from", row -> row.span().map(span -> Words.highWatermark(span, span.from())))
         .with("high_watermark_to", row -> row.span().map(span -> Words.highWatermark(span, span.to())))
-        .with("status", row -> row.span().flatMap(VoterSpan::status), "PROVEN if the records below these high watermarks are "
-            + "final; otherwise UNPROVEN or LOST. A LOST row has only its voters_offset, and -1 for both high watermarks.")
+        .with("status", Row::status, "PROVEN if the records below these high watermarks are final; otherwise UNPROVEN or LOST. "
+            + "It is UNPROVEN for a time at which the voters were changing. "
+            + "A LOST row has only its voters_offset, and -1 for both high watermarks.")
         .with("proof", row -> row.span().map(VoterSpan::proofs),
             "The kinds of proof for the record with these voters, the strongest first.")
         .with("source", Row::source,
@@ -68,6 +70,10 @@ public final class VotersCsv {
     public record Row(Analysis analysis, Optional<VoterSpan> span, Optional<Voter> voter, OptionalLong provenTo,
             Standing standing,
         String check, Optional<RangeColumns> range) {
+        Optional<Status> status() {
+            return span.flatMap(VoterSpan::status).map(own -> standing == Standing.CHANGING ? Status.UNPROVEN : own);
+        }
+
         VoterSource source() {
             return span.map(VoterSpan::source).orElse(VoterSource.UNKNOWN);
         }

@@ -273,6 +273,14 @@ public final class CommitTimes {
             .anyMatch(line -> ((RaftMessage.Left) line.message()).epoch() == epoch);
     }
 
+    /** When a leader logged that it stepped down, unless that is so late that it must have been frozen. */
+    public OptionalLong resignedOnTime(int epoch) {
+        long due = lastRecordOf(epoch) + timeoutOf(leaderOf(OptionalInt.of(epoch))).patience() + Bounds.SLOWEST_FETCH_MS;
+        return witnesses.stream().flatMap(Witness::resignations)
+            .filter(line -> ((RaftMessage.Left) line.message()).epoch() == epoch)
+            .flatMapToLong(line -> line.time().utc().stream()).filter(time -> time <= due).min();
+    }
+
     EpochWaits waits() {
         return waits;
     }

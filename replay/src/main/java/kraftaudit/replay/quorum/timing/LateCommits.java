@@ -32,6 +32,15 @@ public record LateCommits(List<LateSpell> all) {
                     && spell.time().from() <= stall.until());
     }
 
+    /** The times after a burst of writes in which commits may have been late, and which no leader's text log covers. */
+    public static List<Wait> unobserved(QuorumEvidence quorum) {
+        return quorum.cluster().main().stream().flatMap(main -> {
+            EpochWaits waits = CommitTimes.of(quorum, main).waits();
+            return main.held().ranges().stream().map(EpochRange::epoch).distinct().flatMap(epoch -> waits.backlog(epoch).joined()
+                .stream().filter(burst -> waits.logOf(epoch).covered(burst.from(), burst.from()).isEmpty()));
+        }).toList();
+    }
+
     /** The one that still keeps the leader from committing at the end of the log. */
     public Optional<LateSpell> ongoing() {
         return all.stream().filter(LateSpell::isOngoing).findFirst();
