@@ -98,7 +98,7 @@ class VerdictCasesTest {
     @Test
     void anOldFaultDoesNotFailALaterPeriod() {
         Ran ran = run("check --since -10s", PackedCaptures.named("old-fault-fails-later-period"));
-        assertSays("INCOMPLETE Nothing proves that the voters 1, 2, 4 have been committed", ran);
+        assertSays("INCOMPLETE Nothing proves that the voters 1, 2, 4 were committed", ran);
         assertSays("Outside the period: The list of voters", ran);
     }
 

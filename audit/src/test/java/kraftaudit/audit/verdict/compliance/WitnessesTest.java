@@ -222,7 +222,7 @@ class WitnessesTest {
     void aChangeInTheLeadersLastSecondsDoesNotPass() throws Exception {
         TrialCopies all = new TrialCopies(Captures.unpacked(Path.of("src/test/verdicts/one-last-fetch.tar.xz")), folder);
 
-        SeriesChecks.assertVerdict("INCOMPLETE", "Nothing proves that the voters 1, 3 have been committed", Ran.run("check",
+        SeriesChecks.assertVerdict("INCOMPLETE", "Nothing proves that the voters 1, 3 were committed", Ran.run("check",
             all.without(all.textLogs()).toString(), "--stopped", "--expect-voters", "1,3", "--accept", STATEMENT));
     }
 

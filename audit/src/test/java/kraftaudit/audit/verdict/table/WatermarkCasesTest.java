@@ -62,7 +62,7 @@ class WatermarkCasesTest {
     @Test
     void theVotersOfASplitQuorumAreThoseFromBeforeTheSplit() {
         String text = Ran.run("audit", Samples.folder("split-quorum").toString()).flat();
-        assertTrue(text.contains("1, 2, 3, 4, 5 (in one of two logs, last set at 2026-12-17 07:48:29Z; set before the split)"),
+        assertTrue(text.contains("1, 2, 3, 4, 5 (in one of two logs, last set by 2026-12-17 07:48:29Z; set before the split)"),
             text);
     }
 

@@ -120,7 +120,7 @@ class CompleteHistoryTest {
     @Test
     void theListNamesItsPeriodAndItsGap() throws Exception {
         Audits.assertHas(Ran.run("voters", "--changes", capture("list-hides-gap")).flat(),
-            "The list covers 69.0% of 2026-12-31 02:30:21Z to 2026-12-31 02:35:55Z", "earlier changes may be missing",
+            "The list covers 67.6% of 2026-12-31 02:30:34Z to 2026-12-31 02:35:55Z", "earlier changes may be missing",
             "does not cover 2026-12-31 02:32:04Z to 2026-12-31 02:33:47Z", "even committed ones");
     }
 

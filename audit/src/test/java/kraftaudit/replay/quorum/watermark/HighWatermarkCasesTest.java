@@ -167,7 +167,7 @@ class HighWatermarkCasesTest {
         String copies = capture("stalling-addition-passes-2/copies");
 
         assertTrue(Ran.run("audit", copies).flat().startsWith("DOWN The quorum cannot commit anything"));
-        assertTrue(Ran.run("check", copies).flat().contains("since they were written at 2027-01-03 17:53:48Z"));
+        assertTrue(Ran.run("check", copies).flat().contains("after they were written at 2027-01-03 17:53:48Z"));
     }
 
     @Test
