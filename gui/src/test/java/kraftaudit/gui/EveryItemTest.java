@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,6 +78,8 @@ class EveryItemTest {
     private Path copies;
     private CaptureView view;
     private final Map<String, String> printed = new HashMap<>();
+    /** Times that the command does not take, because the copies are of several clusters. */
+    private final Set<String> refused = new HashSet<>();
     private final Map<String, String> contradictions = new TreeMap<>();
     private final Map<String, Integer> compared = new TreeMap<>();
 
@@ -101,10 +104,8 @@ class EveryItemTest {
     void agreesWithTheCommand(Path capture) throws Exception {
         copies = Files.isDirectory(capture) ? capture : Captures.unpacked(capture);
         view = opened.open(List.of(copies)).view();
-        // Each cluster has its own clock, so the command takes no time for several.
-        boolean takesTimes = view.model().whole().hasTimes() && view.exploration().explorer().capture().clusters().size() == 1;
         opened.run(() -> view.model().choice().set(new Layout.Choice(List.of(), List.of(), Set.of(), Set.of())));
-        for (Axis axis : takesTimes ? List.of(Axis.TIME, Axis.OFFSET) : List.of(Axis.OFFSET)) {
+        for (Axis axis : view.model().whole().hasTimes() ? List.of(Axis.TIME, Axis.OFFSET) : List.of(Axis.OFFSET)) {
             opened.run(() -> view.model().axis(axis));
             for (Lane lane : view.model().whole().lanes()) {
                 // The other lanes select the same high watermarks as those of the voters.
@@ -210,6 +211,9 @@ class EveryItemTest {
             Ran ran = moment.isEmpty() ? Ran.onLoaded("voters", copies.toString())
                 : Ran.onLoaded("voters", "--at", moment, copies.toString());
             printed.put(moment, ran.flat());
+            if (ran.err().contains("each has its own clock")) {
+                refused.add(moment);
+            }
         }
         return printed.get(moment);
     }
@@ -221,6 +225,9 @@ class EveryItemTest {
 
     private void compare(String pane, Pattern form, String text, String moment, String what) throws Exception {
         String command = voters(moment);
+        if (refused.contains(moment)) {
+            return;
+        }
         List<String> shown = found(form, text);
         List<String> expected = found(PRINTED, command);
         // A narrow place has the provisos in a sentence of their own, so the reason is compared up to the first of them.
@@ -244,7 +251,8 @@ class EveryItemTest {
     private void compareLane(Lane lane, Item bar, String moment, String what) throws Exception {
         boolean isHit = opened.get(() -> view.model().selected().get().equals(Optional.of(bar)));
         boolean isLost = bar.status().equals(Optional.of(Status.LOST));
-        if (!isHit || isLost || !lane.subject().is(Subject.Type.VOTER_SETS) || !moment.contains("T")) {
+        if (!isHit || isLost || refused.contains(moment) || !lane.subject().is(Subject.Type.VOTER_SETS)
+                || !moment.contains("T")) {
             compared.putIfAbsent("lane", 0);
             return;
         }

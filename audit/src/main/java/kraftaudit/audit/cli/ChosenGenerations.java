@@ -51,7 +51,7 @@ record ChosenGenerations(CaptureInput capture, Moment moment, List<String> notes
                 fixed = then == present ? fixed : new Moment.Time(Instant.ofEpochMilli(time.getAsLong()), moment.unit());
             } else {
                 long highWatermark = moment.highWatermark(present.cluster());
-                chosen.addAll(reaching(highWatermark, present));
+                chosen.addAll(Describe.reaching(highWatermark, present));
                 present.lineage().breaks().forEach(event -> repetition(highWatermark, event, present).ifPresent(notes::add));
             }
         }
@@ -67,20 +67,6 @@ record ChosenGenerations(CaptureInput capture, Moment moment, List<String> notes
         long start = LogSpan.of(cluster).orElseThrow().start().toEpochMilli();
         boolean isWithin = minute.getAsLong() < start && start < minute.getAsLong() + moment.unit().toMillis();
         return isWithin ? OptionalLong.of(start - Math.floorMod(start, 1000)) : OptionalLong.empty();
-    }
-
-    /** The past that a restored log shares with the lost one occurred only once. */
-    private static List<Analysis> reaching(long highWatermark, Analysis present) {
-        List<Analysis> all = new ArrayList<>();
-        for (Analysis generation : present.generations()) {
-            long fork = Generations.beginningOf(generation).flatMap(Break::fork).map(Break.Fork::offset).orElse(-1L);
-            boolean holds = generation.cluster().main().orElseThrow().held().startOffset() <= highWatermark
-                && highWatermark <= Describe.highest(generation.cluster());
-            if (holds && (highWatermark > fork || all.isEmpty()) && !Generations.of(generation).isSideOfSplit()) {
-                all.add(generation);
-            }
-        }
-        return all.isEmpty() ? List.of(present) : all;
     }
 
     private static Optional<String> repetition(long highWatermark, Break event, Analysis present) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.verdict.table.QuorumWords;
+import kraftaudit.audit.views.describe.Describe;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.lineage.Break;
@@ -32,12 +33,19 @@ public record MomentAnswer(SelectedMoment moment, Analysis generation, List<Quor
                 return new MomentAnswer(moment, then, List.of(), "The log cannot be read any more: " + SystemReason.of(gone));
             }
         }
-        QuorumHistory history = QuorumHistory.of(shown.quorum());
         if (moment instanceof SelectedMoment.HighWatermark asked) {
-            return new MomentAnswer(moment, shown, history.atHighWatermark(asked.value()),
-                QuorumWords.noHighWatermark(shown.quorum(), asked.value()));
+            Analysis then = withCommonPast(asked.value(), shown);
+            return new MomentAnswer(moment, then, QuorumHistory.of(then.quorum()).atHighWatermark(asked.value()),
+                QuorumWords.noHighWatermark(then.quorum(), asked.value()));
         }
-        return new MomentAnswer(moment, shown, List.of(history.present()), "");
+        return new MomentAnswer(moment, shown, List.of(QuorumHistory.of(shown.quorum()).present()), "");
+    }
+
+    /** The axis has the offsets of the log that is shown. Up to its fork, an earlier log can have more of the same records. */
+    private static Analysis withCommonPast(long highWatermark, Analysis shown) {
+        boolean isCommon = Generations.beginningOf(shown).flatMap(Break::fork)
+            .filter(fork -> fork.offset() > 0 && highWatermark <= fork.offset()).isPresent();
+        return isCommon ? Describe.reaching(highWatermark, shown).get(0) : shown;
     }
 
     /** Stands for the answer while it is being read. */

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.BreakWords;
+import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.voters.ProvisoWords;
 import kraftaudit.audit.facts.voters.Standing;
@@ -288,5 +289,22 @@ public final class Describe {
             case ZERO_CHECKPOINT -> "the zero checkpoint of " + cause.copy();
             default -> "the voters record at " + cause.offset();
         };
+    }
+
+    /**
+     * The generations that had a high watermark, the oldest first; the present one if none had. The past that a restored log
+     * shares with the lost one occurred only once, and a wiped log shares none.
+     */
+    public static List<Analysis> reaching(long highWatermark, Analysis present) {
+        List<Analysis> all = new ArrayList<>();
+        for (Analysis generation : present.generations()) {
+            long fork = Generations.beginningOf(generation).flatMap(Break::fork).map(Break.Fork::offset).orElse(0L);
+            boolean holds = generation.cluster().main().orElseThrow().held().startOffset() <= highWatermark
+                && highWatermark <= highest(generation.cluster());
+            if (holds && (highWatermark > fork || fork == 0 || all.isEmpty()) && !Generations.of(generation).isSideOfSplit()) {
+                all.add(generation);
+            }
+        }
+        return all.isEmpty() ? List.of(present) : all;
     }
 }
