@@ -95,7 +95,7 @@ class RaftJudgeTest {
     @Slow
     @ParameterizedTest
     @ValueSource(longs = {38, 720_260, 721_053, 721_191, 721_678, 721_241, 722_027, 722_121, 722_563, 722_650, 722_778, 723_866,
-            723_982, 724_602})
+        723_982, 724_602})
     void noBoundIsTooHighWhileACommitWaits(long seed) throws Exception {
         Score score = RaftCampaign.judge(seed, 1, Kind::of);
         assertEquals(List.of(), score.cases(Result.WRONG));

@@ -65,7 +65,7 @@ public record EarlierLogs(Timeline present, Timeline earlier, Interval time, lon
         Break end = part.generation().endedBy().orElseThrow();
         long shared = end.fork().map(Break.Fork::keptTime).orElse(-1L);
         Timeline all = present;
-        long older = Math.min(until, kept > 0 ? clock.first() : shared);
+        long older = Math.min(until, kept > 0 ? Math.min(kept, votersKnownFrom(present)) : shared);
         if (from < older) {
             all = new EarlierLogs(all, earlier, new Interval(from, older), present.offsetFrom(), false).merged();
         }
@@ -75,6 +75,13 @@ public record EarlierLogs(Timeline present, Timeline earlier, Interval time, lon
             all = new EarlierLogs(all, earlier, new Interval(left, until), fork, true).merged();
         }
         return kept > 0 || until >= clock.first() ? all : bridged(all, end, until);
+    }
+
+    /** The copies of the present can lack the first voters of the common past, which the earlier ones have. */
+    private static long votersKnownFrom(Timeline present) {
+        return present.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS))
+            .flatMap(lane -> lane.items().stream().limit(1)).filter(bar -> bar.kind() == Kind.UNKNOWN)
+            .mapToLong(Item::timestampTo).reduce(present.clock().first(), Math::max);
     }
 
     /** Neither log has the time between the end of one and the beginning of the next. The bar of their break covers it. */
