@@ -1,6 +1,5 @@
 package kraftaudit.reader.text;
 
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,18 +26,19 @@ final class TimeFormats {
     /** @param time a match of a pattern that includes {@link #ANY} */
     static Stamp of(Matcher time) {
         if (time.group("epoch") != null) {
-            return JsonLayout.ofEpoch(Long.parseLong(time.group("epoch") + Objects.requireNonNullElse(time.group("fraction"),
-                    "000")));
+            return JsonLayout.ofEpoch(Long.parseLong(time.group("epoch") + or(time.group("fraction"), "000")));
         }
-        String month = Objects.requireNonNullElse(time.group("month"), time.group("monthSecond"));
+        String month = or(time.group("month"), time.group("monthSecond"));
         if (month == null) {
             month = Integer.toString(101 + MONTHS.indexOf(time.group("name")) / "Jan|".length()).substring(1);
         }
-        String zone = Objects.requireNonNullElse(time.group("zone"), Objects.requireNonNullElse(time.group("hours"), ""))
-                .replace("UTC", "Z").replace("GMT", "Z");
-        return Stamp.parse(Objects.requireNonNullElse(time.group("year"), time.group("yearLast")) + "-" + month + "-"
-            + Objects.requireNonNullElse(time.group("day"), time.group("dayFirst")) + " " + time.group("hour") + ":"
-                    + time.group("minute") + ":"
-            + time.group("second") + "," + Objects.requireNonNullElse(time.group("millis"), "000") + zone, 0);
+        String zone = or(time.group("zone"), or(time.group("hours"), "")).replace("UTC", "Z").replace("GMT", "Z");
+        return Stamp.parse(or(time.group("year"), time.group("yearLast")) + "-" + month + "-"
+            + or(time.group("day"), time.group("dayFirst")) + " " + time.group("hour") + ":" + time.group("minute") + ":"
+            + time.group("second") + "," + or(time.group("millis"), "000") + zone, 0);
+    }
+
+    private static String or(String text, String otherwise) {
+        return text == null ? otherwise : text;
     }
 }
