@@ -235,11 +235,11 @@ public final class CommitTimes {
     public OptionalLong waitedUntil(VoterSpan span) {
         Optional<Cause> last = span.record().filter(cause -> span.source() == VoterSource.CHECKPOINT && cause.timestamp() > 0);
         long committed = last.flatMap(cause -> bounds.firstAbove(cause.offset())).map(AtLeast::time).orElse(Bounds.END);
-        if (committed == Bounds.END || committed <= last.get().timestamp() + Bounds.SLOWEST_FETCH_MS + Bounds.HIDDEN_SKEW_MS) {
+        if (committed == Bounds.END || DatedProofs.hasPromptCheckpoint(quorum.cluster(), last.get().offset() + 1)) {
             return OptionalLong.empty();
         }
         long written = last.get().timestamp();
-        int millis = (int) Math.min(committed - written, Integer.MAX_VALUE);
+        int millis = (int) Math.min(Math.max(0, committed - written), Integer.MAX_VALUE);
         return OptionalLong.of(written + Sorted.first(millis, later -> at(written + later).atLeast() > last.get().offset()));
     }
 

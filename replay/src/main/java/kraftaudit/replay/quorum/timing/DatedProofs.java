@@ -52,4 +52,11 @@ public final class DatedProofs {
     private static Stream<Proof> of(Branch branch) {
         return branch.proofs().stream().filter(proof -> BY_RECORDS.contains(proof.kind()) && proof.timestamp() >= 0);
     }
+
+    /** Whether a node wrote this checkpoint right after its last record, or may have. */
+    static boolean hasPromptCheckpoint(CaptureHistory cluster, long endOffset) {
+        return cluster.copies().stream().flatMap(copy -> copy.checkpoints().stream())
+            .filter(checkpoint -> checkpoint.id().endOffset() == endOffset).anyMatch(checkpoint ->
+                written(checkpoint).orElse(0L) <= checkpoint.timestamp() + Bounds.SLOWEST_FETCH_MS);
+    }
 }
