@@ -18,6 +18,7 @@ import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.KeyNumbers;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.StateFold;
 import kraftaudit.replay.state.Value;
@@ -39,7 +40,7 @@ final class StateJudge {
     void judge() throws IOException {
         CaptureHistory cluster = trial.analysis().cluster();
         try (StateFold fold = new StateFold(cluster, cluster.main().orElseThrow(), trial.capture().schemas(), trial.capture()
-            .profile(), true)) {
+            .profile(), true, new KeyNumbers())) {
             Map<String, Map<String, String>> after = null;
             for (int batch : trial.held()) {
                 Map<String, Map<String, String>> before = batch == trial.first() || batch == trial.gapTo()

@@ -46,6 +46,7 @@ import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.KeyNumbers;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.StateFold;
@@ -71,8 +72,10 @@ public final class Analysis {
     private Scope scope = new Scope(this, Interval.ALWAYS, false);
 
     /** The analyses of all clusters of the capture, and those of this cluster's generations. */
-    private record Company(List<Analysis> clusters, Optional<Lineage> lineage, List<Analysis> generations) {
-        static final Company NONE = new Company(List.of(), Optional.empty(), List.of());
+    private record Company(List<Analysis> clusters, Optional<Lineage> lineage, List<Analysis> generations, KeyNumbers keys) {
+        static Company none() {
+            return new Company(List.of(), Optional.empty(), List.of(), new KeyNumbers());
+        }
     }
 
     /** The part of a history that an analysis reports on. */
@@ -94,7 +97,7 @@ public final class Analysis {
 
     public Analysis(CaptureHistory cluster, Schemas schemas, Profile profile) {
         this(cluster, schemas, profile, percent -> { }, new CapturedNodes(List.of(cluster), List.of()), Optional.empty(),
-            Company.NONE, Map.of(), TextLogs.NONE);
+            Company.none(), Map.of(), TextLogs.NONE);
     }
 
     /** @param textLogs for each cluster, those of its nodes */
@@ -111,10 +114,12 @@ public final class Analysis {
         IntConsumer progress) {
         CapturedNodes nodes = CapturedNodes.ofLineages(lineages, others);
         List<Analysis> all = new ArrayList<>();
+        KeyNumbers keys = new KeyNumbers();
         for (Lineage lineage : lineages) {
             List<Analysis> generations = new ArrayList<>();
             for (Generation one : lineage.generations()) {
-                Company company = new Company(one == lineage.present() ? all : List.of(), Optional.of(lineage), generations);
+                Company company = new Company(one == lineage.present() ? all : List.of(), Optional.of(lineage), generations,
+                        keys);
                 generations.add(new Analysis(one.history(), schemas, profiles.apply(one.history()), progress, nodes,
                     Optional.empty(), company, logged.apply(one), one.logs()));
             }
@@ -128,7 +133,7 @@ public final class Analysis {
         CaptureHistory empty = new CaptureHistory(List.of(), List.of(), List.of(), List.of(), false, List.of(),
             ReplayOptions.NONE);
         return new Analysis(empty, schemas, profile, percent -> { }, CapturedNodes.ofSettings(empty, settings), Optional.empty(),
-            Company.NONE, Map.of(), TextLogs.NONE);
+            Company.none(), Map.of(), TextLogs.NONE);
     }
 
     /** A new analysis that also asks what stands in the way of a release. */
@@ -384,7 +389,7 @@ public final class Analysis {
      * @param partitions whether the state has partitions, which take most of the time to read
      */
     public StateFold replay(Branch branch, boolean partitions) {
-        return new StateFold(cluster, branch, schemas, profile, partitions);
+        return new StateFold(cluster, branch, schemas, profile, partitions, all.keys());
     }
 
     /** Moves a {@link #replay} on to a high watermark, and reports the progress of that. */

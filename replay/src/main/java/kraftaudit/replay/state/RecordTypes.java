@@ -23,6 +23,8 @@ final class RecordTypes {
     static final String QUORUM_LEADER = "quorumLeader";
     /** The name of the one entity that stands for the whole cluster. */
     static final String CLUSTER = "cluster";
+    /** The key of ConfigRecord. */
+    private static final int CONFIG = 4;
 
     /** What a record does to its entity. */
     enum Effect {
@@ -58,8 +60,6 @@ final class RecordTypes {
         removes(1, byNumber(Kind.BROKER, "brokerId")),
         sets(2, in -> new Target(Kind.TOPIC, in.uuid(field(in, "topicId")), text(in, "name"), null), allBut("name")),
         row(Partitions.CREATE, Effect.PARTITION, RecordTypes::cluster),
-        patches(4, RecordTypes::resource, (in, patch) -> patch.set(Shapes.key(in, field(in, "name")),
-            Shapes.value(in, field(in, "value")))),
         row(Partitions.CHANGE, Effect.PARTITION, RecordTypes::cluster),
         patches(7, byNumber(Kind.BROKER, "id"), (in, patch) -> patch.set("fenced", TRUE)),
         patches(8, byNumber(Kind.BROKER, "id"), (in, patch) -> patch.set("fenced", FALSE)),
@@ -101,11 +101,13 @@ final class RecordTypes {
      * @param clusterIdKey the key of the profile's ClusterIdRecord, which takes precedence over Kafka's own use of that key
      * @param partitions   whether records of partitions count
      */
-    RecordTypes(int clusterIdKey, boolean partitions) {
+    RecordTypes(int clusterIdKey, boolean partitions, KeyNumbers keys) {
         this.clusterIdKey = clusterIdKey;
         int highest = ROWS.stream().mapToInt(RecordType::key).max().orElseThrow();
         byKey = new RecordType[Math.max(clusterIdKey, highest) + 1 - LOWEST_KEY];
         ROWS.forEach(row -> byKey[row.key() - LOWEST_KEY] = row);
+        byKey[CONFIG - LOWEST_KEY] = patches(CONFIG, RecordTypes::resource,
+            (in, patch) -> patch.set(keys.nameOf(in, field(in, "name")), Shapes.value(in, field(in, "value"))));
         for (int key : partitions ? new int[0] : new int[] {Partitions.CREATE, Partitions.CHANGE}) {
             byKey[key - LOWEST_KEY] = none(key);
         }

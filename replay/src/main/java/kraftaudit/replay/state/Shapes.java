@@ -5,16 +5,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import kraftaudit.reader.record.DecodedRecord;
 
 /** Turns fields of records into {@link Value}s. Only their shape matters, so fields that later releases add are shown too. */
 final class Shapes {
     private static final int DIGEST = 12;
-    /** By the hash of a masked key. All replays share them, so that their states can be compared. */
-    private static final Map<String, Integer> KEY_NUMBERS = new HashMap<>();
 
     private Shapes() {
     }
@@ -36,11 +32,6 @@ final class Shapes {
         }
         return in.isNumber(at) && in.fraction(at) == in.number(at) && !in.text(at).contains(".")
             ? new Value.Number(in.number(at)) : new Value.Text(in.text(at));
-    }
-
-    /** The key of a setting. Masked keys have to stay apart, and a hash would confirm a guess, so each gets a number. */
-    static String key(DecodedRecord in, int at) {
-        return in.isMasked(at) ? "(redacted key " + numberOf(digest(in.secret(at))) + ")" : in.text(at);
     }
 
     /** An array of node ids, which may be empty. */
@@ -94,9 +85,5 @@ final class Shapes {
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every Java has SHA-256", impossible);
         }
-    }
-
-    private static synchronized int numberOf(String digest) {
-        return KEY_NUMBERS.computeIfAbsent(digest, first -> KEY_NUMBERS.size() + 1);
     }
 }

@@ -58,12 +58,13 @@ public final class StateFold implements AutoCloseable {
     private LogPieces.Piece openFor;
 
     /** @param partitions whether the state has partitions, which take most of the time to read */
-    public StateFold(CaptureHistory history, Branch branch, Schemas schemas, Profile profile, boolean partitions) {
+    public StateFold(CaptureHistory history, Branch branch, Schemas schemas, Profile profile, boolean partitions,
+            KeyNumbers keys) {
         this.held = branch.held();
         this.pieces = LogPieces.of(history, branch);
         this.checkpoints = checkpointsOf(history, branch);
         Schemas all = schemas.with(profile);
-        RecordTypes types = new RecordTypes(profile.apiKey(), partitions);
+        RecordTypes types = new RecordTypes(profile.apiKey(), partitions, keys);
         long checkpointLength = checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).file().length();
         this.reader = new EditReader(all, types, checkpointLength, queue);
         this.helper = new EditReader(all, types, checkpointLength, queue);

@@ -69,7 +69,8 @@ class AgreementTest {
 
     private static List<Boolean> agreements(CaptureHistory history, Consumer<StateFold> way) throws IOException {
         List<Boolean> found = new ArrayList<>();
-        try (StateFold fold = new StateFold(history, history.main().orElseThrow(), Schemas.builtIn(), Replayed.profile(), true)) {
+        try (StateFold fold = new StateFold(history, history.main().orElseThrow(), Schemas.builtIn(), Replayed.profile(), true,
+                new KeyNumbers())) {
             way.accept(fold);
             for (CheckpointFacts checkpoint : fold.checkpoints()) {
                 fold.advance(checkpoint.id().endOffset(), Change.Listener.NONE);

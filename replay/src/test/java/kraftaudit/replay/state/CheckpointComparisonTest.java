@@ -107,7 +107,7 @@ class CheckpointComparisonTest {
             Profile profile) throws IOException {
         List<CheckpointComparison> found = new ArrayList<>();
         for (Branch main : history.main().stream().toList()) {
-            try (StateFold fold = new StateFold(history, main, schemas, profile, true)) {
+            try (StateFold fold = new StateFold(history, main, schemas, profile, true, new KeyNumbers())) {
                 CheckpointCheck check = new CheckpointCheck(fold);
                 for (CheckpointFacts checkpoint : fold.checkpoints()) {
                     fold.advance(checkpoint.id().endOffset(), check);

@@ -91,7 +91,8 @@ final class KafkaImage {
         CaptureHistory written = Replayed.nodes(ReplayOptions.NONE, new NodeDirectory()
             .segment(0, Batches.data(0, 1, 0, writer.records().toArray(new ApiMessageAndVersion[0]))));
         List<String> differences = new ArrayList<>();
-        try (StateFold fold = new StateFold(written, written.main().orElseThrow(), Schemas.builtIn(), Replayed.profile(), true)) {
+        try (StateFold fold = new StateFold(written, written.main().orElseThrow(), Schemas.builtIn(), Replayed.profile(), true,
+                new KeyNumbers())) {
             fold.advance(Long.MAX_VALUE, Change.Listener.NONE);
             fold.state().differences(state, new Origin(0, 0, 0, true), change -> change.differences().forEach(difference -> {
                 if (!NOT_IN_IMAGES.contains(change.entity().name() + " " + difference.attribute())) {

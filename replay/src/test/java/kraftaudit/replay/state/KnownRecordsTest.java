@@ -100,7 +100,8 @@ class KnownRecordsTest {
     private static List<String> told(Path node, Consumer<StateFold> way) throws IOException {
         CaptureHistory history = Replayed.folder(ReplayOptions.NONE, node);
         List<String> told = new ArrayList<>();
-        try (StateFold fold = new StateFold(history, history.main().orElseThrow(), Schemas.builtIn(), Replayed.profile(), true)) {
+        try (StateFold fold = new StateFold(history, history.main().orElseThrow(), Schemas.builtIn(), Replayed.profile(), true,
+                new KeyNumbers())) {
             way.accept(fold);
             fold.advance(Long.MAX_VALUE, change -> told.add(change.toString()));
             fold.state().entities().forEach(entity -> IntStream.range(0, entity.size())

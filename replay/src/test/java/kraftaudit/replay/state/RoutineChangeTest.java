@@ -58,7 +58,7 @@ class RoutineChangeTest {
             assertEquals(plain, decision.partitions());
         };
         Branch branch = history.main().orElseThrow();
-        try (StateFold fold = new StateFold(history, branch, Schemas.builtIn(), Replayed.profile(), true)) {
+        try (StateFold fold = new StateFold(history, branch, Schemas.builtIn(), Replayed.profile(), true, new KeyNumbers())) {
             ClusterWalk.along(history, branch, fold, List.of(editor), any -> false);
         }
         assertTrue(sizes.stream().anyMatch(size -> size > 2), "hardly a test");
@@ -77,7 +77,7 @@ class RoutineChangeTest {
                 + List.of(change.before().copyOfSlots()) + List.of(change.after().copyOfSlots()) + change.isLatest()));
         };
         Branch branch = history.main().orElseThrow();
-        try (StateFold fold = new StateFold(history, branch, Schemas.builtIn(), Replayed.profile(), true)) {
+        try (StateFold fold = new StateFold(history, branch, Schemas.builtIn(), Replayed.profile(), true, new KeyNumbers())) {
             way.accept(fold);
             ClusterWalk.Result result = ClusterWalk.along(history, branch, fold, List.of(observer, teller), any -> true);
             result.checkpoints().forEach(check -> assertTrue(check.withLog().isEqual() && check.withBase().isEqual()));

@@ -52,7 +52,7 @@ class StateOracleTest {
 
     @Test
     void everyRecordTypeOfKafkaHasARow() {
-        RecordTypes rows = new RecordTypes(Replayed.profile().apiKey(), true);
+        RecordTypes rows = new RecordTypes(Replayed.profile().apiKey(), true, new KeyNumbers());
         assertEquals(List.of(), Stream.of(MetadataRecordType.values())
             .filter(type -> rows.of(type.id()) == null).toList(), "no row in RecordTypes");
     }
@@ -67,7 +67,8 @@ class StateOracleTest {
         int compared = 0;
         int changed = 0;
         KafkaImage kafka = new KafkaImage();
-        try (StateFold fold = new StateFold(history, history.main().orElseThrow(), Schemas.builtIn(), Replayed.profile(), true)) {
+        try (StateFold fold = new StateFold(history, history.main().orElseThrow(), Schemas.builtIn(), Replayed.profile(), true,
+                new KeyNumbers())) {
             for (Path segment : segments) {
                 try (FileRecords records = FileRecords.open(segment.toFile(), false)) {
                     for (RecordBatch batch : records.batches()) {

@@ -246,6 +246,16 @@ class NoSecretRemainsTest {
     }
 
     @Test
+    void theNumberOfAnUnknownKeyDoesNotDependOnOtherCaptures() {
+        for (String ending : List.of("a", "b")) {
+            Path original = PlantedNode.empty().segment(0, Batches.data(0, 1, 1, PlantedNode.config(WORD + ending, "1")))
+                .write(folder.resolve(ending));
+
+            assertTrue(Run.of("state", "--format", "csv", original).out().contains("(redacted key 1)"));
+        }
+    }
+
+    @Test
     void textLogsCanBeLeftOut() throws IOException {
         Run.redact(new PlantedNode(WORD).write(folder.resolve("original")), folder.resolve("copy"), "--without-text-logs");
 

@@ -28,6 +28,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.KeyNumbers;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Partitions;
 import kraftaudit.replay.state.StateFold;
@@ -78,7 +79,8 @@ class GapsTest {
 
     private static StateFold fold(CaptureInput capture, long highWatermark) throws IOException {
         CaptureHistory cluster = capture.clusters().get(0);
-        StateFold fold = new StateFold(cluster, cluster.main().orElseThrow(), capture.schemas(), capture.profile(), true);
+        StateFold fold = new StateFold(cluster, cluster.main().orElseThrow(), capture.schemas(), capture.profile(), true,
+                new KeyNumbers());
         fold.advance(highWatermark, Change.Listener.NONE);
         return fold;
     }
