@@ -82,7 +82,7 @@ public final class TextLogsFuzz {
     public static void fuzzerTestOneInput(byte[] input) throws IOException {
         Sniffer.judge(new ByteArrayInputStream(input));
         TextLogs logs = NodeLogs.of(List.of(LogScanner.scan("server.log", new ByteArrayInputStream(input), 1)), LogZones.NONE,
-            new RecordedTimes(List.of()), NodeFolders.of(List.of()));
+            new RecordedTimes(List.of()), NodeFolders.of(List.of()), List.of());
         for (NodeLog node : logs.nodes()) {
             node.truncations();
         }

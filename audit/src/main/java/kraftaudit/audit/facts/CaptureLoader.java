@@ -91,7 +91,7 @@ public final class CaptureLoader {
             : SecondMachines.of(replayed, capture.others(), cluster -> sorted.lineageOf(cluster, TextLogs.NONE));
         NodeFolders folders = NodeFolders.of(scans, second::hold);
         TextLogs textLogs = textFiles.isEmpty() ? TextLogs.NONE
-            : TextLogReading.read(textFiles, records, folders, settings, progress::read);
+            : TextLogReading.read(capture, scans, records, folders, settings, progress::read);
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
         List<Lineage> lineages = replayed.stream()

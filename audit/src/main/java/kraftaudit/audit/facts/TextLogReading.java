@@ -4,14 +4,21 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
+import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.reader.capture.SystemReason;
+import kraftaudit.reader.directory.DirectoryScan;
+import kraftaudit.reader.event.Endpoint;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.threads.SecondThread;
 import kraftaudit.replay.cluster.TextLogs;
@@ -27,16 +34,34 @@ final class TextLogReading {
     }
 
     /** @param records those of the same capture, which can show the time zone of a node */
-    static TextLogs read(List<CapturedFile> files, RecordedTimes records, NodeFolders folders, Pipe.Settings settings,
+    static TextLogs read(Capture capture, List<DirectoryScan> scans, RecordedTimes records, NodeFolders folders,
+            Pipe.Settings settings,
         LongConsumer progress) {
+        List<CapturedFile> files = capture.textLogs();
         ExecutorService threads = Executors.newFixedThreadPool(Math.min(settings.threads(), files.size()));
         try {
             List<Future<ScannedFile>> pending = files.stream()
                 .map(file -> threads.submit(() -> scan(file, files.size(), progress))).toList();
-            return NodeLogs.of(pending.stream().map(SecondThread::await).toList(), settings.logZones(), records, folders);
+            Set<String> names = NamesInFiles.of(capture);
+            scans.forEach(scan -> names.addAll(hostsIn(scan)));
+            return NodeLogs.of(pending.stream().map(SecondThread::await).toList(), settings.logZones(), records, folders, names);
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** The hosts with which voters and brokers are registered. */
+    private static Set<String> hostsIn(DirectoryScan directory) {
+        return Stream.concat(directory.segments().stream(), directory.checkpoints().stream())
+            .flatMap(scan -> scan.events().stream()).flatMap(TextLogReading::endpointsOf).map(Endpoint::host)
+            .collect(Collectors.toSet());
+    }
+
+    private static Stream<Endpoint> endpointsOf(Event event) {
+        if (event instanceof Event.Voters record) {
+            return record.voters().stream().flatMap(voter -> voter.endpoints().stream());
+        }
+        return event instanceof Event.RegisterBroker broker ? broker.endpoints().stream() : Stream.empty();
     }
 
     private static ScannedFile scan(CapturedFile file, int files, LongConsumer progress) {

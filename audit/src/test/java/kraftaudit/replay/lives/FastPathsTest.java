@@ -52,6 +52,6 @@ class FastPathsTest {
 
     private static TextLogs events(byte[] log, boolean skipsRoutine) {
         return NodeLogs.of(List.of(LogScanner.scan("server.log", new ByteArrayInputStream(log), 1, skipsRoutine)), LogZones.NONE,
-            new RecordedTimes(List.of()), NodeFolders.of(List.of()));
+            new RecordedTimes(List.of()), NodeFolders.of(List.of()), List.of());
     }
 }

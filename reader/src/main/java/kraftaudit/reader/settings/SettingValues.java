@@ -74,6 +74,13 @@ public final class SettingValues {
                 .map(form -> form.fits(value)).orElseGet(() -> KnownWords.areKafkas(value)));
     }
 
+    /** The harmless values that have other words than Kafka's own. */
+    public static List<String> namesIn(Map<String, String> settings) {
+        return settings.entrySet().stream()
+            .filter(one -> !KnownWords.areKafkas(one.getValue()) && isHarmless(one.getKey(), one.getValue()))
+            .map(Map.Entry::getValue).toList();
+    }
+
     /** Whether a setting refers to a listener that the others do not have, by a name that does not look like one. */
     static boolean isStrayName(String key, Map<String, String> all) {
         if (!OF_LISTENERS.matcher(key).matches()) {

@@ -3,8 +3,6 @@ package kraftaudit.replay.catalogue;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.reader.text.KnownWords;
 
 /**
@@ -27,7 +25,7 @@ public final class Cleaner {
     private static final Pattern PATH = Pattern.compile(String.join("|",
         "(?:[A-Z]:\\\\|\\.?/)[\\w.+-]{1,255}(?:[/\\\\][\\w.+-]{1,255}){1,30}/?",
         "(?:[\\w.-]{1,100}[/\\\\]){0,10}[\\w.-]{1,100}\\.(?:properties|conf|yaml|jks|p12|pem|keytab)"));
-    /** A class, an address or a partition can have any words. Those of a path are left to {@link #withKnownPaths}. */
+    /** A class, a path, an address or a partition. Its words are left to {@link #withOnly}. */
     private static final Pattern CHOSEN_NAME = Pattern.compile(String.join("|", "(?:[a-z]+\\.){2,12}(?:[A-Z]+[a-z]+\\$?){1,9}",
         PATH.pattern(), "[a-z0-9.-]{0,100}/?[a-z0-9.-]{1,100}:[0-9]{2,5}", PARTITION.pattern()));
     /** Fixed words and numbers of Kafka, ZooKeeper and TLS that look unusual. They stay unless credentials are the subject. */
@@ -104,18 +102,19 @@ public final class Cleaner {
         return cleaned.toString().strip();
     }
 
-    /** Hides the unknown parts of the paths in a cleaned message. The names of a capture are known only after all its files. */
-    public static String withKnownPaths(String cleaned, KnownWords words) {
-        return words.cover(cleaned) ? cleaned : Stream.of(cleaned.split(" ")).map(word -> {
-            Matcher parts = WORD.matcher(word);
-            return parts.matches() && PATH.matcher(parts.group(2)).matches()
-                ? words.hideOthers(word, part -> PARTITION.matcher(part).matches() ? part : HIDDEN) : word;
-        }).collect(Collectors.joining(" "));
+    /** Hides the words of a cleaned message that the capture does not have. Its names are known only after all its files. */
+    public static String withOnly(String cleaned, KnownWords words) {
+        return words.hideOthers(cleaned, piece -> isOfKafka(piece) ? piece : HIDDEN);
     }
 
     /** Whether cleaning has left something out of an exception's message. */
     public static boolean isPartlyHidden(String cleaned) {
         return cleaned.contains(HIDDEN);
+    }
+
+    /** Kafka names a method as {@code Class#method}. */
+    private static boolean isOfKafka(String piece) {
+        return KnownWords.areKafkas(piece.replace('#', '.'));
     }
 
     private static boolean isName(String quoted, boolean sensitive) {
@@ -132,7 +131,7 @@ public final class Cleaner {
         if (CHOSEN_NAME.matcher(core).matches()) {
             return word;
         }
-        if (!KnownWords.areKafkas(core.replaceFirst("=.*", "").replace('#', '.'))) {
+        if (!isOfKafka(core.replaceFirst("=.*", ""))) {
             return HIDDEN;
         }
         if (!sensitive && KNOWN.matcher(core).matches()) {

@@ -1,5 +1,7 @@
 package kraftaudit.replay.cluster;
 
+import java.util.List;
+
 /** The typed values that are taken from log lines. */
 public enum Field {
     /** The node that wrote the line. */
@@ -30,5 +32,8 @@ public enum Field {
     PRINCIPAL,
     RESOURCE,
     /** Kafka's own description of a fault, cleaned like an exception message. */
-    TEXT
+    TEXT;
+
+    /** Those that hold a name or an id which the operator or Kafka chose. Reports show them. */
+    public static final List<Field> NAMES = List.of(CLUSTER, EXPECTED, TOPIC, PARTITION, ADDRESS, PATH, PRINCIPAL, RESOURCE);
 }

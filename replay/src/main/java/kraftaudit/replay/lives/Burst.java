@@ -175,10 +175,10 @@ final class Burst {
         fields.put(Field.TEXT, text);
     }
 
-    void keepKnownPaths(KnownWords words) {
-        fields.computeIfPresent(Field.TEXT, (field, text) -> Cleaner.withKnownPaths(text, words));
+    void keepOnly(KnownWords words) {
+        fields.computeIfPresent(Field.TEXT, (field, text) -> Cleaner.withOnly(text, words));
         exception = exception.map(root ->
-            new RootException(root.type(), Cleaner.withKnownPaths(root.message(), words), root.thrownIn()));
+            new RootException(root.type(), Cleaner.withOnly(root.message(), words), root.thrownIn()));
     }
 
     /** A client could have written one of its entries. */

@@ -55,10 +55,6 @@ public final class NodeFolders {
         return ofSecondMachine.test(file);
     }
 
-    Set<String> names() {
-        return below.keySet();
-    }
-
     Set<Node> all() {
         return below.getOrDefault("", Set.of());
     }

@@ -2,6 +2,7 @@ package kraftaudit.replay.lives;
 
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -51,11 +52,16 @@ public final class NodeLogs {
         }
     }
 
-    /** Joins the files. */
-    public static TextLogs of(List<ScannedFile> scanned, LogZones zones, RecordedTimes records, NodeFolders folders) {
+    /**
+     * Joins the files.
+     *
+     * @param names those that the other files of the capture have
+     */
+    public static TextLogs of(List<ScannedFile> scanned, LogZones zones, RecordedTimes records, NodeFolders folders,
+            Collection<String> names) {
         List<ScannedFile> files = Quotations.setAside(scanned, folders);
         List<Run> runs = files.stream().flatMap(file -> file.runs.stream()).toList();
-        keepKnownPaths(runs, folders);
+        keepKnownWords(runs, names);
         Owners.assign(runs, folders);
         Continuations continuations = new Continuations(runs);
         Map<Owner, List<Run>> byOwner = new TreeMap<>(OWNERS);
@@ -85,15 +91,15 @@ public final class NodeLogs {
         return new TextLogs(nodes, reads);
     }
 
-    /** A path can be a secret, unless the capture's folders, harmless settings or known messages have its words. */
-    private static void keepKnownPaths(List<Run> runs, NodeFolders folders) {
+    /** A word of a message can be a secret, unless the capture's files, harmless settings or known messages have it. */
+    private static void keepKnownWords(List<Run> runs, Collection<String> names) {
         KnownWords words = KnownWords.ofKafka();
         List<Burst> bursts = runs.stream().flatMap(run -> Stream.concat(run.bursts.stream(), run.unknownComplaints.stream()))
             .toList();
-        Stream<String> logged = bursts.stream().flatMap(burst -> Stream.of(Field.PATH, Field.PARTITION).map(burst::field));
-        Stream.of(folders.names().stream(), runs.stream().flatMap(run -> run.dumps.paths.stream()), logged)
-            .flatMap(names -> names).filter(Objects::nonNull).forEach(words::add);
-        bursts.forEach(burst -> burst.keepKnownPaths(words));
+        Stream<String> logged = bursts.stream().flatMap(burst -> Field.NAMES.stream().map(burst::field));
+        Stream.of(names.stream(), runs.stream().flatMap(run -> run.dumps.names.stream()), logged)
+            .flatMap(all -> all).filter(Objects::nonNull).forEach(words::add);
+        bursts.forEach(burst -> burst.keepOnly(words));
     }
 
     private static NodeLog continued(NodeLog part, NodeLog last) {

@@ -29,11 +29,10 @@ final class SettingsDumps {
     private static final Set<String> KEYS = ServerSettings.KEYS.stream().filter(NEEDED.asMatchPredicate())
         .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> HARMLESS = Set.copyOf(ServerSettings.KEYS);
-    private static final Pattern OF_PATH = Pattern.compile(".*\\.(dirs?|location|file|path)");
     private static final String EQUALS = " = ";
 
-    /** The harmless values of all its dumps that can be paths. */
-    final Set<String> paths = new HashSet<>();
+    /** The harmless values of all its dumps that name something. */
+    final Set<String> names = new HashSet<>();
     /** Nearly all processes of a node print the same dump, and then share the result. */
     private String lastDump = "";
     private Set<String> lastKeys = Set.of();
@@ -55,8 +54,7 @@ final class SettingsDumps {
         }
         lastKeys = lastKeys.equals(printed.keySet()) ? lastKeys : Set.copyOf(printed.keySet());
         printed.values().removeIf("null"::equals);
-        printed.entrySet().stream().filter(one -> OF_PATH.matcher(one.getKey()).matches())
-            .filter(one -> SettingValues.isHarmless(one.getKey(), one.getValue())).forEach(one -> paths.add(one.getValue()));
+        names.addAll(SettingValues.namesIn(printed));
         SortedMap<String, String> kept = new TreeMap<>();
         KEYS.stream().filter(printed::containsKey).forEach(key -> kept.put(key, SettingValues.kept(key, printed).intern()));
         lastDump = dump;

@@ -109,7 +109,7 @@ class AbsencesTest {
         }
         return NodeLogs.of(texts.entrySet().stream().map(text -> LogScanner.scan(text.getKey() + "/server.log",
             new ByteArrayInputStream(text.getValue().getBytes(StandardCharsets.UTF_8)), 1)).toList(), LogZones.NONE,
-            new RecordedTimes(List.of()), NodeFolders.of(List.of()));
+            new RecordedTimes(List.of()), NodeFolders.of(List.of()), List.of());
     }
 
     private static CauseKind cause(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {

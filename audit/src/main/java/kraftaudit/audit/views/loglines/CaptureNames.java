@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.NamesInFiles;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.capture.CapturedFile;
-import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.directory.Reader;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.reader.identity.IdentityFiles;
-import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
 import kraftaudit.reader.settings.SettingValues;
@@ -31,8 +29,6 @@ public final class CaptureNames {
     /** The records of partitions are most of a log, and have only ids that other records have too. */
     private static final int PARTITION = 3;
     private static final int PARTITION_CHANGE = 5;
-    private static final List<Field> FIELDS = List.of(Field.CLUSTER, Field.EXPECTED, Field.TOPIC, Field.PARTITION, Field.ADDRESS,
-        Field.PATH, Field.PRINCIPAL, Field.RESOURCE);
 
     private final Set<String> names = new HashSet<>();
     /** Only a text log has these, so they also have to look like a name or an id. */
@@ -46,7 +42,7 @@ public final class CaptureNames {
         KnownWords words = KnownWords.ofKafka();
         besideRecords(input).forEach(words::add);
         Decoder decoder = new Decoder(input.schemas(), false);
-        for (CapturedFile file : filesOf(input)) {
+        for (CapturedFile file : NamesInFiles.all(input.capture())) {
             if (Reader.SCANNED.contains(file.kind()) && Files.isReadable(file.path())) {
                 addRecords(Batches.open(file), decoder, words);
             }
@@ -83,46 +79,19 @@ public final class CaptureNames {
 
     public static Set<String> besideRecords(CaptureInput input) {
         CaptureNames found = new CaptureNames();
-        List<CapturedFile> files = filesOf(input);
-        files.forEach(found::add);
-        IdentityFiles.settingsOfNodes(files.stream()
-                .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList(), files)
-            .forEach(reading -> reading.value().ifPresent(found::add));
+        found.names.addAll(NamesInFiles.of(input.capture()));
         input.textLogs().nodes().forEach(found::add);
         found.logged.forEach(name -> found.names.add(DirectoryId.parse(name).isPresent() ? name : NameForms.wordsOf(name)));
         return found.names;
-    }
-
-    private static List<CapturedFile> filesOf(CaptureInput input) {
-        return Stream.concat(input.capture().directories().stream().flatMap(one -> one.files().stream()),
-            input.capture().others().stream()).toList();
-    }
-
-    private void add(CapturedFile file) {
-        names.add(file.name());
-        if (file.kind() == FileKind.META_PROPERTIES) {
-            IdentityFiles.metaProperties(file).value().ifPresent(meta -> {
-                meta.clusterId().ifPresent(names::add);
-                meta.directoryId().ifPresent(id -> names.add(id.toString()));
-            });
-        }
-    }
-
-    private void add(ServerSettings settings) {
-        settings.values().forEach((key, value) -> {
-            if (!names.contains(value) && SettingValues.isHarmless(key, value)) {
-                names.add(value);
-            }
-        });
     }
 
     private void add(NodeLog log) {
         log.clusterId().ifPresent(logged::add);
         for (KafkaProcess process : log.processes()) {
             logged.addAll(process.incarnations());
-            process.settings().ifPresent(this::add);
+            process.settings().ifPresent(settings -> names.addAll(SettingValues.namesIn(settings.values())));
         }
-        log.events().forEach(event -> FIELDS.forEach(field -> event.field(field).ifPresent(logged::add)));
+        log.events().forEach(event -> Field.NAMES.forEach(field -> event.field(field).ifPresent(logged::add)));
         Stream.concat(log.raftLines().stream(), log.controllerLines().stream()).map(NodeLog.RaftLine::message).distinct()
                 .forEach(this::add);
     }

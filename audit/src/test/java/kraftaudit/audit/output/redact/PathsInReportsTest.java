@@ -9,17 +9,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A report shows no word of a path that a redacted copy would hide. */
+/** A report shows no word of a path, a class, an address or a partition that a redacted copy would hide. */
 class PathsInReportsTest {
     @ParameterizedTest
     @CsvSource({"/Zq7madeUp/Xk4other, /(hidden)/(hidden)", "/etc/Zq7madeUp, /etc/(hidden)", "Zq7madeUp.jks, (hidden)",
-        "/etc/zqacme/zqnode.jks, /etc/zqacme/zqnode.jks", "/srv/zqdata/zqorders-3/log, /srv/zqdata/zqorders-3/log"})
-    void aPathKeepsOnlyItsKnownWords(String path, String shown, @TempDir Path folder) throws IOException {
+        "/etc/zqacme/zqnode.jks, /etc/zqacme/zqnode.jks", "/srv/zqdata/zqorders-3/log, /srv/zqdata/(hidden)/log",
+        "zqhorse-42, (hidden)", "zqhorse:4242, (hidden):4242", "com.zqhorse.Staple, (hidden)", "zqhost:9092, zqhost:9092",
+        "com.zqacme.Authorizer, com.zqacme.Authorizer"})
+    void aNameKeepsOnlyItsKnownWords(String path, String shown, @TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("server.log"), """
             [2027-01-05 10:00:00,000] INFO Registered kafka:type=kafka.Log4jController MBean \
             (kafka.utils.Log4jControllerRegistration$)
             [2027-01-05 10:00:00,100] INFO KafkaConfig values:\s
             \tlog.dirs = /srv/zqdata
+            \tlisteners = PLAINTEXT://zqhost:9092
             \tnode.id = 1
             \tssl.keystore.location = /etc/zqacme/zqnode.jks
              (kafka.server.KafkaConfig)
@@ -28,6 +31,6 @@ class PathsInReportsTest {
             \tat kafka.Kafka.main(Kafka.scala)
             """.formatted(path));
         String report = Run.of("logs", folder).words();
-        assertTrue(report.contains("from file " + shown) && !report.contains("Zq7madeUp"), report);
+        assertTrue(report.contains("from file " + shown) && !report.contains("Zq7madeUp") && !report.contains("zqhorse"), report);
     }
 }

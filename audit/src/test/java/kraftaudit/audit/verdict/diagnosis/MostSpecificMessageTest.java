@@ -28,7 +28,7 @@ class MostSpecificMessageTest {
     private static TextLogs read(String name) throws IOException {
         try (InputStream in = Files.newInputStream(excerpt(name))) {
             return NodeLogs.of(List.of(LogScanner.scan("server.log", in, 1)), LogZones.NONE, new RecordedTimes(List.of()),
-                NodeFolders.of(List.of()));
+                NodeFolders.of(List.of()), List.of());
         }
     }
 

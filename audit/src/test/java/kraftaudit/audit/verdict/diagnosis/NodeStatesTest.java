@@ -85,7 +85,7 @@ class NodeStatesTest {
     private static Startup lastStart(Path log) throws IOException {
         try (InputStream in = Files.newInputStream(log)) {
             return NodeLogs.of(List.of(LogScanner.scan("server.log", in, 1)), LogZones.NONE, new RecordedTimes(List.of()),
-                NodeFolders.of(List.of())).ofNode(1).get(0).current()
+                NodeFolders.of(List.of()), List.of()).ofNode(1).get(0).current()
                 .orElseThrow().startup().orElseThrow();
         }
     }
