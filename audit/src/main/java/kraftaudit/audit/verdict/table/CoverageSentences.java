@@ -77,10 +77,13 @@ public final class CoverageSentences {
         AskedPeriod asked = coverage.period();
         Optional<String> first = asked.since().flatMap(CoverageSentences::offset);
         Optional<String> last = asked.until().flatMap(CoverageSentences::offset);
+        if (last.isEmpty()) {
+            return times(coverage.from(), coverage.inclusive(coverage.until()))
+                + first.map(offset -> " (from " + offset + ")").orElse("");
+        }
         // The record at an offset can have been committed long after its time, so the period does not claim that time.
-        String span = last.map(offset -> Times.ifKnown("from ", coverage.from()) + " up to " + offset)
-            .orElseGet(() -> times(coverage.from(), coverage.inclusive(coverage.until())));
-        return span.strip() + first.map(offset -> " (from " + offset + ")").orElse("");
+        String from = first.map(offset -> "from " + offset).orElseGet(() -> Times.ifKnown("from ", coverage.from()));
+        return (from + " up to " + last.get()).strip();
     }
 
     private static Optional<String> offset(AskedPeriod.Bound bound) {
