@@ -22,15 +22,15 @@ import kraftaudit.replay.quorum.watermark.Stall;
  * @param stopped node ids
  */
 record BlockedEnd(Bounds.AtMost bound, long since, List<Integer> stopped) {
-    static Optional<BlockedEnd> of(QuorumEvidence quorum, Branch main, CommitTimes times, RecordTimes records) {
+    static Optional<BlockedEnd> of(QuorumEvidence quorum, Branch main, TimedEvidence evidence) {
         int epoch = main.held().lastEpoch().orElse(-1);
-        long lastWrite = times.lastRecordOf(epoch);
+        long lastWrite = evidence.lastRecordOf(epoch);
         Optional<VoterSet> voters = main.lastVoters();
         if (voters.isEmpty() || !main.isMain() || !new Ceiling(quorum.cluster(), main).isLastEpoch(epoch, voters.get())) {
             return Optional.empty();
         }
         Map<Integer, Long> stuckUntil = new HashMap<>();
-        times.waits().hints(epoch).stream().filter(hint -> hint.asWait(times.waits().timeout(epoch)).until() >= lastWrite)
+        evidence.waits().hints(epoch).stream().filter(hint -> hint.asWait(evidence.waits().timeout(epoch)).until() >= lastWrite)
             .forEach(hint -> stuckUntil.merge(hint.node(), hint.last(), Math::max));
         List<Integer> stopped = voters.get().ids().stream().filter(id -> hasStopped(quorum, main, id)).toList();
         stuckUntil.keySet().removeAll(stopped);
@@ -42,7 +42,7 @@ record BlockedEnd(Bounds.AtMost bound, long since, List<Integer> stopped) {
         }
         long until = stuckUntil.values().stream().reduce(lastWrite, Math::min);
         Bounds.AtMost bound = new Bounds.AtMost(held, until, Stall.Sign.STUCK_VOTERS, Optional.empty());
-        return records.at(held, epoch).stream().filter(since -> lastWrite - since >= Stalls.SHORTEST_OUTAGE_MS)
+        return evidence.records().at(held, epoch).stream().filter(since -> lastWrite - since >= Stalls.SHORTEST_OUTAGE_MS)
             .mapToObj(since -> new BlockedEnd(bound, since, stopped)).findFirst();
     }
 

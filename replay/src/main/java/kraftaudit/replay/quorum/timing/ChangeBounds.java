@@ -20,7 +20,7 @@ import kraftaudit.replay.quorum.watermark.Waits;
  * </pre>
  */
 final class ChangeBounds {
-    private final CommitTimes evidence;
+    private final TimedEvidence evidence;
     private final WrittenChange change;
     private final long written;
     private final int epoch;
@@ -29,7 +29,7 @@ final class ChangeBounds {
     private final long leadersLastRecord;
 
     /** @param change one whose time is known */
-    ChangeBounds(CommitTimes evidence, WrittenChange change) {
+    ChangeBounds(TimedEvidence evidence, WrittenChange change) {
         this.evidence = evidence;
         this.change = change;
         written = change.time().orElseThrow();

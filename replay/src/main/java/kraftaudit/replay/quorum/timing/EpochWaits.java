@@ -12,6 +12,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LeaderLists;
 import kraftaudit.replay.LogPieces;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
@@ -31,7 +32,7 @@ final class EpochWaits {
     private static final long REGISTERS_WITHIN_MS = 30_000;
 
     private final QuorumEvidence quorum;
-    private final CommitTimes evidence;
+    private final TimedEvidence evidence;
     private final RecordTimes records;
     private final Map<Integer, List<LogPieces.Piece>> pieces;
     private final long fetchBytes;
@@ -41,13 +42,13 @@ final class EpochWaits {
     private final Map<Integer, Waits> backlogs = new ConcurrentHashMap<>();
     private final Map<Integer, Waits> possible = new ConcurrentHashMap<>();
 
-    EpochWaits(QuorumEvidence quorum, Branch branch, CommitTimes evidence, RecordTimes records, List<Witness> witnesses) {
+    EpochWaits(QuorumEvidence quorum, Branch branch, TimedEvidence evidence) {
         this.quorum = quorum;
         this.evidence = evidence;
-        this.records = records;
+        records = evidence.records();
         pieces = LogPieces.of(quorum.cluster(), branch).stream().collect(Collectors.groupingBy(piece -> piece.run().epoch()));
         fetchBytes = QuorumSetting.FETCH_BYTES.ofControllers(quorum).min().orElse(QuorumSetting.FETCH_BYTES.byDefault());
-        for (Witness witness : witnesses) {
+        for (Witness witness : evidence.witnesses()) {
             followers.read(witness.node(), witness.lines());
             logs.put(witness.node(), new LoggedWaits(quorum.textLogs().ofNode(witness.node()).stream()
                 .flatMap(log -> CheckedZones.ofController(log, branch, records.clock()).stream()).toList()));
@@ -56,7 +57,7 @@ final class EpochWaits {
         int last = branch.held().lastEpoch().orElse(-1);
         // With the default timeout, a follower that gets no answers does not keep its leader.
         if (pieces.containsKey(last) && timeout(last) > QuorumSetting.FETCH_TIMEOUT.byDefault()) {
-            branch.lastVoters().ifPresent(voters -> readQuorumStates(voters, last));
+            branch.lastVoters().ifPresent(voters -> readQuorumStates(branch, voters, last));
         }
     }
 
@@ -75,7 +76,7 @@ final class EpochWaits {
      * Without its text log, a follower's return to its leader only shows in the time of its quorum-state. That means nothing if a
      * majority has never left.
      */
-    private void readQuorumStates(VoterSet voters, int epoch) {
+    private void readQuorumStates(Branch branch, VoterSet voters, int epoch) {
         OptionalInt leader = evidence.leaderOf(OptionalInt.of(epoch));
         long elected = began(epoch) + timeout(epoch);
         Map<CopyHistory, Long> written = new HashMap<>();
@@ -87,10 +88,18 @@ final class EpochWaits {
             long steady = written.keySet().stream().filter(other -> written.get(other) <= elected
                 && CopyDates.lastWritten(other).orElse(0) > time).count() + leader.stream().filter(voters::hasId).count();
             int node = copy.id().nodeId().orElse(-1);
-            if (time > elected && steady < voters.majority() && !logs.containsKey(node) && !restartedAt(copy, time)) {
+            boolean hasReturned = time > elected && !logs.containsKey(node) && !restartedAt(copy, time);
+            if (hasReturned && steady < voters.majority() && !wasAddedAfter(branch, node, time)) {
                 followers.add(epoch, new StuckFollowers.Hint(node, StuckFollowers.Sign.TIMED_OUT, began(epoch), time));
             }
         });
+    }
+
+    /** No commit waits for an observer, so it does not matter what a node did before it first became a voter. */
+    private static boolean wasAddedAfter(Branch branch, int node, long time) {
+        return branch.state().voters().steps().stream().filter(step -> step.value().filter(set -> set.hasId(node)).isPresent())
+            .findFirst().filter(first -> first.cause().kind() == Cause.Kind.RECORD && first.cause().timestamp() > time)
+            .isPresent();
     }
 
     /** A start rewrites quorum-state too. The node then registers, and has a producer snapshot of where its log had ended. */

@@ -35,7 +35,7 @@ public record LateCommits(List<LateSpell> all) {
     /** The times after a burst of writes in which commits may have been late, and which no leader's text log covers. */
     public static List<Wait> unobserved(QuorumEvidence quorum) {
         return quorum.cluster().main().stream().flatMap(main -> {
-            EpochWaits waits = CommitTimes.of(quorum, main).waits();
+            EpochWaits waits = CommitTimes.of(quorum, main).evidence().waits();
             return main.held().ranges().stream().map(EpochRange::epoch).distinct().flatMap(epoch -> waits.backlog(epoch).joined()
                 .stream().filter(burst -> waits.logOf(epoch).covered(burst.from(), burst.from()).isEmpty()));
         }).toList();
@@ -55,8 +55,9 @@ public record LateCommits(List<LateSpell> all) {
 
         /** A wait that ended with the term belongs to the time without a leader. */
         private Stream<LateSpell> ended(int epoch) {
-            long lastWrite = times.lastRecordOf(epoch);
-            Waits waits = new Waits(times.waits().asLogged(epoch).stream().filter(wait -> wait.until() <= lastWrite).toList());
+            long lastWrite = times.evidence().lastRecordOf(epoch);
+            Waits waits = new Waits(times.evidence().waits().asLogged(epoch).stream().filter(wait -> wait.until() <= lastWrite)
+                    .toList());
             return waits.joined().stream().filter(time -> waits.longestIn(time) >= Stalls.SHORTEST_OUTAGE_MS && keptWriting(time))
                 .flatMap(time -> spell(epoch, time, waits.longestIn(time), false, List.of()).stream());
         }
@@ -64,11 +65,11 @@ public record LateCommits(List<LateSpell> all) {
         /** Either the copies of the followers show it, or the leader's last report. */
         private Optional<LateSpell> ongoing() {
             int epoch = main.held().lastEpoch().orElse(-1);
-            long lastWrite = times.lastRecordOf(epoch);
+            long lastWrite = times.evidence().lastRecordOf(epoch);
             Optional<BlockedEnd> end = times.blockedEnd();
-            Optional<Long> reported = times.waits().idle(epoch).stream()
+            Optional<Long> reported = times.evidence().waits().idle(epoch).stream()
                 .filter(idle -> idle.until() + LoggedWaits.USUAL_PERIOD_MS >= lastWrite && keptWriting(idle))
-                .filter(idle -> times.waits().asLogged(epoch).stream().noneMatch(wait -> wait.until() > idle.until()))
+                .filter(idle -> times.evidence().waits().asLogged(epoch).stream().noneMatch(wait -> wait.until() > idle.until()))
                 .map(idle -> idle.from() + RaftMessage.Active.SLACK_MS).findFirst();
             return end.map(BlockedEnd::since).or(() -> reported).filter(since -> stillLeads(epoch))
                 .map(since -> new Wait(since, lastWrite)).filter(time -> time.millis() >= Stalls.SHORTEST_OUTAGE_MS)
@@ -76,8 +77,9 @@ public record LateCommits(List<LateSpell> all) {
         }
 
         private boolean stillLeads(int epoch) {
-            return times.leaderOf(OptionalInt.of(epoch)).stream().noneMatch(leader -> BlockedEnd.hasStopped(quorum, main, leader)
-                || times.hasResigned(epoch)) && quorum.cluster().series().current().stream()
+            return times.evidence().leaderOf(OptionalInt.of(epoch)).stream().noneMatch(leader -> BlockedEnd.hasStopped(quorum,
+                    main, leader)
+                || times.evidence().hasResigned(epoch)) && quorum.cluster().series().current().stream()
                 .flatMap(copy -> copy.scan().quorumState().flatMap(FileReading::value).stream())
                 .noneMatch(state -> state.leaderEpoch() > epoch);
         }
@@ -97,10 +99,12 @@ public record LateCommits(List<LateSpell> all) {
             List<Integer> voters = Watermarks.of(quorum, main).spanAt(offset).map(main::asConfigured).flatMap(VoterSpan::voters)
                 .map(set -> List.copyOf(set.ids())).orElse(List.of());
             Map<Integer, StuckFollowers.Sign> stuck = new HashMap<>();
-            times.waits().hints(epoch).stream().filter(hint -> hint.first() <= time.until() && hint.last() >= time.from())
+            times.evidence().waits().hints(epoch).stream().filter(hint -> hint.first() <= time.until()
+                    && hint.last() >= time.from())
                 .filter(hint -> voters.contains(hint.node())).forEach(hint -> stuck.put(hint.node(), hint.sign()));
-            boolean hadBurst = times.waits().backlog(epoch).overAt(time.from()) <= time.from() + Bounds.SLOWEST_FETCH_MS;
-            return times.leaderOf(OptionalInt.of(epoch)).stream().filter(leader -> !voters.equals(List.of(leader)))
+            boolean hadBurst = times.evidence().waits().backlog(epoch).overAt(time.from()) <= time.from()
+                    + Bounds.SLOWEST_FETCH_MS;
+            return times.evidence().leaderOf(OptionalInt.of(epoch)).stream().filter(leader -> !voters.equals(List.of(leader)))
                 .mapToObj(leader -> new LateSpell(epoch, leader, offset, time, longest, isOngoing, voters, stuck, stopped,
                         hadBurst))
                 .findFirst();

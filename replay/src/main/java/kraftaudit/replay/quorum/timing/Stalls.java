@@ -77,7 +77,7 @@ public final class Stalls {
             return Optional.of(new Stall(record, before, after, stall.highWatermark(), waitsFor, stall.isFinal(), stall.sign(),
                 stall.line(), until, false, stall.nextElection()));
         }
-        if (times.waits().wasBehind(record.epoch(), record.timestamp())) {
+        if (times.evidence().waits().wasBehind(record.epoch(), record.timestamp())) {
             // Earlier records were still being committed, so the change only waited its turn.
             return Optional.empty();
         }

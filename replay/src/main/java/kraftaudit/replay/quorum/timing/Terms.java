@@ -39,17 +39,17 @@ final class Terms {
 
     private final QuorumEvidence quorum;
     private final Branch branch;
-    private final CommitTimes evidence;
+    private final TimedEvidence evidence;
     private final RecordTimes records;
     private final Watermarks watermarks;
     /** Every term asks for these, and each takes a pass over all epochs. */
     private final Map<CopyHistory, Long> heldEnds = new IdentityHashMap<>();
 
-    Terms(QuorumEvidence quorum, Branch branch, CommitTimes evidence, RecordTimes records) {
+    Terms(QuorumEvidence quorum, Branch branch, TimedEvidence evidence) {
         this.quorum = quorum;
         this.branch = branch;
         this.evidence = evidence;
-        this.records = records;
+        records = evidence.records();
         watermarks = Watermarks.of(quorum, branch);
     }
 
