@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -95,8 +94,7 @@ final class AtTime {
             return timed(atUpperBound, firstSpanOf(latest).from());
         }
         Certainty certainty = atUpperBound.certainty().isCommitted() ? Certainty.CHANGING : atUpperBound.certainty();
-        return new Committed(certainty, candidates(latest), atUpperBound.source(), Optional.empty(), atUpperBound.provisos(),
-                OptionalLong.empty());
+        return new Committed(certainty, candidates(latest), atUpperBound.source(), atUpperBound.provisos());
     }
 
     /** The time rests on the strongest evidence for these voters, unless only a text log rules out the next ones. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
@@ -85,14 +84,12 @@ final class BranchHistory {
 
     private Committed committed(VoterAnswer voters, Certainty certainty) {
         if (voters.ids().isEmpty()) {
-            return new Committed(Certainty.UNKNOWN, List.of(), Optional.of(voters), Optional.empty(),
-                    List.of(new Proviso.NotNamed(voters.span())), OptionalLong.empty());
+            return new Committed(Certainty.UNKNOWN, List.of(), Optional.of(voters), List.of(new Proviso.NotNamed(voters.span())));
         }
         List<Proviso> provisos = new ArrayList<>();
         aboutOtherLog(voters).ifPresent(provisos::add);
         voters.actedOn().map(Proviso.LeaderActedOn::new).ifPresent(provisos::add);
-        return new Committed(certainty, List.of(voters.ids().get()), Optional.of(voters), Optional.empty(), provisos,
-                OptionalLong.empty());
+        return new Committed(certainty, List.of(voters.ids().get()), Optional.of(voters), provisos);
     }
 
     /** The span of an answer and those before it that have the same nodes, the oldest first. */

@@ -2,7 +2,6 @@ package kraftaudit.replay.quorum;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.replay.quorum.timing.TimeBasis;
 import kraftaudit.replay.quorum.watermark.Certainty;
@@ -15,17 +14,33 @@ import kraftaudit.replay.quorum.watermark.VoterAnswer;
  * @param source     the record, checkpoint or static list that names the last of them, with its proofs
  * @param timeBasis  for a time, the weakest evidence that the answer needs; empty if no copied record changes the voters before
  *                   it
- * @param since      for the present, by when their change had taken effect; empty if no copy has its record
+ * @param since      for the present, when their change took effect; empty if no copy has its record
  */
 public record Committed(Certainty certainty, List<List<Integer>> candidates, Optional<VoterAnswer> source,
-    Optional<TimeBasis> timeBasis, List<Proviso> provisos, OptionalLong since) {
+    Optional<TimeBasis> timeBasis, List<Proviso> provisos, Optional<LastSet> since) {
     public Committed {
         candidates = List.copyOf(candidates);
         provisos = List.copyOf(provisos);
     }
 
+    /** Without a time. */
+    Committed(Certainty certainty, List<List<Integer>> candidates, Optional<VoterAnswer> source, List<Proviso> provisos) {
+        this(certainty, candidates, source, Optional.empty(), provisos, Optional.empty());
+    }
+
+    /** When a change took effect, as closely as the files date it. */
+    public record LastSet(Relation relation, long time) {
+        /** How the moment of the change relates to the time. */
+        public enum Relation {
+            /** Within a few seconds before it. */
+            AT,
+            BY,
+            AFTER
+        }
+    }
+
     static Committed unknown(Certainty certainty, List<Proviso> why) {
-        return new Committed(certainty, List.of(), Optional.empty(), Optional.empty(), why, OptionalLong.empty());
+        return new Committed(certainty, List.of(), Optional.empty(), why);
     }
 
     /** The voters, unless there are several candidates or none. */
@@ -54,8 +69,8 @@ public record Committed(Certainty certainty, List<List<Integer>> candidates, Opt
         return new Committed(isWeaker ? Certainty.COMMITTED : certainty, candidates, source, basis, provisos, since);
     }
 
-    Committed inEffectBy(long time) {
-        return new Committed(certainty, candidates, source, timeBasis, provisos, OptionalLong.of(time));
+    Committed inEffect(LastSet.Relation relation, long time) {
+        return new Committed(certainty, candidates, source, timeBasis, provisos, Optional.of(new LastSet(relation, time)));
     }
 
     Committed with(List<Proviso> more) {

@@ -14,10 +14,10 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.Committed.LastSet.Relation;
 import kraftaudit.replay.quorum.QuorumAnswer.Asked;
 import kraftaudit.replay.quorum.QuorumAnswer.Change;
 import kraftaudit.replay.quorum.QuorumAnswer.HighWatermark;
-import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.Stalls;
@@ -106,7 +106,7 @@ final class Present {
         // Other files can show that the log went on after the end of every copy.
         Optional<VoterSet> configured = branch.asConfigured(committed.span()).voters();
         OptionalLong last = new LogClock(cluster, branch).end();
-        if (last.stream().anyMatch(this::logsLaterChange)) {
+        if (LaterChange.loggedAfter(quorum, branch, lastWritten(committed)).isPresent()) {
             provisos.add(Proviso.Plain.LATER_CHANGE_IS_LOGGED);
         } else if (LaterRecords.areLikely(cluster, configured)) {
             provisos.add(Proviso.Plain.END_IS_MISSING);
@@ -126,10 +126,10 @@ final class Present {
         return new LogInUse(quorum).qualify(voters);
     }
 
-    /** Whether a text log shows a committed change after the last record. The copies are then older, or the disks restored. */
-    private boolean logsLaterChange(long lastRecord) {
-        return QuorumChanges.of(quorum).all().stream().filter(change -> change.isOnlyLogged() && change.isCommitted())
-            .anyMatch(change -> change.place() >= branch.held().endOffset() && change.timestamp().orElse(-1) > lastRecord);
+    /** A later leader acts on a change that is still open in the copies. That is no further change. */
+    private List<Integer> lastWritten(VoterAnswer committed) {
+        return branch.lastVoters().filter(set -> !isStatic(committed)).map(set -> List.copyOf(set.ids()))
+            .orElseGet(() -> committed.ids().orElseThrow());
     }
 
     /** As in the tables, other nodes are the voters from the end of the interval of their change. */
@@ -142,18 +142,20 @@ final class Present {
         boolean changesNodes = history.onBranchOrMain(span.from() - 1).filter(before -> !before.bootstrap())
             .flatMap(VoterAnswer::ids).filter(before -> !voters.voters().equals(Optional.of(before))).isPresent();
         if (!changesNodes) {
-            return voters.inEffectBy(written);
+            return voters.inEffect(Relation.AT, written);
         }
         TookEffect effect = CommitTimes.of(quorum, branch)
             .intervalOf(WrittenChange.of(record.get(), span.voters().orElseThrow()));
         boolean hadStalled = branch.isMain()
             && Stalls.of(quorum).outages().stream().anyMatch(stall -> stall.record().equals(record.get()));
-        Committed dated = voters.inEffectBy(effect.until().orElse(effect.from().orElse(written)));
+        long time = effect.until().orElse(effect.from().orElse(written));
         if (hadStalled) {
-            return dated.with(List.of(new Proviso.AfterStall(effect, written)));
+            return voters.inEffect(Relation.AT, time).with(List.of(new Proviso.AfterStall(effect, written)));
         }
-        boolean isRough = effect.until().orElse(Long.MAX_VALUE) - effect.from().orElse(written) > ROUGH_MS;
-        return dated.with(isRough ? List.of(new Proviso.RoughlyDated(effect)) : List.of());
+        if (effect.until().isEmpty()) {
+            return voters.inEffect(Relation.AFTER, time);
+        }
+        return voters.inEffect(time - effect.from().orElse(written) > ROUGH_MS ? Relation.BY : Relation.AT, time);
     }
 
     /** Says why the voters are unknown, and names the last ones that were written. */

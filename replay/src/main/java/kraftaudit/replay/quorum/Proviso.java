@@ -39,10 +39,6 @@ public sealed interface Proviso {
     record AfterStall(TookEffect effect, long written) implements Proviso {
     }
 
-    /** The files date the change to these voters only roughly. */
-    record RoughlyDated(TookEffect effect) implements Proviso {
-    }
-
     /** The time rests on the assumption that these followers fetched again after they got the change. */
     record FetchedAgain(CommitSign.Acknowledged sign) implements Proviso {
     }

@@ -3,7 +3,6 @@ package kraftaudit.audit.facts.voters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.facts.words.SignWords;
 import kraftaudit.audit.facts.words.StallWords;
@@ -102,7 +101,7 @@ public final class AnswerWords {
 
     private static String reason(QuorumAnswer answer, String certainty) {
         boolean isOfBothLogs = answer.committed().proviso(Proviso.EitherLog.class).isPresent();
-        List<String> clauses = new ArrayList<>(List.of(isOfBothLogs ? "" : certainty));
+        List<String> clauses = new ArrayList<>(isOfBothLogs || certainty.isEmpty() ? List.of() : List.of(certainty));
         if (answer.asked() == Asked.PRESENT && answer.committed().source().isPresent() && !isOfBothLogs) {
             answer.change().map(AnswerWords::outcome).ifPresent(clauses::add);
         }
@@ -110,7 +109,7 @@ public final class AnswerWords {
             // How far the answer reaches comes before how certain it is.
             clauses.add(proviso instanceof Proviso.AsOf ? 0 : clauses.size(), ProvisoWords.clause(proviso, answer.committed()));
         }
-        return clauses.stream().filter(clause -> !clause.isEmpty()).collect(Collectors.joining("; "));
+        return String.join("; ", clauses);
     }
 
     private static String certainty(QuorumAnswer answer) {

@@ -33,10 +33,7 @@ public final class ProvisoWords {
         } else if (proviso instanceof Proviso.ClocksDisagree clocks) {
             return "the nodes' clocks differ by about " + Times.lasted(clocks.skew().widest());
         } else if (proviso instanceof Proviso.AfterStall late) {
-            return "that change had stalled since " + Times.second(late.written(), committed.since().orElse(-1));
-        } else if (proviso instanceof Proviso.RoughlyDated) {
-            // The words for the time say so.
-            return "";
+            return "that change had stalled since " + Times.second(late.written(), committed.since().orElseThrow().time());
         } else if (proviso instanceof Proviso.FetchedAgain fetched) {
             return "this assumes that " + SignWords.assumption(fetched.sign()).orElseThrow();
         } else if (proviso instanceof Proviso.Since since) {

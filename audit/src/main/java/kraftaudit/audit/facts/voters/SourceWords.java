@@ -33,11 +33,16 @@ final class SourceWords {
         if (committed.source().orElseThrow().span().source() == VoterSource.STATIC) {
             return "static quorum";
         }
-        String when = committed.proviso(Proviso.RoughlyDated.class).map(rough -> rough.effect().until().isEmpty() ? "after "
-                : "by ")
-            .orElse("at ");
-        return committed.since().stream().filter(Times::isTime).mapToObj(time -> "last set " + when + Times.second(time))
-            .findFirst().orElse("");
+        return committed.since().filter(since -> Times.isTime(since.time()))
+            .map(since -> "last set " + preposition(since.relation()) + " " + Times.second(since.time())).orElse("");
+    }
+
+    private static String preposition(Committed.LastSet.Relation relation) {
+        return switch (relation) {
+            case AT -> "at";
+            case BY -> "by";
+            case AFTER -> "after";
+        };
     }
 
     /** Whether the checkpoint with which the copied log begins already has these voters. */

@@ -247,6 +247,7 @@ final class CopyRules {
     // ---- R08 ----
 
     private static void majorityHere(ClusterInput input, Verdict verdict) {
+        OutdatedLog.check(input.analysis(), verdict);
         // With several clusters, nobody knows whose high watermark it was.
         if (input.whole().clusters().size() == 1) {
             input.cluster().options().highWatermark().ifPresent(noted -> holdNoted(input.cluster(), noted, verdict));

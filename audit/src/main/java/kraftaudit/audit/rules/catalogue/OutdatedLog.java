@@ -14,7 +14,10 @@ import kraftaudit.replay.quorum.Committed;
 import kraftaudit.replay.quorum.Proviso;
 import kraftaudit.replay.quorum.QuorumHistory;
 
-/** Reports that the text logs have a committed voter change which comes after the end of every copied metadata log. */
+/**
+ * The part of R08 which reports that the text logs have a committed voter change which comes after the end of every copied
+ * metadata log.
+ */
 final class OutdatedLog {
     private OutdatedLog() {
     }

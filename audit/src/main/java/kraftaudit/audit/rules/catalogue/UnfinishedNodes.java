@@ -104,7 +104,6 @@ final class UnfinishedNodes {
             }
         }
         StuckBrokers.check(input.analysis(), verdict);
-        OutdatedLog.check(input.analysis(), verdict);
     }
 
     /** A voter that hears no leader stands for election, which unseats the leader unless the release has pre-vote. */

@@ -10,13 +10,11 @@ import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.replay.VoterSource;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.quorum.LaterChange;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
 import kraftaudit.replay.quorum.timing.TimeBasis;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
-import kraftaudit.replay.traces.RaftMessage;
 
 /**
  * The signs that the voters at the end of a period were not settled, although no change is open in the copied records.
@@ -29,18 +27,10 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
 
     /** Text logs can be newer than the copies. Without --until, the question is about the latest voters. */
     Optional<Judgement> afterLog() {
-        if (end.table().period().until().isPresent()) {
-            return Optional.empty();
-        }
-        Stream<LogLine> recorded = changes().filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED)
-            .filter(change -> change.offset().orElse(-1) >= end.highWatermark()).flatMap(change -> change.line().stream());
-        Stream<LogLine> led = nodeLogs().flatMap(node -> node.raftLines().stream())
-            .filter(line -> line.message() instanceof RaftMessage.Led later && later.epoch() > end.epoch() && !line.mayBeForged()
-                && line.time().utc().orElse(Long.MAX_VALUE) >= end.time()
-                && NodeList.differ(later.voters(), answer.ids().orElse(List.of())))
-            .map(NodeLog.RaftLine::line);
-        return Stream.concat(recorded, led).findFirst().map(line -> Judgement.incomplete("A text log shows that the voters "
-            + "changed after the last copied record.", NextStep.of("Copy all controllers again.")).shownBy(line.toString()));
+        return answer.ids().filter(voters -> end.table().period().until().isEmpty())
+            .flatMap(voters -> LaterChange.loggedAfter(end.analysis().quorum(), end.main(), voters))
+            .map(line -> Judgement.incomplete("A text log shows that the voters changed after the last copied record.",
+                NextStep.of("Copy all controllers again.")).shownBy(line.toString()));
     }
 
     /** A change that is decided today need not have been decided at an earlier time. */
@@ -99,9 +89,5 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
 
     private Stream<Reconfiguration> changes() {
         return Reconfigurations.of(end.analysis()).all().stream();
-    }
-
-    private Stream<NodeLog> nodeLogs() {
-        return end.analysis().textLogs().nodes().stream();
     }
 }
