@@ -58,11 +58,11 @@ final class CopyRules {
         rule(RuleId.R04, "No node id is claimed by two copies", IRREGULAR, Set.of(Need.SEVERAL_COPIES), CopyRules::claimed),
         rule(RuleId.R05, "Copies hold equal bytes for equal offsets and epochs", VIOLATION, Set.of(Need.SEVERAL_COPIES, Need.LOG),
         EqualBytes::check),
-        rule(RuleId.R06, "No proven record is missing from a copy that moved on to a later epoch", VIOLATION,
+        rule(RuleId.R06, "No final record is missing from a copy that moved on to a later epoch", VIOLATION,
         Set.of(Need.SEVERAL_COPIES, Need.LOG), CopyRules::lostProven),
         captureRule(RuleId.R07, "No observer is epochs ahead of every voter", VIOLATION, Set.of(Need.LOG),
         CopyRules::observersBehind),
-        rule(RuleId.R08, "A majority of the last proven voters has a copy here", NOTE, Set.of(Need.LOG),
+        rule(RuleId.R08, "A majority of the last final voters has a copy here", NOTE, Set.of(Need.LOG),
             CopyRules::majorityHere));
 
     /** In a live capture, voters may be copied before observers, with a few elections in between. */
@@ -121,7 +121,7 @@ final class CopyRules {
                 }
             }
         }
-        verdict.otherwise("no record is proven committed");
+        verdict.otherwise("no record is known to be final");
     }
 
     /** The part of another branch that cannot exist if what a proof covers was committed: its first range of a later epoch. */
@@ -255,7 +255,7 @@ final class CopyRules {
         Recovery recovery = Recovering.recovery(input.cluster());
         Optional<VoterSet> set = recovery.lastProven().flatMap(VoterSpan::voters).filter(s -> !s.voters().isEmpty());
         if (set.isEmpty()) {
-            verdict.notApplicable("no voters are proven");
+            verdict.notApplicable("no voters are known to be final");
             return;
         }
         if (input.cluster().series().current().size() == 1 && !recovery.majorityHere() && mayBeVoter(input, set.get())) {
