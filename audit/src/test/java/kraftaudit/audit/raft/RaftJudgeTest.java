@@ -90,12 +90,13 @@ class RaftJudgeTest {
      * <li>Only one of two voters is copied, and the other has removed it.
      * <li>A checkpoint names the epoch of a change that only the next leader committed.
      * <li>A static quorum becomes dynamic and loses a voter within one term.
+     * <li>Only a late checkpoint shows that the followers were stuck.
      * </ol>
      */
     @Slow
     @ParameterizedTest
     @ValueSource(longs = {38, 720_260, 721_053, 721_191, 721_678, 721_241, 722_027, 722_121, 722_563, 722_650, 722_778, 723_866,
-        723_982, 724_602})
+        723_982, 724_602, 723_822})
     void noBoundIsTooHighWhileACommitWaits(long seed) throws Exception {
         Score score = RaftCampaign.judge(seed, 1, Kind::of);
         assertEquals(List.of(), score.cases(Result.WRONG));

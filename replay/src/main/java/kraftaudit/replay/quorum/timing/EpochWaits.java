@@ -21,6 +21,7 @@ import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.sightings.CheckedZones;
 import kraftaudit.replay.quorum.watermark.Bounds;
+import kraftaudit.replay.quorum.watermark.Term;
 import kraftaudit.replay.quorum.watermark.Waits;
 import kraftaudit.replay.quorum.watermark.Waits.Wait;
 
@@ -66,10 +67,17 @@ final class EpochWaits {
         for (CheckpointFacts checkpoint : copy.checkpoints()) {
             int epoch = checkpoint.id().epoch();
             if (evidence.leaderOf(OptionalInt.of(epoch)).equals(copy.id().nodeId())) {
-                DatedProofs.written(checkpoint).map(written -> new Wait(checkpoint.timestamp(), written))
+                DatedProofs.written(checkpoint).map(written -> waitBefore(checkpoint, written))
                     .ifPresent(wait -> beforeCheckpoints.computeIfAbsent(epoch, first -> new ArrayList<>()).add(wait));
             }
         }
+    }
+
+    /** If the followers were further behind than the fetch timeout allows, nothing shows since when. */
+    private Wait waitBefore(CheckpointFacts checkpoint, long written) {
+        int epoch = checkpoint.id().epoch();
+        boolean wereStuck = written - checkpoint.timestamp() > Term.FETCH_TIMEOUTS_OF_LAG * timeout(epoch);
+        return new Wait(wereStuck && pieces.containsKey(epoch) ? began(epoch) : checkpoint.timestamp(), written);
     }
 
     /**

@@ -22,7 +22,8 @@ public record LateCommits(List<LateSpell> all) {
     /** Worked out once for each log. */
     public static LateCommits of(QuorumEvidence quorum) {
         return quorum.derived(LateCommits.class, self -> new LateCommits(self.cluster().main().stream()
-            .flatMap(main -> new Finder(self, main, CommitTimes.of(self, main)).all()).filter(spell -> !isStall(spell, self))
+            .flatMap(main -> new Finder(self, main, CommitTimes.of(self, main).evidence()).all())
+                    .filter(spell -> !isStall(spell, self))
             .toList()));
     }
 
@@ -46,7 +47,7 @@ public record LateCommits(List<LateSpell> all) {
         return all.stream().filter(LateSpell::isOngoing).findFirst();
     }
 
-    private record Finder(QuorumEvidence quorum, Branch main, CommitTimes times) {
+    private record Finder(QuorumEvidence quorum, Branch main, TimedEvidence evidence) {
         Stream<LateSpell> all() {
             List<LateSpell> ongoing = ongoing().stream().toList();
             Stream<LateSpell> ended = main.held().ranges().stream().map(EpochRange::epoch).distinct().flatMap(this::ended);
@@ -55,8 +56,8 @@ public record LateCommits(List<LateSpell> all) {
 
         /** A wait that ended with the term belongs to the time without a leader. */
         private Stream<LateSpell> ended(int epoch) {
-            long lastWrite = times.evidence().lastRecordOf(epoch);
-            Waits waits = new Waits(times.evidence().waits().asLogged(epoch).stream().filter(wait -> wait.until() <= lastWrite)
+            long lastWrite = evidence.lastRecordOf(epoch);
+            Waits waits = new Waits(evidence.waits().asLogged(epoch).stream().filter(wait -> wait.until() <= lastWrite)
                     .toList());
             return waits.joined().stream().filter(time -> waits.longestIn(time) >= Stalls.SHORTEST_OUTAGE_MS && keptWriting(time))
                 .flatMap(time -> spell(epoch, time, waits.longestIn(time), false, List.of()).stream());
@@ -65,11 +66,11 @@ public record LateCommits(List<LateSpell> all) {
         /** Either the copies of the followers show it, or the leader's last report. */
         private Optional<LateSpell> ongoing() {
             int epoch = main.held().lastEpoch().orElse(-1);
-            long lastWrite = times.evidence().lastRecordOf(epoch);
-            Optional<BlockedEnd> end = times.blockedEnd();
-            Optional<Long> reported = times.evidence().waits().idle(epoch).stream()
+            long lastWrite = evidence.lastRecordOf(epoch);
+            Optional<BlockedEnd> end = CommitTimes.of(quorum, main).blockedEnd();
+            Optional<Long> reported = evidence.waits().idle(epoch).stream()
                 .filter(idle -> idle.until() + LoggedWaits.USUAL_PERIOD_MS >= lastWrite && keptWriting(idle))
-                .filter(idle -> times.evidence().waits().asLogged(epoch).stream().noneMatch(wait -> wait.until() > idle.until()))
+                .filter(idle -> evidence.waits().asLogged(epoch).stream().noneMatch(wait -> wait.until() > idle.until()))
                 .map(idle -> idle.from() + RaftMessage.Active.SLACK_MS).findFirst();
             return end.map(BlockedEnd::since).or(() -> reported).filter(since -> stillLeads(epoch))
                 .map(since -> new Wait(since, lastWrite)).filter(time -> time.millis() >= Stalls.SHORTEST_OUTAGE_MS)
@@ -77,9 +78,9 @@ public record LateCommits(List<LateSpell> all) {
         }
 
         private boolean stillLeads(int epoch) {
-            return times.evidence().leaderOf(OptionalInt.of(epoch)).stream().noneMatch(leader -> BlockedEnd.hasStopped(quorum,
-                    main, leader)
-                || times.evidence().hasResigned(epoch)) && quorum.cluster().series().current().stream()
+            boolean hasLeft = evidence.leaderOf(OptionalInt.of(epoch)).stream()
+                .anyMatch(leader -> BlockedEnd.hasStopped(quorum, main, leader) || evidence.hasResigned(epoch));
+            return !hasLeft && quorum.cluster().series().current().stream()
                 .flatMap(copy -> copy.scan().quorumState().flatMap(FileReading::value).stream())
                 .noneMatch(state -> state.leaderEpoch() > epoch);
         }
@@ -99,12 +100,10 @@ public record LateCommits(List<LateSpell> all) {
             List<Integer> voters = Watermarks.of(quorum, main).spanAt(offset).map(main::asConfigured).flatMap(VoterSpan::voters)
                 .map(set -> List.copyOf(set.ids())).orElse(List.of());
             Map<Integer, StuckFollowers.Sign> stuck = new HashMap<>();
-            times.evidence().waits().hints(epoch).stream().filter(hint -> hint.first() <= time.until()
-                    && hint.last() >= time.from())
+            evidence.waits().hints(epoch).stream().filter(hint -> hint.first() <= time.until() && hint.last() >= time.from())
                 .filter(hint -> voters.contains(hint.node())).forEach(hint -> stuck.put(hint.node(), hint.sign()));
-            boolean hadBurst = times.evidence().waits().backlog(epoch).overAt(time.from()) <= time.from()
-                    + Bounds.SLOWEST_FETCH_MS;
-            return times.evidence().leaderOf(OptionalInt.of(epoch)).stream().filter(leader -> !voters.equals(List.of(leader)))
+            boolean hadBurst = evidence.waits().backlog(epoch).overAt(time.from()) <= time.from() + Bounds.SLOWEST_FETCH_MS;
+            return evidence.leaderOf(OptionalInt.of(epoch)).stream().filter(leader -> !voters.equals(List.of(leader)))
                 .mapToObj(leader -> new LateSpell(epoch, leader, offset, time, longest, isOngoing, voters, stuck, stopped,
                         hadBurst))
                 .findFirst();
