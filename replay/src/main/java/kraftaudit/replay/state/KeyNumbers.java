@@ -11,6 +11,10 @@ import kraftaudit.reader.record.DecodedRecord;
 public final class KeyNumbers {
     private final Map<String, Integer> byDigest = new HashMap<>();
 
+    /** Begins with number 1. */
+    public KeyNumbers() {
+    }
+
     String nameOf(DecodedRecord in, int at) {
         return in.isMasked(at) ? "(redacted key " + numberOf(Shapes.digest(in.secret(at))) + ")" : in.text(at);
     }
