@@ -1,36 +1,53 @@
 package kraftaudit.reader.capture;
 
 import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.compressors.CompressorException;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
+import org.apache.commons.io.input.BoundedInputStream;
+import org.apache.commons.io.input.ProxyInputStream;
 
 /** The content of a file that is plain, or compressed with gzip, xz, zstd, bzip2 or lz4. */
-public final class Decompressed extends FilterInputStream {
+public final class Decompressed extends ProxyInputStream {
     private static final Set<String> FORMATS = Set.of(CompressorStreamFactory.XZ, CompressorStreamFactory.ZSTANDARD,
         CompressorStreamFactory.BZIP2, CompressorStreamFactory.LZ4_FRAMED);
     private static final int BUFFER = 1 << 16;
     /** In KiB: enough for xz -9. */
     private static final int MEMORY_LIMIT = 96 << 10;
 
-    private Decompressed(InputStream in) {
+    /** As for an archive, the ratio is only checked above this length. */
+    private static final long RATIO_FROM = 1L << 30;
+    private static final int LARGEST_RATIO = 200;
+
+    private final BoundedInputStream packed;
+    private final long ratioFrom;
+    private long unpacked;
+
+    private Decompressed(InputStream in, BoundedInputStream packed, long ratioFrom) {
         super(in);
+        this.packed = packed;
+        this.ratioFrom = ratioFrom;
     }
 
     /** Closes the stream if it cannot be decompressed. */
     public static InputStream of(InputStream raw) throws IOException {
+        return of(raw, RATIO_FROM);
+    }
+
+    static InputStream of(InputStream raw, long ratioFrom) throws IOException {
         BufferedInputStream in = new BufferedInputStream(raw);
         try {
             String format = format(in);
-            if (format.equals(CompressorStreamFactory.GZIP)) {
-                return new GZIPInputStream(in, BUFFER);
+            boolean isGzip = format.equals(CompressorStreamFactory.GZIP);
+            if (!isGzip && !FORMATS.contains(format)) {
+                return in;
             }
-            return FORMATS.contains(format)
-                ? new Decompressed(new CompressorStreamFactory(true, MEMORY_LIMIT).createCompressorInputStream(format, in)) : in;
+            BoundedInputStream packed = BoundedInputStream.builder().setInputStream(in).get();
+            return new Decompressed(isGzip ? new GZIPInputStream(packed, BUFFER)
+                : new CompressorStreamFactory(true, MEMORY_LIMIT).createCompressorInputStream(format, packed), packed, ratioFrom);
         } catch (IOException | RuntimeException | LinkageError failure) {
             in.close();
             throw new IOException("cannot be decompressed", failure);
@@ -57,6 +74,14 @@ public final class Decompressed extends FilterInputStream {
         } catch (RuntimeException damaged) {
             // The libraries throw many kinds of these for damaged input.
             throw new IOException("cannot be decompressed", damaged);
+        }
+    }
+
+    @Override
+    protected void afterRead(int count) throws IOException {
+        unpacked += Math.max(0, count);
+        if (unpacked > ratioFrom && unpacked / LARGEST_RATIO > packed.getCount()) {
+            throw new IOException("unpacks to more than " + LARGEST_RATIO + " times its own length; unpack it yourself");
         }
     }
 }
