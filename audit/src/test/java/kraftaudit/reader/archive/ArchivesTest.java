@@ -358,8 +358,8 @@ class ArchivesTest {
     void aTemporaryFolderThatCannotBeMade() throws IOException {
         Path archive = write("a.zip", new ArchiveWriter().file("a", "x").zip());
         try (Archives archives = new Archives(SMALL, folder.resolve("nowhere"))) {
-            assertEquals(archive + ": cannot create a temporary folder: no such file or folder",
-                assertThrows(ArchiveRefused.class, () -> archives.unpack(archive)).getMessage());
+            assertEquals(archive + ": cannot create a temporary folder: no such file or folder; set TMPDIR to a folder that you "
+                + "can write to", assertThrows(ArchiveRefused.class, () -> archives.unpack(archive)).getMessage());
         }
     }
 

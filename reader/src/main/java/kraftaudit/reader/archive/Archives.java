@@ -240,7 +240,8 @@ public final class Archives implements AutoCloseable {
         try {
             return newFolder().toRealPath();
         } catch (IOException failure) {
-            throw new ArchiveRefused("cannot create a temporary folder: " + ArchiveRefused.reason(failure));
+            throw new ArchiveRefused("cannot create a temporary folder: " + ArchiveRefused.reason(failure)
+                + "; set TMPDIR to a folder that you can write to");
         }
     }
 
