@@ -70,7 +70,7 @@ record HealthJudge(Trial trial, Canary canary, Map<String, Long> figures) {
         assertTrue(PartitionLeaders.of(analysis).isMissing() || outages.stream().noneMatch(one ->
             one.problem() == Outage.Problem.NO_LEADER && one.to().isPresent()));
         IncidentsText.write(new Page(Style.PLAIN), ChosenIncidents.of(analysis), "", true);
-        analysis.unplanned().forEach(incident -> assertTrue(IncidentWords.headline(incident, "a loss").endsWith(".")));
+        analysis.unplanned().forEach(incident -> assertTrue(IncidentWords.headline(incident, analysis).endsWith(".")));
     }
 
     private static boolean isOpen(Origin from, Optional<Origin> until, boolean cut, long offset) {

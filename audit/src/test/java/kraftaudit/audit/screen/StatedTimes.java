@@ -9,10 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.quorum.evidence.Registrations;
+import kraftaudit.replay.state.Origin;
 
 /** Rule 7: "up to" is an upper bound and "at least" a lower bound, and the time beside "restarted" is that of a start. */
 record StatedTimes(Diagnosis diagnosis, Analysis analysis) {
@@ -62,7 +64,8 @@ record StatedTimes(Diagnosis diagnosis, Analysis analysis) {
         long stated = Instant.parse(restart.group(1) + "T" + restart.group(2)).toEpochMilli();
         int node = Integer.parseInt(restart.group(3));
         LongStream registered = Registrations.of(analysis.quorum()).all().stream().filter(one -> one.node() == node)
-            .mapToLong(one -> one.at().timestamp());
+            .map(one -> new Origin(one.at().offset(), one.at().epoch(), one.at().timestamp(), false))
+            .mapToLong(at -> CommonClock.at(analysis, at.timestamp()).of(at));
         LongStream logged = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.processes().stream())
             .flatMapToLong(process -> process.first().utc().stream());
         return LongStream.concat(registered, logged).noneMatch(start -> Math.abs(start - stated) <= ROUNDING_MS);

@@ -3,6 +3,7 @@ package kraftaudit.audit.facts.history;
 import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.quorum.timing.CommitTimes;
@@ -38,5 +39,12 @@ public record CommonClock(List<Term> terms, Map<Integer, Long> behind, Skew skew
     public long of(Absence absence) {
         return absence.isMissedLate() ? absence.from() + behind.values().stream().max(Long::compare).orElse(0L)
             : of(absence.node(), absence.from());
+    }
+
+    /** When an incident {@link Incident#began}, which either an absence or its first record dates. */
+    public long of(Incident incident) {
+        long began = incident.began();
+        return incident.absences().stream().filter(absence -> absence.from() == began).mapToLong(this::of).findFirst()
+            .orElseGet(() -> began + of(incident.from()) - incident.from().timestamp());
     }
 }

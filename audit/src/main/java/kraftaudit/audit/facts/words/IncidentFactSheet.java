@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
@@ -20,8 +21,8 @@ public final class IncidentFactSheet {
     /** @param most how many topics and earlier changes are named */
     public static List<List<String>> of(Incident incident, Analysis analysis, int most) {
         List<List<String>> facts = new ArrayList<>();
-        Origin from = incident.from();
-        facts.add(List.of("Began", began(incident)));
+        CommonClock clock = CommonClock.at(analysis, incident.began());
+        facts.add(List.of("Began", began(incident, clock)));
         facts.addAll(ClientWords.facts(ClientOutages.of(analysis).during(incident.absences()), analysis.last(), most));
         outage(facts, "Offline", incident, incident.offline(), Episode.Type.OFFLINE, most);
         outage(facts, "Below min ISR", incident, incident.belowMinIsr(), Episode.Type.BELOW_MIN_ISR, most);
@@ -42,11 +43,11 @@ public final class IncidentFactSheet {
         String after = incident.lasted() == 0 ? ""
             : ", after " + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + lasted;
         facts.add(incident.lasts() ? List.of("Ongoing", "it had lasted " + lasted + " by the end of the log")
-            : List.of("Ended", Times.second(incident.until().timestamp(), from.timestamp()) + after + ": "
+            : List.of("Ended", Times.second(clock.of(incident.until()), clock.of(incident.from())) + after + ": "
             + IncidentWords.end(incident)));
         DiscardedWrites.of(analysis).in(incident).forEach(lost -> facts.add(List.of("Discarded", DiscardWords.clause(lost))));
         ClockWords.at(analysis, incident.began()).ifPresent(sentence -> facts.add(List.of("Clocks", sentence)));
-        List<String> all = IncidentWords.before(incident, Integer.MAX_VALUE);
+        List<String> all = IncidentWords.before(incident, clock, Integer.MAX_VALUE);
         List<String> before = new ArrayList<>(all.subList(0, Math.min(most, all.size())));
         if (all.size() > most) {
             before.add("and " + Names.count(all.size() - most, "more change"));
@@ -57,19 +58,19 @@ public final class IncidentFactSheet {
         return facts;
     }
 
-    private static String began(Incident incident) {
+    private static String began(Incident incident, CommonClock clock) {
         Origin from = incident.from();
         String record = "metadata offset " + (from.offset() + (from.checkpoint() ? 1 : 0)) + switch (incident.status()) {
             case PROVEN -> "";
             case UNPROVEN -> "; its last records may be uncommitted";
             case LOST -> ", in records that the quorum discarded";
         };
-        String time = Times.second(incident.began());
+        String time = Times.second(clock.of(incident));
         String before = incident.beganEarlier() ? "at or before " : "";
-        if (time.equals(Times.second(from.timestamp()))) {
+        if (time.equals(Times.second(clock.of(from)))) {
             return (from.checkpoint() ? "before " : before) + time + ", " + record;
         }
-        return before + time + " (first recorded at " + Times.second(from.timestamp(), incident.began()) + ", " + record
+        return before + time + " (first recorded at " + Times.second(clock.of(from), clock.of(incident)) + ", " + record
             + ")";
     }
 

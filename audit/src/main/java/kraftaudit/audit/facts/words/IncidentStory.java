@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Status;
@@ -24,13 +25,15 @@ final class IncidentStory {
 
     private final Incident incident;
     private final Naming naming;
+    private final CommonClock clock;
     private final IncidentCauses causes;
     private final List<String> clauses;
     private final List<Integer> down;
     private final List<String> sentences = new ArrayList<>();
 
-    IncidentStory(Incident incident, Naming naming) {
+    IncidentStory(Incident incident, Naming naming, CommonClock clock) {
         this.incident = incident;
+        this.clock = clock;
         this.naming = naming;
         causes = new IncidentCauses(incident, naming);
         clauses = causes.clauses();
@@ -138,7 +141,7 @@ final class IncidentStory {
 
     private String beginning() {
         boolean earlier = incident.beganEarlier() || incident.from().checkpoint();
-        return (earlier ? "at or before " : "at ") + Times.second(incident.began());
+        return (earlier ? "at or before " : "at ") + Times.second(clock.of(incident));
     }
 
     private void withoutOutage() {
@@ -186,7 +189,7 @@ final class IncidentStory {
             if (incident.episodes().get(0).trigger().type() == Cause.Type.FENCED) {
                 say("the metadata log does not record the cause");
             }
-            say("the cluster was back to normal at " + Times.second(incident.until().timestamp(), from));
+            say("the cluster was back to normal at " + Times.second(clock.of(incident.until()), from));
         }
     }
 

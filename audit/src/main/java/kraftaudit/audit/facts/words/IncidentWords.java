@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.history.OutageLength;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -75,31 +77,29 @@ public final class IncidentWords {
 
     /**
      * Sentences for a first line: the worst of it, when, why, and whether it is over.
-     *
-     * @param loss what its unclean elections cost
      */
-    public static String headline(Incident incident, String loss) {
+    public static String headline(Incident incident, Analysis analysis) {
         if (incident.type() != Incident.Type.UNCLEAN_ELECTION) {
-            return course(incident);
+            return String.join(" ", course(incident, Naming.BY_ROLE, analysis));
         }
+        String loss = LossWords.of(incident.of(Episode.Type.UNCLEAN_ELECTION), analysis.replicas());
         return sentence(unclean(incident) + " at " + Times.second(incident.unclean().from().orElseThrow().timestamp())
             + ": " + trigger(incident)) + " " + sentence(loss)
             + (incident.outageLasts() ? " " + sentence(outage(incident)) : "")
             + (incident.outageLasts() && incident.status() == Status.UNPROVEN ? " " + IncidentStory.UNPROVEN : "");
     }
 
-    /** Sentences about what was down, when and why, and whether it is over. They leave out what its elections cost. */
-    public static String course(Incident incident) {
-        return String.join(" ", new IncidentStory(incident, Naming.BY_ROLE).sentences());
-    }
-
     /**
-     * The sentences of {@link #course(Incident)}. The first is a headline.
+     * Sentences about what was down, when and why, and whether it is over. The first is a headline.
      *
      * @param names says what to call some nodes
      */
-    public static List<String> course(Incident incident, Function<List<Integer>, String> names) {
-        return new IncidentStory(incident, Naming.always(names)).sentences();
+    public static List<String> course(Incident incident, Function<List<Integer>, String> names, Analysis analysis) {
+        return course(incident, Naming.always(names), analysis);
+    }
+
+    private static List<String> course(Incident incident, Naming naming, Analysis analysis) {
+        return new IncidentStory(incident, naming, CommonClock.at(analysis, incident.began())).sentences();
     }
 
     /** A sentence on what led to its unclean elections; empty if the log shows only the elections. */
@@ -242,7 +242,7 @@ public final class IncidentWords {
      * Such as {@code 4 min before: topic orders: retention.ms 1 → 2}, the most closely related first. A setting that is written
      * again and again gets one line, with its last change.
      */
-    public static List<String> before(Incident incident, int most) {
+    public static List<String> before(Incident incident, CommonClock clock, int most) {
         Map<Object, List<Change>> alike = new LinkedHashMap<>();
         for (Change change : incident.before()) {
             Object key = change.entity().kind() != Kind.CONFIG ? change
@@ -250,7 +250,7 @@ public final class IncidentWords {
             alike.computeIfAbsent(key, first -> new ArrayList<>()).add(change);
         }
         return alike.values().stream().limit(most).map(same ->
-            Times.lasted(Math.max(0, incident.began() - same.get(0).at().timestamp())) + " before: "
+            Times.lasted(Math.max(0, clock.of(incident) - clock.of(same.get(0).at()))) + " before: "
                 + ChangeSentences.of(same.get(0))
                 + (same.size() == 1 ? "" : ", after " + Names.count(same.size() - 1, "earlier change") + " of it")).toList();
     }

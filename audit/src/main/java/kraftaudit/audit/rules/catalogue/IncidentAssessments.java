@@ -185,7 +185,7 @@ record IncidentAssessments(Analysis analysis, Incident incident) {
             .filter(absence -> absence.notice().type() != Notice.Type.DIRECTORY_FAILED).toList();
         List<Episode> silences = incident.of(Episode.Type.NO_QUORUM_LEADER);
         if (incident.lasts() || silences.size() != 1 || !isEveryNode(replaced, silences.get(0))) {
-            return IncidentWords.course(incident, this::name);
+            return IncidentWords.course(incident, this::name, analysis);
         }
         long from = silences.get(0).began().time();
         long until = replaced.stream().mapToLong(absence -> absence.notice().back().orElseThrow()).max().orElseThrow();

@@ -2,15 +2,13 @@ package kraftaudit.audit.verdict.answers;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.ChangeSummary;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.nodes.NodeTable;
 import kraftaudit.audit.facts.words.IncidentWords;
-import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.facts.words.RoutineWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Times;
@@ -18,7 +16,6 @@ import kraftaudit.audit.rules.start.MemberRows;
 import kraftaudit.audit.rules.start.NextStart;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
-import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -30,14 +27,15 @@ import kraftaudit.replay.state.Kind;
  * @param incidents worst first, without routine
  * @param routine   all routine on one line
  * @param brief     the answers that a first screen needs, in short words
- * @param losses    what each incident with an unclean election cost
+ * @param headlines sentences for the first line of each incident
+ * @param clocks    the one by which each incident is dated
  * @param facts     what the cluster is at the end, for a screen without trouble
  * @param nodeStates how each node is at the end
  * @param changes   what people and their tools changed
  */
 public record Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine,
-    List<Answer> brief, List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses, List<Answer> facts,
-    List<NodeTable.NodeAtEnd> nodeStates, ChangeSummary changes) {
+    List<Answer> brief, List<NodeAnswer> nodes, NextStart start, List<String> headlines, List<CommonClock> clocks,
+    List<Answer> facts, List<NodeTable.NodeAtEnd> nodeStates, ChangeSummary changes) {
     public Overview {
         nodeStates = List.copyOf(nodeStates);
         incidents = List.copyOf(incidents);
@@ -48,11 +46,6 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
     /** The {@link #changes} in words; empty if there are none. */
     public Optional<Answer> changesRow() {
         return ChangesAnswer.of(changes);
-    }
-
-    /** Sentences for a first line. */
-    public String headline(Incident incident) {
-        return IncidentWords.headline(incident, losses.getOrDefault(incident, ""));
     }
 
     static Overview of(Analysis analysis, CommittedVoters voters) {
@@ -66,17 +59,16 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
         return new Overview(analysis.coverage(), period(analysis.coverage()).map(period -> period + ", ").orElse("") + copies,
             analysis.unplanned(), RoutineWords.besideNodeStates(analysis.incidents()),
             List.of(), ofNodes, NextStart.of(analysis),
-            analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(
-                Collectors.toUnmodifiableMap(incident -> incident,
-                        incident -> LossWords.of(incident.of(Episode.Type.UNCLEAN_ELECTION), analysis.replicas()))),
+            analysis.unplanned().stream().map(incident -> IncidentWords.headline(incident, analysis)).toList(),
+            analysis.unplanned().stream().map(incident -> CommonClock.at(analysis, incident.began())).toList(),
             ClusterFacts.of(analysis), MemberRows.table(analysis).entries(), ChangeSummary.of(analysis));
     }
 
     /** See {@link NextStart#under}. */
     Overview under(List<PlanStep> plan, Analysis analysis, List<Answer> rows) {
         NextStart planned = start.under(plan, analysis.cluster());
-        return new Overview(coverage, examined, incidents, routine, rows, NodeAnswer.of(analysis, planned), planned, losses,
-            facts, nodeStates, changes);
+        return new Overview(coverage, examined, incidents, routine, rows, NodeAnswer.of(analysis, planned), planned, headlines,
+            clocks, facts, nodeStates, changes);
     }
 
     /** The times of the first and the last record. */

@@ -134,7 +134,7 @@ public final class Diagnoser {
                 followedUp.add(group);
             }
         }
-        OpenCauses.step(followedUp, Nodes.of(cluster.analysis()))
+        OpenCauses.step(followedUp, cluster.analysis())
             .map(step -> OpenCauses.isUnexplained(headline(all)) ? step : step.separately()).ifPresent(actions::add);
         actions.addAll(later);
         return actions.stream().flatMap(action -> withoutRetired(action, cluster.analysis()).stream())

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Times;
@@ -23,7 +25,8 @@ final class OpenCauses {
     }
 
     /** One step for all the incidents that have no step of their own. */
-    static Optional<Action> step(List<Group> groups, Nodes nodes) {
+    static Optional<Action> step(List<Group> groups, Analysis analysis) {
+        Nodes nodes = Nodes.of(analysis);
         List<Group> open = groups.stream().filter(OpenCauses::isUnexplained).toList();
         if (open.isEmpty()) {
             return Optional.empty();
@@ -33,7 +36,8 @@ final class OpenCauses {
         Set<String> times = new LinkedHashSet<>();
         for (Group group : named) {
             List<Integer> own = suspects(group, nodes);
-            times.add(Times.second(group.incident().orElseThrow().began())
+            Incident incident = group.incident().orElseThrow();
+            times.add(Times.second(CommonClock.at(analysis, incident.began()).of(incident))
                 + (own.equals(all) || own.isEmpty() ? "" : " (" + nodes.brief(own) + ")"));
         }
         return Optional.of(Action.of(Action.Type.FOLLOW_UP, all, "Check server.log and the system logs around "

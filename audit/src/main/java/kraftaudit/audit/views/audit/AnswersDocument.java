@@ -92,7 +92,7 @@ public record AnswersDocument(String headline, List<ClusterAnswer> clusters, Lis
             new Kip1262Answer(cluster.kip1262().state(), cluster.kip1262().obstacles(), cluster.kip1262().reason()),
             new UndecidedAnswer(cluster.undecided().things(), cluster.undecided().reason()),
             CoverageAnswer.of(cluster.overview().coverage()),
-            cluster.overview().incidents().stream().map(cluster.overview()::headline).toList(), cluster.overview().routine(),
+            cluster.overview().headlines(), cluster.overview().routine(),
             cluster.overview().nodes(), cluster.overview().nodeStates(), cluster.overview().changes());
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.Examined;
 import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -130,9 +131,10 @@ public final class AnswersText {
         }
         for (int i = 0; i < incidents.size(); i++) {
             Incident incident = incidents.get(i);
-            page.line(2, 5, (i + 1) + "  " + Times.second(incident.began()) + "  "
+            CommonClock clock = overview.clocks().get(i);
+            page.line(2, 5, (i + 1) + "  " + Times.second(clock.of(incident)) + "  "
                 + IncidentWords.duration(incident) + "  " + IncidentWords.summary(incident));
-            IncidentWords.before(incident, i == 0 ? 1 : 0).forEach(change -> page.line(5, 7, change));
+            IncidentWords.before(incident, clock, i == 0 ? 1 : 0).forEach(change -> page.line(5, 7, change));
         }
         overview.routine().ifPresent(routine -> (incidents.isEmpty() ? page.blank() : page).line(0, 2, "Routine: " + routine));
     }
