@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.ClientImpact;
 import kraftaudit.audit.facts.history.ClientOutages;
@@ -23,26 +24,32 @@ import kraftaudit.replay.nodes.Absence;
  * What the faults of a diagnosis meant for clients, and what else an account of them has to say.
  *
  * @param wentOffline whether partitions went offline, which the summary says already
+ * @param isOver      whether the summary is about the past. Otherwise the present outage has it to itself
  */
-record Aftermath(Analysis analysis, List<Incident> incidents, List<Absence> faults, ClientImpact impact, boolean wentOffline) {
+record Aftermath(Analysis analysis, List<Incident> incidents, List<Absence> faults, ClientImpact impact, boolean wentOffline,
+    boolean isOver) {
     static Aftermath of(Analysis analysis, List<Assessment> assessments) {
         List<Incident> incidents = assessments.stream().flatMap(one -> one.incident().stream()).distinct().toList();
         Stream<Absence> unrecorded = assessments.stream().flatMap(one -> one.rootCauses().stream())
             .filter(RootCause.OfFault.class::isInstance).map(root -> ((RootCause.OfFault) root).fault());
         List<Absence> absences = Stream.concat(incidents.stream().flatMap(one -> one.absences().stream()), unrecorded).toList();
         ClientImpact impact = absences.isEmpty() ? new ClientImpact(List.of()) : ClientOutages.of(analysis).during(absences);
-        return new Aftermath(analysis, incidents, absences, impact, incidents.stream().anyMatch(one -> !one.offline().isEmpty()));
+        return new Aftermath(analysis, incidents, absences, impact, incidents.stream().anyMatch(one -> !one.offline().isEmpty()),
+            assessments.get(0).urgency() == Urgency.OVER);
     }
 
     /** A sentence to follow the summary. */
     Optional<String> inSummary() {
-        return wentOffline ? Optional.empty() : ClientWords.sentence(impact, analysis.last());
+        return wentOffline ? beforeOffline().filter(any -> isOver) : ClientWords.sentence(impact, analysis.last());
+    }
+
+    private Optional<String> beforeOffline() {
+        return ClientWords.clause(impact, analysis.last()).map(clause -> "Before Kafka noticed, " + clause + ".");
     }
 
     /** What does not belong to the cause: the time before partitions went offline, discarded changes, and the clocks. */
     List<String> further(OptionalLong time) {
-        Stream<String> before = !wentOffline ? Stream.empty()
-            : ClientWords.clause(impact, analysis.last()).map(clause -> "Before Kafka noticed, " + clause + ".").stream();
+        Stream<String> before = wentOffline && !isOver ? beforeOffline().stream() : Stream.empty();
         Stream<String> discarded = incidents.stream().flatMap(one -> DiscardedWrites.of(analysis).in(one).stream())
             .filter(Discard::isNotable).limit(1).map(lost -> IncidentWords.sentence(DiscardWords.clause(lost)));
         Stream<String> clocks = incidents.isEmpty() && faults.isEmpty() ? Stream.empty()

@@ -3,7 +3,9 @@ package kraftaudit.audit.views.incidents;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.ClientOutage;
@@ -66,10 +68,14 @@ final class Chronology {
         entries.add(new Entry(time, words));
     }
 
+    /** A partition that went offline was not relieved, and has entries of its own. */
     private void addReliefs(ClientOutage outage) {
+        Set<String> offline = incident.of(Episode.Type.OFFLINE).stream().map(one -> one.partition().orElseThrow().name())
+            .collect(Collectors.toSet());
         for (Episode.Type type : List.of(Episode.Type.REPLICA_DOWN, Episode.Type.LEADER_DOWN)) {
-            Reach ended = Reach.of(Episode.only(type, outage.episodes()).stream().filter(one -> !one.lasts()).toList(),
-                analysis.last());
+            Reach ended = Reach.of(Episode.only(type, outage.episodes()).stream()
+                .filter(one -> !one.lasts() && !offline.contains(one.partition().orElseThrow().name())).toList(),
+                        analysis.last());
             ended.until().ifPresent(at -> add(clock.of(at), Names.count(ended.partitions(), "partition")
                 + " no longer depended on broker " + outage.absence().node()
                 + (type == Episode.Type.LEADER_DOWN ? " as the leader" : " as a replica")));

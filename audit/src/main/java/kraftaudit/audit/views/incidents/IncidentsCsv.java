@@ -63,7 +63,8 @@ public final class IncidentsCsv {
         List<Integer> unrecordedNodes,
         @Means("How many partitions had a leader that was down, before Kafka moved the lead.") long partitionsLeaderDown,
         @Means("How many other partitions had writes with acks=all wait for a replica that was down.") long partitionsWaiting,
-        @Means("The longest of those times, in milliseconds. Without a text log, it is a lower bound.")
+        @Means("The longest of those times, with any time offline that followed it, in milliseconds. Without a text log, it "
+            + "is a lower bound.")
         OptionalLong longestClientOutageMs,
         @Means("The milliseconds from its beginning to its end, as the text says; empty if it is ongoing.")
         OptionalLong lastedMs) {

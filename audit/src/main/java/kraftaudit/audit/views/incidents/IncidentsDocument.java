@@ -111,7 +111,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
      * @param began          when its node went away, if the files show that; otherwise the same as {@code from}
      * @param leaderDown     partitions whose leader was down before Kafka moved the lead
      * @param waiting        other partitions, whose writes with acks=all waited for a replica that was down
-     * @param longestClientOutageMs the longest of those times, at least; null if there is none
+     * @param longestClientOutageMs the longest of those times, with the time offline that followed it, at least; null if there is
+     * none
      * @param lastedMs       from {@code began} to {@code until}; null if it is ongoing
      */
     public record IncidentEntry(int rank, Incident.Type kind, boolean planned, Optional<String> from, Optional<String> until,
@@ -166,7 +167,7 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
                 Times.iso(cause.time().millis()), cause.summary(), cause.line().file(), cause.line().number())).toList(),
             Times.iso(incident.began()), topics(Reach.of(felt.leadersDown().episodes(), end)),
             topics(Reach.of(felt.waiting().episodes(), end)),
-            felt.episodes().stream().mapToLong(one -> one.milliseconds(end)).max(),
+            felt.longest(incident, end),
             incident.lasts() ? OptionalLong.empty() : OptionalLong.of(incident.lasted()));
     }
 

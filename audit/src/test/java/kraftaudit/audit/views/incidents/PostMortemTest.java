@@ -51,6 +51,10 @@ class PostMortemTest {
         incidents | firewall          | topic invoices created                             | frozen or cut off
         incidents | frozen-followers  | controller 1 wrote 96 more records                 | stopped writing
         audit     | slow-clock        | node 3 was 40 s behind the others  | whether that was planned
+        audit     | slow-clock        | At or before 2027-01-05 03:22:56Z, controller 2    | 03:22:16Z, controller 2
+        incidents | slow-clock        | at or before 2027-01-05 03:22:56Z                  | Ended 03:22:28Z
+        incidents | slow-clock        | 47 s before: topic orders created                  | 03:22:28Z
+        audit     | killed-then-frozen | the leader of 5 partitions (orders and solo) was down for 8 s | And Before
         audit     | short-cut         | broker 1 briefly lost contact with the quorum      | 09:39:40Z
         incidents | short-cut         | before 2027-01-05 09:39:54Z                        | 09:39:40Z
         incidents | timed-lost        | Routine: 1 restart                                 | whether that was planned
@@ -105,5 +109,19 @@ class PostMortemTest {
     void theChronologyAllowsForASlowClock() {
         String text = run("incidents", "slow-clock", "--details").flat();
         assertTrue(text.contains("03:22:56Z node 2 was killed, then or earlier 03:23:05Z controller 2 began to start"), text);
+    }
+
+    /** Broker 12 led orders-1, orders-2 and solo-1, and writes to solo-1 went on failing after it was fenced. */
+    @Test
+    void aPartitionThatWentOfflineIsNotRelieved() {
+        String text = run("incidents", "killed-then-frozen", "--details").flat();
+        assertTrue(text.contains("14:41:25Z 2 partitions no longer depended on broker 12 as the leader"), text);
+    }
+
+    /** Writes to solo-1, which has one replica, failed from 14:41:11.4 to 14:41:45.9. */
+    @Test
+    void theLongestOutageGoesOnWhileThePartitionIsOffline() throws Exception {
+        CSVRecord row = run("incidents", "killed-then-frozen", "--format", "csv").csv().get(0);
+        assertEquals(34_500, Long.parseLong(row.get("longest_client_outage_ms")), TOLERANCE_MS);
     }
 }
