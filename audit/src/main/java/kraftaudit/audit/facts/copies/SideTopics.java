@@ -7,7 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.WipedMetadata;
+import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
@@ -41,6 +45,17 @@ public record SideTopics(Branch side, List<String> names) {
     static Optional<SideTopics> insteadOfMain(Analysis analysis) {
         return Split.all(analysis.cluster()).stream().flatMap(split -> larger(of(analysis, split.other().branch())).stream())
             .filter(one -> !one.side.isMain()).max(Comparator.comparingInt(one -> one.names.size()));
+    }
+
+    /** The topics of which the brokers have messages, although no branch has ever heard of them. */
+    public static List<String> onNoSide(Analysis analysis) {
+        List<Replica> unknown = WipedMetadata.of(analysis, analysis.replicas().outlooks().stream()
+            .flatMap(outlook -> outlook.replicas().stream()).toList()).unknown();
+        Set<DirectoryId> known = unknown.isEmpty() ? Set.of() : analysis.cluster().branches().stream()
+            .flatMap(branch -> topics(analysis, branch, Long.MAX_VALUE).keySet().stream()).collect(Collectors.toSet());
+        return unknown.stream().map(one -> one.folder().orElseThrow())
+                .filter(folder -> !known.contains(folder.topicId().orElseThrow()))
+            .map(folder -> folder.name().topic()).distinct().sorted().toList();
     }
 
     private static SideTopics own(Analysis analysis, Branch side, Branch opposite, long fork) {

@@ -15,7 +15,6 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.lineage.BreakWords;
@@ -149,7 +148,7 @@ final class BranchRules {
             .filter(copy -> voters.isEmpty() || voters.contains(copy.id().nodeId().orElse(-1))).toList();
         String old = Recovering.recovery(joint.first()).recommended().orElse(joint.copy().id().name());
         return LostBranches.twoHistories("Stop the new controllers now: their metadata log is overwriting the old one.",
-            controllers, old, Copies.owners(input.analysis(joint.first()), List.of(old)))
+            controllers, input.analysis(joint.first()), input.analysis(joint.second()), old)
             .because(English.sentences(List.of(joint.words())) + ".");
     }
 

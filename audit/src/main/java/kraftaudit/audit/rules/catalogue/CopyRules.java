@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.copies.Copies;
@@ -179,7 +180,7 @@ final class CopyRules {
             for (CaptureHistory other : input.clusters()) {
                 // R03 reports a log that is already being overwritten.
                 Reformatted.of(cluster, other).filter(pair -> Joint.of(input.analysis(cluster)).isEmpty())
-                    .ifPresent(pair -> formattedAnew(pair, Nodes.of(input.analysis(other)), verdict));
+                    .ifPresent(pair -> formattedAnew(pair, input.analysis(cluster), input.analysis(other), verdict));
             }
         }
         verdict.otherwise("no copies of observers and of voters are here");
@@ -227,7 +228,7 @@ final class CopyRules {
         return cluster.events(Event.LeaderChange.class).anyMatch(election -> election.at().timestamp() > noted);
     }
 
-    private static void formattedAnew(Reformatted pair, Nodes nodes, Verdict verdict) {
+    private static void formattedAnew(Reformatted pair, Analysis old, Analysis anew, Verdict verdict) {
         List<CopyHistory> gone = pair.controllers();
         CopyHistory observer = pair.holder();
         Copies.Tip best = Copies.tip(observer);
@@ -239,9 +240,7 @@ final class CopyRules {
             "they lost their log and began another history: observer " + observer.id().name() + " holds epoch " + best.epoch()
             + ", end offset " + best.endOffset()
             + ", they have epoch " + Math.max(0, begun.epoch()) + ", end offset " + begun.endOffset(),
-            List.of(LostBranches.twoHistories(pair.advice(nodes::name), gone, observer.id().name(),
-                observer.id().nodeId().stream().mapToObj(id -> nodes.name(List.of(id))).findFirst()
-                    .orElse(observer.id().name()))));
+            List.of(LostBranches.twoHistories(pair.advice(Nodes.of(old)::name), gone, old, anew, observer.id().name())));
     }
 
     // ---- R08 ----

@@ -184,7 +184,7 @@ final class LoggedTrouble {
     private Optional<Urgency> urgency(LogTrouble trouble, boolean outdated) {
         return switch (trouble.kind()) {
             case DOWN -> Optional.of(outdated ? Urgency.OVER : isRunning(trouble) ? Urgency.AT_RISK : Urgency.DOWN);
-            case BLOCKED -> Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
+            case BLOCKED -> Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN).filter(any -> !isSettledByRecovery(trouble));
             case ONGOING -> ofOngoing(trouble).filter(any -> !outdated && !sameEvent.isSymptom(trouble));
             case FAILED_EARLIER -> Optional.of(outdated || trouble.isRestarted() ? Urgency.OVER : Urgency.UNCERTAIN);
             case SURVIVED -> ofSurvived(trouble, outdated);
@@ -193,6 +193,12 @@ final class LoggedTrouble {
             case TAILS_CUT -> Optional.of(Urgency.UNCERTAIN).filter(any -> !sameEvent.followsElections(trouble));
             case TRUNCATED, VANISHED -> Optional.empty();
         };
+    }
+
+    /** A node that waits for the old quorum is no obstacle to a new one. */
+    private boolean isSettledByRecovery(LogTrouble trouble) {
+        return input.analysis().recovery().isPresent() && cause(trouble).known().flatMap(RuleId::of)
+            .filter(kraftaudit.audit.rules.Meaning.Trait.SETTLED_BY_RECOVERY::isOf).isPresent();
     }
 
     /** A complaint that is routine or unknown adds nothing to a fault of the controllers that the files show. */

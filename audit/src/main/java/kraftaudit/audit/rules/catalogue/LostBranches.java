@@ -25,6 +25,7 @@ import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.RootCause.Shared;
 import kraftaudit.audit.remedy.SharedWords;
+import kraftaudit.audit.remedy.members.Rivals;
 import kraftaudit.audit.remedy.repair.Traces;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.controllers.LostRecords;
@@ -121,7 +122,7 @@ final class LostBranches {
         Action recover = Action.of(Action.Type.RECOVER_QUORUM, larger.map(one -> "Recover the quorum from the history with "
             + Names.theTopics(one.names()) + ". This command changes nothing, and prints the plan and what it loses. To keep the "
             + "other history instead, use " + from(analysis, one.side().isMain() ? other : sides.get(0).side()) + ".")
-            .orElse(choice + " Neither command changes anything. Each prints a plan that shows what you would lose and how to "
+            .orElse(choice + " These commands change nothing. Each prints a plan that shows what you would lose and how to "
                 + "save the affected messages."));
         List<Integer> voters = QuorumSigns.atEnd(analysis).voters();
         String ids = new Purpose.Recovery(voters).ids();
@@ -130,7 +131,15 @@ final class LostBranches {
         }
         Optional<String> kept = larger.flatMap(one -> copyOf(analysis, one.side())).filter(any -> !voters.isEmpty());
         recover = kept.isPresent() ? recover.about(new Purpose.ChosenRecovery(ids, kept)) : recover;
-        return told.saying(told.summary() + topics).needs(recover);
+        List<String> orphans = SideTopics.onNoSide(analysis);
+        if (orphans.isEmpty()) {
+            return told.saying(told.summary() + topics).needs(recover);
+        }
+        return told.saying(told.summary() + topics + " The brokers have messages of " + Names.theTopics(orphans)
+            + ", which neither history has.").needs(Action.of(Action.Type.CHECK, "Keep the partition folders of "
+            + Names.theTopics(orphans) + ", including those named *-stray. Look for a backup of __cluster_metadata-0 from before "
+            + "the restore or the split, and repeat the audit with it. Without one, `kafka-dump-log.sh` can still read the "
+            + "messages.")).needs(recover);
     }
 
     private static String from(Analysis analysis, Branch side) {
@@ -277,10 +286,14 @@ final class LostBranches {
     }
 
     /** Controllers that were formatted again overwrite the old history on every node that follows them. */
-    static Assessment twoHistories(String summary, List<CopyHistory> newControllers, String oldCopy, String owner) {
+    static Assessment twoHistories(String summary, List<CopyHistory> newControllers, Analysis old, Analysis anew,
+            String oldCopy) {
+        String owner = Copies.owners(old, List.of(oldCopy));
         List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
-        return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
+        Purpose.ChosenRecovery recovery = new Purpose.ChosenRecovery(voters, Optional.of(oldCopy));
+        return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary + onlyIn("old", old) + onlyIn("new", anew))
+            .as(Assessment.Role.CAUSE_OF_ALL).about(ids)
             .because("The new metadata log has the same cluster id as the old one, so Kafka cannot tell them apart. As the new "
                 + "log grows, it replaces the old metadata on the other nodes.")
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
@@ -288,7 +301,13 @@ final class LostBranches {
                 + owner + "."))
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old metadata log of " + owner
                 + ". This command shows the steps, and changes nothing yet.")
-                .tool("recover", "--from=" + Quote.shell(oldCopy) + " --voters " + voters + " --plan"));
+                .about(ids.isEmpty() ? Purpose.Simple.OWN : recovery).tool("recover", recovery.options() + " --plan"));
+    }
+
+    /** Unrelated logs have no topic in common, even if the names are the same. */
+    private static String onlyIn(String age, Analysis history) {
+        List<String> topics = Rivals.topics(history);
+        return topics.isEmpty() ? "" : " The " + age + " log has " + Names.theTopics(topics) + ".";
     }
 
     /** An observer that is down would give up what no voter has as soon as it starts. Empty for one that may be running. */

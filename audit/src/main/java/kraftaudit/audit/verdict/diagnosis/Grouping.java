@@ -174,7 +174,8 @@ final class Grouping {
         boolean held = planned.stream().anyMatch(action -> action.type().holdsBack());
         List<Action> actions = assessment.actions().stream()
             .filter(action -> planned.isEmpty() || !held && action.type().holdsBack()).toList();
-        return new Assessment(assessment.urgency(), assessment.rootCauses(), Role.CONSEQUENCE, assessment.summary(), List.of(),
+        Role role = assessment.role() == Role.DETAIL ? Role.DETAIL : Role.CONSEQUENCE;
+        return new Assessment(assessment.urgency(), assessment.rootCauses(), role, assessment.summary(), List.of(),
             assessment.time(), assessment.nodes(), assessment.partitions(), assessment.evidence(), actions, assessment.blame(),
             Optional.empty());
     }

@@ -78,6 +78,13 @@ class OtherClusterTest {
         }
     }
 
+    /** The brokers logged that they were waiting for a leader, which the recovery itself ends. */
+    @Test
+    void planPrintsTheWholeRecoveryIfTheClusterIdWasKept() {
+        Audits.assertInOrder(Ran.run("plan", PackedCaptures.ofScreens("redeployed-same-id").toString()).flat(),
+            "--voters 1,2,3 --accept-loss --output recovered > Start controllers 1, 2 and 3 > How to go back", "If it persists");
+    }
+
     /** The copy of the leader ends 108 s before that of its follower, so the quorum went on after it was taken. */
     @Test
     void oldCopiesOfAMajorityDoNotShowThatNothingIsLost() {

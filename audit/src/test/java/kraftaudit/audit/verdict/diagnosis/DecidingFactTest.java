@@ -81,6 +81,8 @@ class DecidingFactTest {
         broker-of-other-cluster | topic orders > Look for controller 9 > --voters 1=127.0.0.1:22151 > Only if | move everything
         controller-redeployed | controller 10 was formatted > topics audit and orders > --from=node2 --voters 10 | --cluster-id
         rolling-backup-restored | brokers 1 and 2 has the topic late > is restored > --from=node1 --voters | node10 --voters
+        redeployed-same-id | Stop controllers 1, 2 and 3 > has the topics orders and solo > --from=node12 | none of them
+        restore-truncates-topic | topic late, which neither history has > Keep the partition folders > Choose | Only the history
         broker-edited-id | Broker 11 cannot join > only the id was changed > cluster.id=AAAA > Start broker 11 | Do not edit
         edited-id-three-directories | Node 3 cannot join > Stop node 3 > n3/meta belongs > n3/d1 belongs > n3/d2 belongs | Format
         pinned-to-older | too old for metadata.version 30 > Run Kafka 4.3 or later > Start node 1 | Compare the level
