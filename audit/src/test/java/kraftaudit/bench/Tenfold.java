@@ -143,7 +143,8 @@ public final class Tenfold {
         switch (name) {
             case "recover" -> execute(name, "--voters", "1", "--plan", capture);
             case "redact" -> execute(name, "--output", output, capture);
-            case "collect" -> execute(name, capture + "/node1");
+            // An archive is written by a shell, whose processor time would not count.
+            case "collect" -> execute(name, "--into", output, capture + "/node1");
             case "verify" -> {
                 execute("audit", "--output", output, capture);
                 execute(name, output, capture);
