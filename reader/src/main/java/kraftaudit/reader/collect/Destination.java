@@ -28,7 +28,9 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.stored.StoredFiles;
 
@@ -38,6 +40,7 @@ import kraftaudit.reader.stored.StoredFiles;
  */
 final class Destination implements AutoCloseable {
     private static final int STATUS_BYTES = 1 << 12;
+    private static final int MOST_OF_ONE_NAME = 1 << 30;
     private static final DateTimeFormatter STAMP =
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -105,13 +108,12 @@ final class Destination implements AutoCloseable {
         return STAMP.format(time);
     }
 
-    /** This path, with a number added if it is taken. */
+    /** This path, with a number added if it is taken. Thousands of logs that were copied together can want the same one. */
     static Path unused(Path wanted) {
-        Path path = wanted;
-        for (int number = 2; Files.exists(path); number++) {
-            path = wanted.resolveSibling(wanted.getFileName() + "." + number);
-        }
-        return path;
+        IntFunction<Path> numbered = index -> wanted.resolveSibling(wanted.getFileName() + "." + (index + 2));
+        return Files.exists(wanted)
+                ? numbered.apply(Sorted.first(MOST_OF_ONE_NAME, index -> !Files.exists(numbered.apply(index))))
+            : wanted;
     }
 
     /** What a follower saved about its progress; empty if there is nothing. */
