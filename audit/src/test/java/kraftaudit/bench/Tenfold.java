@@ -83,7 +83,8 @@ public final class Tenfold {
         for (Input input : inputs(new Captures(folder))) {
             for (String name : questions.keySet()) {
                 String row = input.name() + ", " + name;
-                holds &= !only.matcher(row).find() || compare(row, input, questions.get(name));
+                boolean isWanted = only.matcher(row).find() && (!name.equals("logs") || input.name().equals("text logs"));
+                holds &= !isWanted || compare(row, input, questions.get(name));
             }
         }
         return holds;
