@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Copies;
+import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
@@ -291,7 +292,11 @@ final class LostBranches {
         String owner = Copies.owners(old, List.of(oldCopy));
         List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
-        Purpose.ChosenRecovery recovery = new Purpose.ChosenRecovery(voters, Optional.of(oldCopy));
+        Optional<String> larger = Recovering.recovery(anew.cluster()).recommended()
+            .filter(any -> Rivals.topics(anew).size() > Rivals.topics(old).size());
+        Purpose.ChosenRecovery recovery = new Purpose.ChosenRecovery(voters, larger.or(() -> Optional.of(oldCopy)));
+        String source = larger.isPresent() ? "new metadata log, which has more topics" : "old metadata log of " + owner;
+        String otherwise = larger.isPresent() ? " To keep the old log instead, use --from=" + Quote.shell(oldCopy) + "." : "";
         return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary + onlyIn("old", old) + onlyIn("new", anew))
             .as(Assessment.Role.CAUSE_OF_ALL).about(ids)
             .because("The new metadata log has the same cluster id as the old one, so Kafka cannot tell them apart. As the new "
@@ -299,8 +304,8 @@ final class LostBranches {
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
                 + owner + "."))
-            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old metadata log of " + owner
-                + ". This command shows the steps, and changes nothing yet.")
+            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the " + source
+                + ". This command shows the steps, and changes nothing yet." + otherwise)
                 .about(ids.isEmpty() ? Purpose.Simple.OWN : recovery).tool("recover", recovery.options() + " --plan"));
     }
 

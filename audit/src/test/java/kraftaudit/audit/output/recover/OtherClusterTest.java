@@ -1,5 +1,7 @@
 package kraftaudit.audit.output.recover;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,10 +11,13 @@ import java.util.stream.Stream;
 import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.verdict.diagnosis.Audits;
+import kraftaudit.replay.WrittenCopies;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The controllers were formatted with a new cluster id or restored, and only other nodes have the topics. */
 @Slow
@@ -76,6 +81,19 @@ class OtherClusterTest {
             Audits.assertInOrder(Ran.run("plan", PackedCaptures.ofScreens(name).toString()).flat(),
                 "What to do > --voters 10 --accept-loss --output recovered > Start controller 10 > How to go back", "IDS");
         }
+    }
+
+    /** Only an observer has kept the old log, which is still ahead in its epoch. */
+    @ParameterizedTest
+    @CsvSource({"topic old1; topic old2, topic new1, node5", "topic old1, topic new1; topic new2, node1"})
+    void ofTwoLogsWithOneClusterIdThePlanKeepsTheOneWithMoreTopics(String old, String anew, String kept, @TempDir Path copies) {
+        WrittenCopies.write(copies, "lead 1 + kraft 1 + voters 1; mv 21; " + old + "; lead 1 epoch 9; noop 9", "5");
+        WrittenCopies.write(copies, "wait 1000; lead 1 + kraft 1 + voters 1'; mv 21; " + anew + "; noop 3", "1 disk=1:2");
+
+        Audits.assertInOrder(Ran.run("audit", "--stopped", copies.toString()).flat(),
+            "The old log has > The new log has > --from=" + kept + " --voters 1 --plan", "If it persists");
+        assertEquals(0, Ran.run("recover", "--from=" + kept, "--voters", "1", "--plan", "--stopped", copies.toString()).err()
+            .length());
     }
 
     /** The brokers logged that they were waiting for a leader, which the recovery itself ends. */
