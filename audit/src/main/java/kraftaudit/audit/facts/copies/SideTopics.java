@@ -54,7 +54,7 @@ public record SideTopics(Branch side, List<String> names) {
         Set<DirectoryId> known = unknown.isEmpty() ? Set.of() : analysis.cluster().branches().stream()
             .flatMap(branch -> topics(analysis, branch, Long.MAX_VALUE).keySet().stream()).collect(Collectors.toSet());
         return unknown.stream().map(one -> one.folder().orElseThrow())
-                .filter(folder -> !known.contains(folder.topicId().orElseThrow()))
+            .filter(folder -> !known.contains(folder.topicId().orElseThrow()))
             .map(folder -> folder.name().topic()).distinct().sorted().toList();
     }
 

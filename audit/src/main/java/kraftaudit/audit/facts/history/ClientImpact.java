@@ -51,9 +51,9 @@ public record ClientImpact(List<ClientOutage> outages) {
         record Since(Optional<String> partition, long time) {
         }
 
-        Map<Since, Long> offline = incident.of(Episode.Type.OFFLINE).stream().collect(Collectors.toMap(
-            one -> new Since(one.partition().map(Entity::name), one.from().timestamp()), one -> one.milliseconds(end),
-                    Math::max));
+        Map<Since, Long> offline = incident.of(Episode.Type.OFFLINE).stream()
+            .collect(Collectors.toMap(one -> new Since(one.partition().map(Entity::name), one.from().timestamp()),
+                one -> one.milliseconds(end), Math::max));
         return episodes().stream().mapToLong(one -> one.milliseconds(end) + one.ended()
             .map(ended -> offline.get(new Since(one.partition().map(Entity::name), ended.time()))).orElse(0L)).max();
     }

@@ -24,7 +24,7 @@ final class IncidentsHtml {
     }
 
     static void write(HtmlPage page, Overview overview, Analysis analysis) {
-        List<Incident> incidents = overview.incidents();
+        List<Incident> incidents = overview.incidents().stream().map(Overview.Account::incident).toList();
         if (incidents.isEmpty()) {
             page.element("p", overview.coverage().from().isEmpty() ? "No record of the log could be examined."
                 : "The examined records show no incident.");

@@ -27,15 +27,25 @@ import kraftaudit.replay.state.Kind;
  * @param incidents worst first, without routine
  * @param routine   all routine on one line
  * @param brief     the answers that a first screen needs, in short words
- * @param headlines sentences for the first line of each incident
- * @param clocks    the one by which each incident is dated
  * @param facts     what the cluster is at the end, for a screen without trouble
  * @param nodeStates how each node is at the end
  * @param changes   what people and their tools changed
  */
-public record Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine,
-    List<Answer> brief, List<NodeAnswer> nodes, NextStart start, List<String> headlines, List<CommonClock> clocks,
-    List<Answer> facts, List<NodeTable.NodeAtEnd> nodeStates, ChangeSummary changes) {
+public record Overview(Coverage coverage, String examined, List<Account> incidents, Optional<String> routine,
+    List<Answer> brief, List<NodeAnswer> nodes, NextStart start, List<Answer> facts,
+    List<NodeTable.NodeAtEnd> nodeStates, ChangeSummary changes) {
+    /** An incident, of which a log can have thousands. Its words are only made when they are asked for. */
+    public record Account(Incident incident, Analysis analysis) {
+        /** Sentences for a first line. */
+        public String headline() {
+            return IncidentWords.headline(incident, analysis);
+        }
+
+        public CommonClock clock() {
+            return CommonClock.at(analysis, incident.began());
+        }
+    }
+
     public Overview {
         nodeStates = List.copyOf(nodeStates);
         incidents = List.copyOf(incidents);
@@ -57,18 +67,17 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
         String copies = nodes.isEmpty() ? English.count(analysis.cluster().copies().size(), "copy") : "copies of "
             + String.join(", ", nodes);
         return new Overview(analysis.coverage(), period(analysis.coverage()).map(period -> period + ", ").orElse("") + copies,
-            analysis.unplanned(), RoutineWords.besideNodeStates(analysis.incidents()),
+            analysis.unplanned().stream().map(incident -> new Account(incident, analysis)).toList(),
+            RoutineWords.besideNodeStates(analysis.incidents()),
             List.of(), ofNodes, NextStart.of(analysis),
-            analysis.unplanned().stream().map(incident -> IncidentWords.headline(incident, analysis)).toList(),
-            analysis.unplanned().stream().map(incident -> CommonClock.at(analysis, incident.began())).toList(),
             ClusterFacts.of(analysis), MemberRows.table(analysis).entries(), ChangeSummary.of(analysis));
     }
 
     /** See {@link NextStart#under}. */
     Overview under(List<PlanStep> plan, Analysis analysis, List<Answer> rows) {
         NextStart planned = start.under(plan, analysis.cluster());
-        return new Overview(coverage, examined, incidents, routine, rows, NodeAnswer.of(analysis, planned), planned, headlines,
-            clocks, facts, nodeStates, changes);
+        return new Overview(coverage, examined, incidents, routine, rows, NodeAnswer.of(analysis, planned), planned, facts,
+            nodeStates, changes);
     }
 
     /** The times of the first and the last record. */

@@ -11,6 +11,7 @@ import kraftaudit.audit.rules.nodefacts.NodeFact;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
 import kraftaudit.audit.verdict.answers.NodeAnswer;
+import kraftaudit.audit.verdict.answers.Overview;
 import kraftaudit.audit.verdict.answers.PartitionLeaders;
 import kraftaudit.audit.verdict.answers.Readiness;
 import kraftaudit.replay.Status;
@@ -92,7 +93,7 @@ public record AnswersDocument(String headline, List<ClusterAnswer> clusters, Lis
             new Kip1262Answer(cluster.kip1262().state(), cluster.kip1262().obstacles(), cluster.kip1262().reason()),
             new UndecidedAnswer(cluster.undecided().things(), cluster.undecided().reason()),
             CoverageAnswer.of(cluster.overview().coverage()),
-            cluster.overview().headlines(), cluster.overview().routine(),
+            cluster.overview().incidents().stream().map(Overview.Account::headline).toList(), cluster.overview().routine(),
             cluster.overview().nodes(), cluster.overview().nodeStates(), cluster.overview().changes());
     }
 }

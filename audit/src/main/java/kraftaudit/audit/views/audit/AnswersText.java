@@ -125,13 +125,13 @@ public final class AnswersText {
     }
 
     private static void incidents(Page page, Overview overview) {
-        List<Incident> incidents = overview.incidents();
+        List<Overview.Account> incidents = overview.incidents();
         if (!incidents.isEmpty()) {
             page.heading("Incidents");
         }
         for (int i = 0; i < incidents.size(); i++) {
-            Incident incident = incidents.get(i);
-            CommonClock clock = overview.clocks().get(i);
+            Incident incident = incidents.get(i).incident();
+            CommonClock clock = incidents.get(i).clock();
             page.line(2, 5, (i + 1) + "  " + Times.second(clock.of(incident)) + "  "
                 + IncidentWords.duration(incident) + "  " + IncidentWords.summary(incident));
             IncidentWords.before(incident, clock, i == 0 ? 1 : 0).forEach(change -> page.line(5, 7, change));
