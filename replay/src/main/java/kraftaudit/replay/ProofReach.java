@@ -126,25 +126,25 @@ final class ProofReach {
         sorted.sort(Comparator.comparing(Proof::kind).thenComparingLong(Proof::shownAt)
             .thenComparing(Comparator.comparingLong(Proof::endOffset).reversed())
             .thenComparing(proof -> !proof.isFirm()));
-        List<Proof> kept = new ArrayList<>();
+        List<List<Proof>> kept = new ArrayList<>();
         for (Proof proof : sorted) {
-            Proof last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
+            Proof last = kept.isEmpty() ? null : kept.get(kept.size() - 1).get(0);
             if (last == null || last.kind() != proof.kind() || proof.endOffset() > last.endOffset()) {
-                kept.add(proof);
+                kept.add(new ArrayList<>(List.of(proof)));
             } else if (last.shownAt() == proof.shownAt() && last.endOffset() == proof.endOffset()
-                && last.epoch().equals(proof.epoch())
-                && last.isFirm() == proof.isFirm()) {
-                kept.set(kept.size() - 1, new Proof(last.kind(), last.endOffset(), last.epoch(), last.shownAt(), last.timestamp(),
-                    merged(last.evidence(), proof.evidence()), last.assumptions()));
+                && last.epoch().equals(proof.epoch()) && last.isFirm() == proof.isFirm()) {
+                kept.get(kept.size() - 1).add(proof);
             }
         }
-        return kept;
+        return kept.stream().map(ProofReach::merged).toList();
     }
 
-    private static List<Evidence> merged(List<Evidence> some, List<Evidence> more) {
-        List<Evidence> all = new ArrayList<>(some);
-        more.stream().filter(e -> !all.contains(e)).forEach(all::add);
-        return all;
+    /** The first of equal proofs, with the evidence of all. */
+    private static Proof merged(List<Proof> equal) {
+        Proof first = equal.get(0);
+        return equal.size() == 1 ? first : new Proof(first.kind(), first.endOffset(), first.epoch(), first.shownAt(),
+            first.timestamp(), equal.stream().flatMap(proof -> proof.evidence().stream()).distinct().toList(),
+                    first.assumptions());
     }
 
     /**

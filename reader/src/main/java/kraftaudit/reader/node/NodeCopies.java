@@ -5,11 +5,13 @@ import static kraftaudit.reader.node.SettingsFiles.place;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -53,8 +55,11 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
         }
         Map<List<Disk>, List<FileReading<ServerSettings>>> owned = new IdentityHashMap<>();
         List<FileReading<ServerSettings>> loose = new ArrayList<>();
+        Map<String, List<List<Disk>>> byFolder = byFolder(groups);
+        Map<String, Long> filesAt = settings.stream().collect(Collectors.groupingBy(SettingsFiles::place, Collectors.counting()));
         for (FileReading<ServerSettings> file : settings) {
-            List<List<Disk>> owners = owners(file, groups, settings);
+            List<List<Disk>> owners = owners(file, groups, byFolder.getOrDefault(place(file), List.of()),
+                filesAt.get(place(file)) == 1);
             owners.forEach(group -> owned.computeIfAbsent(group, key -> new ArrayList<>()).add(file));
             if (owners.isEmpty()) {
                 loose.add(file);
@@ -138,14 +143,23 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
             .map(same -> same < 0 ? parts.length : same).max().orElse(0);
     }
 
-    private static List<List<Disk>> owners(FileReading<ServerSettings> file, List<List<Disk>> groups,
-        List<FileReading<ServerSettings>> all) {
+    /** The groups that have a disk in each folder, at any depth. */
+    private static Map<String, List<List<Disk>>> byFolder(List<List<Disk>> groups) {
+        Map<String, List<List<Disk>>> byFolder = new HashMap<>(Map.of("", groups));
+        for (List<Disk> group : groups) {
+            group.stream().flatMap(disk -> Stream.iterate(disk.place(), folder -> !folder.isEmpty(), Disk::parent)).distinct()
+                .forEach(folder -> byFolder.computeIfAbsent(folder, first -> new ArrayList<>()).add(group));
+        }
+        return byFolder;
+    }
+
+    /** @param below the groups that have a disk in the folder of the file */
+    private static List<List<Disk>> owners(FileReading<ServerSettings> file, List<List<Disk>> groups, List<List<Disk>> below,
+        boolean isAlone) {
         String place = place(file);
         OptionalInt id = SettingsFiles.nodeId(file);
-        List<List<Disk>> below = groups.stream().filter(group -> place.isEmpty()
-            || group.stream().anyMatch(disk -> (disk.place() + "/").startsWith(place + "/"))).toList();
         // The only settings that lie with a node's directory are its own, even if they have another id.
-        if (below.size() == 1 && all.stream().filter(other -> place(other).equals(place)).count() == 1
+        if (below.size() == 1 && isAlone
             && below.get(0).stream().anyMatch(disk -> disk.place().equals(place) || id.isEmpty()
                 || NodeCopy.match(directories(file), disk).isPresent() || !place.isEmpty())) {
             return below;

@@ -189,8 +189,8 @@ public final class Standings {
             return false;
         }
         long lastWritten = CopyDates.lastWritten(copy).orElse(Long.MAX_VALUE);
-        return isNoLongerListed(history.main().get(), copy) || history.series().current().stream()
-            .filter(other -> other.id().nodeId().isPresent() && other.id().nodeId().equals(copy.id().nodeId()))
+        return isNoLongerListed(history.main().get(), copy) || copy.id().nodeId().stream().mapToObj(history.series()::of)
+            .flatMap(List::stream).filter(other -> history.series().isCurrent(other.id().name()))
             .anyMatch(other -> EmptiedVoters.formatted(other) > lastWritten
                 && other.held().endOffset() > copy.held().endOffset());
     }

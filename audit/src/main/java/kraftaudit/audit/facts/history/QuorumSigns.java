@@ -128,9 +128,8 @@ public final class QuorumSigns {
         Set<Integer> found = new TreeSet<>();
         Optional<VoterSet> last = analysis.cluster().main().flatMap(Branch::lastVoters);
         for (kraftaudit.reader.event.Voter voter : last.map(VoterSet::voters).orElse(List.of())) {
-            List<Optional<DirectoryId>> disks = analysis.cluster().series().current().stream()
-                .filter(copy -> !Standings.of(analysis.cluster(), copy).isOver()).map(CopyHistory::id)
-                .filter(id -> id.nodeId().equals(OptionalInt.of(voter.id()))).map(id -> id.directoryId()).toList();
+            List<Optional<DirectoryId>> disks = analysis.cluster().series().of(voter.id()).stream()
+                .filter(copy -> !Standings.of(analysis.cluster(), copy).isOver()).map(copy -> copy.id().directoryId()).toList();
             boolean mayBeSame = disks.contains(Optional.of(voter.directoryId())) || disks.contains(Optional.<DirectoryId>empty());
             if (!voter.directoryId().isZero() && !disks.isEmpty() && !mayBeSame) {
                 found.add(voter.id());

@@ -206,6 +206,9 @@ final class IdentityRules {
         byId.forEach((id, nodes) -> {
             verdict.examined(nodes.size());
             long distinct = nodes.stream().map(n -> n.id().nodeId()).distinct().count();
+            if (nodes.size() == 1) {
+                return;
+            }
             // Two copies of one log are two versions of one directory, which R04 reports.
             long logs = input.clusters().stream().flatMap(c -> c.copies().stream())
                 .filter(r -> nodes.stream().anyMatch(n -> n.id().equals(r.id()))).count();
