@@ -52,26 +52,38 @@ public final class LogClock {
      * @throws IOException if a file can no longer be read
      */
     public OptionalLong firstAfter(long time, long offset) throws IOException {
-        for (LogPieces.Piece piece : pieces) {
-            Run run = piece.run();
-            if (piece.to() > offset && (run.lastTimestamp() > time || run.backMs() > 0)) {
-                Batches batches = Batches.open(piece.scan(), Math.max(offset, piece.from()), piece.to());
-                if (run.backMs() == 0 && offset <= piece.from()) {
-                    batches.seek(List.of(run), shortlyBefore(time, batches, piece), piece.to());
-                }
-                while (batches.nextBatch()) {
-                    if (batches.maxTimestamp() > time && isTime(batches.maxTimestamp())) {
-                        return OptionalLong.of(Math.max(batches.baseOffset(), piece.from()));
-                    }
+        for (LogPieces.Piece piece : pieces.subList(Sorted.first(pieces.size(), i -> pieces.get(i).to() > offset),
+                pieces.size())) {
+            if (piece.run().lastTimestamp() > time || piece.run().backMs() > 0) {
+                OptionalLong found = firstAfter(time, Math.max(offset, piece.from()), piece);
+                if (found.isPresent()) {
+                    return found;
                 }
             }
         }
         return OptionalLong.empty();
     }
 
+    /** The answer is often just after an earlier one, so those batches are read before the rest is bisected. */
+    private static OptionalLong firstAfter(long time, long offset, LogPieces.Piece piece) throws IOException {
+        long near = offset == piece.from() ? offset : offset + FEW_OFFSETS;
+        long bisectsFrom = piece.run().backMs() == 0 ? near : Long.MAX_VALUE;
+        Batches batches = Batches.open(piece.scan(), offset, piece.to());
+        while (batches.nextBatch()) {
+            if (batches.maxTimestamp() > time && isTime(batches.maxTimestamp())) {
+                return OptionalLong.of(Math.max(batches.baseOffset(), piece.from()));
+            }
+            if (batches.endOffset() > bisectsFrom) {
+                bisectsFrom = Long.MAX_VALUE;
+                batches.seek(List.of(piece.run()), shortlyBefore(time, batches.endOffset(), batches, piece), piece.to());
+            }
+        }
+        return OptionalLong.empty();
+    }
+
     /** Bisects a piece whose times never go back. No batch below the result was written after the time. */
-    private static long shortlyBefore(long time, Batches batches, LogPieces.Piece piece) throws IOException {
-        long low = piece.from();
+    private static long shortlyBefore(long time, long from, Batches batches, LogPieces.Piece piece) throws IOException {
+        long low = from;
         long high = piece.to();
         while (high - low > FEW_OFFSETS) {
             long middle = low + (high - low) / 2;

@@ -44,6 +44,9 @@ class LogClockTest {
             OptionalLong expected = LongStream.range(0, BATCHES).filter(batch -> timeOfBatch.applyAsLong(batch) > time)
                 .map(batch -> RECORDS * batch).findFirst();
             assertEquals(expected, clock.firstAfter(time), "after " + (time - START));
+            for (long earlier : new long[] {time - 10, time - 2_500}) {
+                assertEquals(expected, clock.firstAfter(time, clock.firstAfter(earlier).orElse(0)), "from an earlier answer");
+            }
         }
     }
 }

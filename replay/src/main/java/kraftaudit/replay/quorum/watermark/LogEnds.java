@@ -2,9 +2,10 @@ package kraftaudit.replay.quorum.watermark;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
@@ -13,7 +14,7 @@ import kraftaudit.replay.LogClock;
 public final class LogEnds {
     private final CaptureHistory cluster;
     private final Branch branch;
-    private final Map<Long, OptionalLong> searched = new ConcurrentHashMap<>();
+    private final NavigableMap<Long, OptionalLong> searched = new ConcurrentSkipListMap<>();
     /** Made when it is first needed. That takes as long as the log has epochs, so it is not done for each search. */
     private volatile LogClock clock;
 
@@ -51,12 +52,15 @@ public final class LogEnds {
         return Optional.of(next.getAsLong() == branch.held().startOffset() ? Outside.BEFORE : Outside.GAP);
     }
 
-    /** One answer for a time asks this several times, and each search reads the log. */
+    /** Each search reads the log, so it goes on from the answer for the nearest earlier time. */
     private OptionalLong firstAfter(long time) throws IOException {
-        if (!searched.containsKey(time)) {
-            searched.put(time, clock().firstAfter(time));
+        Map.Entry<Long, OptionalLong> earlier = searched.floorEntry(time);
+        if (earlier != null && (earlier.getKey() == time || earlier.getValue().isEmpty())) {
+            return earlier.getValue();
         }
-        return searched.get(time);
+        OptionalLong first = clock().firstAfter(time, earlier == null ? 0 : earlier.getValue().getAsLong());
+        searched.put(time, first);
+        return first;
     }
 
     private LogClock clock() {
