@@ -1,5 +1,6 @@
 package kraftaudit.audit.output.casefile;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +17,6 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.state.Origin;
 
 /** One incident on a time axis of its own, as SVG: partitions in trouble, nodes that were down, and what changed before. */
@@ -92,11 +92,17 @@ final class IncidentChart {
     }
 
     private void bars() {
+        record Noticed(int node, Origin at) {
+        }
+
+        // A node is away some time before the metadata log records that.
+        Map<Noticed, Long> onsets = new HashMap<>();
+        incident.absences().forEach(away -> onsets.putIfAbsent(new Noticed(away.node(), away.notice().at()), away.from()));
         Map<String, Set<String>> rows = new LinkedHashMap<>();
         for (Episode episode : incident.episodes()) {
             if (!episode.isOutage() && episode.type() != Episode.Type.LAST_LEADER_RETURNED) {
                 String name = rows.size() < MOST_ROWS || rows.containsKey(name(episode)) ? name(episode) : "others";
-                long left = x(onset(episode));
+                long left = x(onsets.getOrDefault(new Noticed(episode.node(), episode.from()), episode.began().time()));
                 long width = Math.max(3, x(episode.until(incident.until()).timestamp()) - left);
                 rows.computeIfAbsent(name, key -> new LinkedHashSet<>()).add("m" + left + " 3h" + width + "v12h-" + width + "z");
             }
@@ -106,13 +112,6 @@ final class IncidentChart {
             path(bars.stream().map(bar -> "M0 " + y + bar).collect(Collectors.joining()), GREY, "none");
             y += ROW;
         });
-    }
-
-    /** A node is away some time before the metadata log records that. */
-    private long onset(Episode episode) {
-        return incident.absences().stream()
-            .filter(absence -> absence.node() == episode.node() && absence.notice().at().equals(episode.from()))
-            .mapToLong(Absence::from).findFirst().orElse(episode.began().time());
     }
 
     private static String name(Episode episode) {

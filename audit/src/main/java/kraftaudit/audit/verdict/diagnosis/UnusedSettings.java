@@ -37,6 +37,7 @@ public final class UnusedSettings {
     private final List<String> diagnosed;
     private final List<FileReading<ServerSettings>> readings;
     /** The settings that were examined, in any cluster. */
+    private final Map<String, Long> readingsOfFile;
     private final List<ServerSettings> inUse;
     /** What the used files say, each on its own. A further file that says the same adds nothing. */
     private final Set<Map<String, String>> examined;
@@ -76,6 +77,7 @@ public final class UnusedSettings {
         readings = IdentityFiles.settingsOfNodes(seen.stream().filter(file -> !file.onlyLooksLikeSettings())
             .filter(file -> file.kind() == FileKind.SERVER_SETTINGS || file.kind() == FileKind.FOREIGN).toList(),
             use.files());
+        readingsOfFile = readings.stream().collect(Collectors.groupingBy(one -> one.file().name(), Collectors.counting()));
         inUse = Stream.concat(Stream.of(analysis), analysis.neighbours().stream())
             .flatMap(cluster -> cluster.settings().values().stream()).toList();
         examined = readings.stream().filter(this::isUsed).flatMap(file -> file.value().stream()).map(ServerSettings::values)
@@ -109,7 +111,7 @@ public final class UnusedSettings {
 
     /** Of a file with several nodes, some can be used and others not. */
     private boolean isUsed(FileReading<ServerSettings> reading) {
-        boolean isAlone = readings.stream().filter(other -> other.file().equals(reading.file())).count() == 1;
+        boolean isAlone = readingsOfFile.get(reading.file().name()) == 1;
         return use.used().contains(reading.file().name()) && (isAlone || reading.value().map(this::isInUse).orElse(true));
     }
 
