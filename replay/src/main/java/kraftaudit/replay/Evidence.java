@@ -10,15 +10,4 @@ import kraftaudit.reader.event.Place;
  * @param place  file and bytes
  * @param offset log offset of the record, or the last offset of a log; empty for anything else
  */
-public record Evidence(String copy, Place place, OptionalLong offset) {
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Evidence that && copy.equals(that.copy) && place.equals(that.place) && offset.equals(that.offset);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * copy.hashCode() + place.hashCode();
-    }
-}
+public record Evidence(String copy, Place place, OptionalLong offset) {}

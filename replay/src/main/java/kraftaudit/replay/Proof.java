@@ -36,14 +36,7 @@ public record Proof(ProofKind kind, long endOffset, OptionalInt epoch, long show
         return true;
     }
 
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Proof that && kind == that.kind && endOffset == that.endOffset && shownAt == that.shownAt
-                && timestamp == that.timestamp && epoch.equals(that.epoch) && evidence.equals(that.evidence)
-                && assumptions.equals(that.assumptions);
-    }
-
+    /** Without the kind, whose hash differs from run to run. */
     @Override
     public int hashCode() {
         return 31 * Long.hashCode(endOffset) + Long.hashCode(shownAt);

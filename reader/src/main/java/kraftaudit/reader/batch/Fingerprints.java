@@ -33,32 +33,10 @@ public final class Fingerprints {
     }
 
     /** Offsets {@code [offset, endOffset)}, and the sum over the batches that begin there. */
-    public record Window(long offset, long endOffset, long sum) {
-        /** Written out because the generated method costs a short run some milliseconds. */
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Window that && offset == that.offset && endOffset == that.endOffset && sum == that.sum;
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * Long.hashCode(offset) + Long.hashCode(sum);
-        }
-    }
+    public record Window(long offset, long endOffset, long sum) {    }
 
     /** Offsets {@code [offset, endOffset)} without a gap. A batch begins at {@code offset}. */
-    public record Extent(long offset, long endOffset) {
-        /** Written out because the generated method costs a short run some milliseconds. */
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Extent that && offset == that.offset && endOffset == that.endOffset;
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * Long.hashCode(offset) + Long.hashCode(endOffset);
-        }
-    }
+    public record Extent(long offset, long endOffset) {    }
 
     Marks marks() {
         return marks;

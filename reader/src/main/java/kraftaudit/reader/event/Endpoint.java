@@ -13,15 +13,4 @@ public record Endpoint(String name, String host, int port) {
     public String toString() {
         return name + "://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
     }
-
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Endpoint that && port == that.port && name.equals(that.name) && host.equals(that.host);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * (31 * name.hashCode() + host.hashCode()) + port;
-    }
 }

@@ -13,15 +13,4 @@ public record Place(String file, long position, long length) {
             throw new IllegalArgumentException("position " + position + ", length " + length);
         }
     }
-
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Place that && position == that.position && length == that.length && file.equals(that.file);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * (31 * file.hashCode() + Long.hashCode(position)) + Long.hashCode(length);
-    }
 }

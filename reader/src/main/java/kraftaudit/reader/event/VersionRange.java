@@ -11,15 +11,4 @@ public record VersionRange(int min, int max) {
     public String toString() {
         return min + "-" + max;
     }
-
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof VersionRange that && min == that.min && max == that.max;
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * min + max;
-    }
 }

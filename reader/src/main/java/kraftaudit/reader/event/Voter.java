@@ -20,16 +20,4 @@ public record Voter(int id, DirectoryId directoryId, List<Endpoint> endpoints, V
     public boolean sameVoter(Voter other) {
         return id == other.id && (directoryId.isZero() || other.directoryId.isZero() || directoryId.equals(other.directoryId));
     }
-
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Voter that && id == that.id && directoryId.equals(that.directoryId)
-                && endpoints.equals(that.endpoints) && kraftVersion.equals(that.kraftVersion);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * id + directoryId.hashCode();
-    }
 }

@@ -4,15 +4,4 @@ import java.util.Optional;
 import kraftaudit.reader.identity.DirectoryId;
 
 /** A voter's node id, and its directory id if the source has one (LeaderChange version 1, quorum-state version 1). */
-public record VoterKey(int id, Optional<DirectoryId> directoryId) {
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof VoterKey that && id == that.id && directoryId.equals(that.directoryId);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * id + directoryId.hashCode();
-    }
-}
+public record VoterKey(int id, Optional<DirectoryId> directoryId) {}

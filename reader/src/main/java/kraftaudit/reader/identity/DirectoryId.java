@@ -53,16 +53,4 @@ public record DirectoryId(long mostSignificant, long leastSignificant) implement
         byte[] bytes = ByteBuffer.allocate(16).putLong(mostSignificant).putLong(leastSignificant).array();
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
-
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof DirectoryId that && mostSignificant == that.mostSignificant
-            && leastSignificant == that.leastSignificant;
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * Long.hashCode(mostSignificant) + Long.hashCode(leastSignificant);
-    }
 }

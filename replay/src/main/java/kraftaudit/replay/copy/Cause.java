@@ -27,13 +27,7 @@ public record Cause(Kind kind, String copy, Place place, long offset, int epoch,
         UNKNOWN
     }
 
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Cause that && kind == that.kind && offset == that.offset && epoch == that.epoch
-                && timestamp == that.timestamp && copy.equals(that.copy) && place.equals(that.place);
-    }
-
+    /** Without the kind, whose hash differs from run to run. */
     @Override
     public int hashCode() {
         return 31 * place.hashCode() + Long.hashCode(offset);

@@ -15,16 +15,4 @@ import kraftaudit.reader.identity.DirectoryId;
  * @param clusterId   from meta.properties
  */
 public record CopyId(String name, String label, OptionalInt nodeId, Optional<DirectoryId> directoryId,
-    Optional<String> clusterId) {
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof CopyId that && name.equals(that.name) && label.equals(that.label) && nodeId.equals(that.nodeId)
-                && directoryId.equals(that.directoryId) && clusterId.equals(that.clusterId);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * name.hashCode() + label.hashCode();
-    }
-}
+    Optional<String> clusterId) {}

@@ -188,16 +188,4 @@ public record HeldOffsets(List<EpochRange> ranges, OptionalLong firstBreak, Map<
     public boolean has(long offset, int epoch) {
         return epochAt(offset).equals(OptionalInt.of(epoch));
     }
-
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof HeldOffsets that && ranges.equals(that.ranges) && firstBreak.equals(that.firstBreak)
-            && variants.equals(that.variants);
-    }
-
-    @Override
-    public int hashCode() {
-        return ranges.hashCode();
-    }
 }

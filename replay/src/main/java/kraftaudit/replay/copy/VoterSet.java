@@ -95,15 +95,4 @@ public record VoterSet(List<Voter> voters) {
         int shared = voters.size() - onlyHere;
         return Math.max(0, voters.size() / 2 + 1 - onlyHere) + Math.max(0, other.voters.size() / 2 + 1 - onlyThere) > shared;
     }
-
-    /** Written out because the generated method costs a short run some milliseconds. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof VoterSet that && voters.equals(that.voters);
-    }
-
-    @Override
-    public int hashCode() {
-        return voters.hashCode();
-    }
 }

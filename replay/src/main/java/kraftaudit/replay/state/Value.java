@@ -2,15 +2,11 @@ package kraftaudit.replay.state;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.reader.identity.DirectoryId;
 
-/**
- * A value of an attribute. {@code toString} gives what people read; {@code equals} also tells secrets apart. It is written out
- * because the generated method costs a short run some milliseconds.
- */
+/** A value of an attribute. {@code toString} gives what people read; {@code equals} also tells secrets apart. */
 public sealed interface Value {
     /** No value: the attribute is not there. */
     Value NONE = Missing.NONE;
@@ -38,16 +34,6 @@ public sealed interface Value {
         public String toString() {
             return text;
         }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Text that && text.equals(that.text);
-        }
-
-        @Override
-        public int hashCode() {
-            return text.hashCode();
-        }
     }
 
     /** A whole number. */
@@ -55,16 +41,6 @@ public sealed interface Value {
         @Override
         public String toString() {
             return Long.toString(number);
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Number that && number == that.number;
-        }
-
-        @Override
-        public int hashCode() {
-            return Long.hashCode(number);
         }
     }
 
@@ -78,16 +54,6 @@ public sealed interface Value {
         public String toString() {
             return String.join(", ", names);
         }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Names that && names.equals(that.names);
-        }
-
-        @Override
-        public int hashCode() {
-            return names.hashCode();
-        }
     }
 
     /** Ids of log directories. */
@@ -99,24 +65,6 @@ public sealed interface Value {
         @Override
         public String toString() {
             return ids.stream().map(DirectoryId::toString).collect(Collectors.joining(", "));
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            if (!(other instanceof Directories that) || ids.size() != that.ids.size()) {
-                return false;
-            }
-            for (int i = 0; i < ids.size(); i++) {
-                if (!Objects.equals(ids.get(i), that.ids.get(i))) {
-                    return false;
-                }
-            }
-            return true;
-        }
-
-        @Override
-        public int hashCode() {
-            return ids.hashCode();
         }
     }
 
@@ -130,16 +78,6 @@ public sealed interface Value {
         @Override
         public String toString() {
             return shown;
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Secret that && shown.equals(that.shown) && digest.equals(that.digest);
-        }
-
-        @Override
-        public int hashCode() {
-            return digest.hashCode();
         }
     }
 

@@ -43,17 +43,6 @@ public final class Copies {
         public int compareTo(Tip other) {
             return epoch == other.epoch ? Long.compare(endOffset, other.endOffset) : Integer.compare(epoch, other.epoch);
         }
-
-        /** Written by hand: the method that a record generates costs a short run milliseconds. */
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Tip that && epoch == that.epoch && endOffset == that.endOffset;
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * epoch + Long.hashCode(endOffset);
-        }
     }
 
     /**

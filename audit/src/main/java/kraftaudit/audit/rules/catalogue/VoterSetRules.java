@@ -151,18 +151,7 @@ final class VoterSetRules {
         return address.matches("[0.:]*|\\*");
     }
 
-    private record Address(String host, int port) {
-        /** Written out because the generated method costs a short run some milliseconds. */
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Address that && port == that.port && host.equals(that.host);
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * host.hashCode() + port;
-        }
-    }
+    private record Address(String host, int port) {    }
 
     static void ownAddress(ClusterInput input, Verdict verdict) {
         for (VoterSets.Recorded recorded : VoterSets.recorded(input)) {
