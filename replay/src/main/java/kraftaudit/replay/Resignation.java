@@ -10,7 +10,4 @@ import java.util.List;
  * @param line          the file and the line, such as {@code node2/logs/server.log:689}
  */
 public record Resignation(int epoch, long highWatermark, List<Integer> silentVoters, String line) {
-    public Resignation {
-        silentVoters = List.copyOf(silentVoters);
-    }
 }

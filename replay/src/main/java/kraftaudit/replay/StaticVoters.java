@@ -13,10 +13,6 @@ import kraftaudit.replay.traces.StaticList;
  * @param claim  what the user or the quorum-state files say, even if the log's LeaderChange record contradicts it
  */
 public record StaticVoters(List<Integer> ids, String source, boolean agree, Optional<Claim> claim) {
-    public StaticVoters {
-        ids = List.copyOf(ids);
-    }
-
     /** Whether a majority of these voters need not have a node in common with one of the others. */
     boolean mayMiss(StaticVoters other) {
         return !agree || !other.agree || mayMiss(other.ids);

@@ -23,11 +23,6 @@ import kraftaudit.replay.copy.VoterSet;
 public record VoterSpan(long from, long to, VoterSource source, Optional<Status> status, List<ProofKind> proofs,
                         Optional<VoterSet> voters, Optional<Cause> record, OptionalInt kraftVersion, List<String> copies,
                         String why) {
-    public VoterSpan {
-        proofs = List.copyOf(proofs);
-        copies = List.copyOf(copies);
-    }
-
     /**
      * What the set assumes, apart from the proofs. A node writes the voters that it acts on into its checkpoints, and after it
      * truncated its log these can be older than those of the log. In the first epoch there is nothing to truncate.

@@ -14,10 +14,6 @@ import kraftaudit.replay.Branch;
  * @param copies     names of the copies that hold it
  */
 public record BranchName(boolean main, OptionalLong forkOffset, boolean apart, List<String> copies) {
-    public BranchName {
-        copies = List.copyOf(copies);
-    }
-
     /** Where it parts, a clause without a full stop; empty for the main branch. */
     public String parting() {
         return main ? "" : apart ? "which shares no offset with the main branch"

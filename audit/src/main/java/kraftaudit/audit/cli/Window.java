@@ -34,9 +34,5 @@ public interface Window {
      */
     record Request(List<Path> paths, Pipe.Settings settings, ArchiveLimits limits, Optional<Locator> at, Optional<Path> session,
         List<String> options, ComplianceRequest verdict) {
-        public Request {
-            paths = List.copyOf(paths);
-            options = List.copyOf(options);
-        }
     }
 }

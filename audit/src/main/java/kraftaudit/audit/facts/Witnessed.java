@@ -21,12 +21,6 @@ import kraftaudit.reader.capture.LogDirectory;
  * @param after  one state for each file
  */
 public record Witnessed(List<CapturedFile> files, List<FileState> before, List<FileState> after) {
-    public Witnessed {
-        files = List.copyOf(files);
-        before = List.copyOf(before);
-        after = List.copyOf(after);
-    }
-
     /** The files that have changed, in their order, each with a clause that says what is different. */
     public Map<CapturedFile, String> changed() {
         Map<CapturedFile, String> changed = new LinkedHashMap<>();

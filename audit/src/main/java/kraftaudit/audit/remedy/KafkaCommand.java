@@ -7,10 +7,6 @@ import kraftaudit.audit.print.Quote;
 
 /** A line that runs as printed, once the shell variables are set that stand for what the files do not show. */
 public record KafkaCommand(String line, List<Variable> variables) {
-    public KafkaCommand {
-        variables = List.copyOf(variables);
-    }
-
     /** The variables, each with what to set it to. */
     public enum Variable {
         CONFIG("the path of the node's server.properties"),

@@ -22,10 +22,6 @@ import kraftaudit.replay.quorum.evidence.Registrations;
  */
 public record ClusterInput(CaptureHistory cluster, CaptureInput whole, List<Own> lineages,
     Optional<Registrations> registrations) {
-    public ClusterInput {
-        lineages = List.copyOf(lineages);
-    }
-
     /** Finds here what several rules need, and what takes long if a log is large. */
     public ClusterInput(CaptureHistory cluster, CaptureInput whole) {
         this(cluster, whole, cluster.branches().stream().map(branch -> new Own(branch, branch.forkOffset().orElse(-1))).toList(),

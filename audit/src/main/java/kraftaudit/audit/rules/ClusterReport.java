@@ -18,11 +18,6 @@ import kraftaudit.replay.cluster.TextLogs;
  */
 public record ClusterReport(CaptureHistory cluster, List<RuleOutcome> outcomes, List<Finding> findings,
     Analysis analysis, TextLogs textLogs) {
-    public ClusterReport {
-        outcomes = List.copyOf(outcomes);
-        findings = List.copyOf(findings);
-    }
-
     /** Names of the copies with a checkpoint whose state is wrong (C11). */
     public Set<String> wrongCheckpoints() {
         return findings.stream().filter(finding -> finding.is(RuleId.C11) && finding.severity() != Severity.NOTE)

@@ -20,10 +20,6 @@ public sealed interface Event {
      */
     record LeaderChange(RecordAt at, int version, int leaderId, List<VoterKey> voters, List<VoterKey> grantingVoters)
         implements Event {
-        public LeaderChange {
-            voters = List.copyOf(voters);
-            grantingVoters = List.copyOf(grantingVoters);
-        }
     }
 
     record KRaftVersion(RecordAt at, int level) implements Event {
@@ -31,9 +27,6 @@ public sealed interface Event {
 
     /** @param voters in the order of the record, including duplicates */
     record Voters(RecordAt at, List<Voter> voters) implements Event {
-        public Voters {
-            voters = List.copyOf(voters);
-        }
     }
 
     /** @param lastContainedLogTimestamp milliseconds since 1970, -1 for none */

@@ -10,10 +10,6 @@ import java.util.Optional;
  * @param limits       what Kafka's validator demands, as words such as {@code not-empty} and {@code least=1}
  */
 public record Definition(String name, Type type, boolean required, Optional<String> defaultValue, List<String> limits) {
-    public Definition {
-        limits = List.copyOf(limits);
-    }
-
     /** The types of Kafka's ConfigDef. */
     public enum Type { BOOLEAN, STRING, INT, SHORT, LONG, DOUBLE, LIST, CLASS, PASSWORD }
 

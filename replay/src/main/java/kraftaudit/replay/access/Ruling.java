@@ -12,12 +12,6 @@ import java.util.stream.Stream;
  * @param conditions what the capture does not show, and could change the answer
  */
 public record Ruling(Reason reason, List<Acl> acls, List<Acl> exceptions, List<Condition> conditions) {
-    public Ruling {
-        acls = List.copyOf(acls);
-        exceptions = List.copyOf(exceptions);
-        conditions = List.copyOf(conditions);
-    }
-
     /** The three answers. */
     public enum Decision { ALLOWED, DENIED, UNDECIDED }
 

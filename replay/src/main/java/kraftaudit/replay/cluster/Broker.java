@@ -14,10 +14,6 @@ import kraftaudit.replay.state.Value;
  * @param directories ids of its online log directories; empty if they are unknown
  */
 public record Broker(int id, Phase phase, List<String> directories) {
-    public Broker {
-        directories = List.copyOf(directories);
-    }
-
     /** Where a broker is in its life. */
     public enum Phase {
         /** It has registered and does not serve yet. */

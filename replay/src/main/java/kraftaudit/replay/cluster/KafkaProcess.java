@@ -22,8 +22,4 @@ import kraftaudit.reader.identity.ServerSettings;
 public record KafkaProcess(boolean startSeen, LogTime first, LogLine line, LogTime last, Optional<LogTime> ready,
     Optional<String> release, List<String> incarnations, Optional<ServerSettings> settings, Optional<Ending> ending,
     Optional<Startup> startup, List<LogEvent> reported) {
-    public KafkaProcess {
-        incarnations = List.copyOf(incarnations);
-        reported = List.copyOf(reported);
-    }
 }

@@ -16,7 +16,4 @@ import java.util.Optional;
  */
 public record KnownMessage(String id, Role role, String says, String means, String advice, Optional<String> rule,
     Optional<String> command, List<String> after) {
-    public KnownMessage {
-        after = List.copyOf(after);
-    }
 }

@@ -14,10 +14,6 @@ import kraftaudit.reader.event.RecordAt;
  * @param held    audited records in the transaction, which take effect at the end record or never
  */
 public record Transaction(Event.BeginTransaction begin, Optional<RecordAt> end, Outcome outcome, List<Event> held) {
-    public Transaction {
-        held = List.copyOf(held);
-    }
-
     /** How a transaction ended. */
     public enum Outcome { ENDED, ABORTED, OPEN_AT_LOG_END, CUT_BY_UNKNOWN, BEGUN_AGAIN }
 }

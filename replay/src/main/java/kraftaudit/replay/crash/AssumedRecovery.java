@@ -12,9 +12,4 @@ import kraftaudit.replay.state.ClusterState;
  * @param gone     the nodes that never come back with their disks
  */
 public record AssumedRecovery(ClusterState state, List<Integer> voters, boolean wentBack, List<Integer> gone) {
-
-    public AssumedRecovery {
-        voters = List.copyOf(voters);
-        gone = List.copyOf(gone);
-    }
 }

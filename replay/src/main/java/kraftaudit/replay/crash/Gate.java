@@ -30,9 +30,6 @@ public final class Gate {
     }
 
     public record Objection(Flaw flaw, List<Loss> losses) {
-        public Objection {
-            losses = List.copyOf(losses);
-        }
     }
 
     /**

@@ -35,10 +35,6 @@ public record RepairBatch(SortedMap<String, Election> elections, SortedSet<Strin
      * @param clearsEligible whether the eligible leader replicas and the last known leader are forgotten
      */
     public record Election(List<Integer> isr, boolean clearsEligible) {
-        public Election {
-            isr = List.copyOf(isr);
-        }
-
         public int leader() {
             return isr.get(0);
         }

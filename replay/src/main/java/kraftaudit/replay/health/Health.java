@@ -34,9 +34,6 @@ public record Health(List<Episode> episodes, List<BrokerPhase> brokers, List<Cou
      * @param directories ids of the log directories that it had at that record; empty if they are unknown
      */
     public record BrokerPhase(int broker, Broker.Phase phase, Origin from, List<String> directories) {
-        public BrokerPhase {
-            directories = List.copyOf(directories);
-        }
     }
 
     /** The partitions in trouble from a record on. One without a leader is not also below min ISR. */

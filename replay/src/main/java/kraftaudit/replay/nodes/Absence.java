@@ -25,10 +25,6 @@ import kraftaudit.replay.cluster.LogLine;
 public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term> lostTerm, Optional<Ending> ending,
                       List<Ending> failedStarts, Optional<CutStarts> cutStarts, Optional<LogEvent> reported,
                       Optional<FailedCalls> calls, Onset onset) {
-    public Absence {
-        failedStarts = List.copyOf(failedStarts);
-    }
-
     static Absence unexplained(Notice notice, Optional<Term> lostTerm) {
         Onset onset = lostTerm.map(term -> Onset.at(term.last())).orElse(Onset.of(notice.time(), !notice.isLate()));
         return new Absence(notice, CauseKind.NOT_SHOWN, notice.node(), lostTerm, Optional.empty(), List.of(), Optional.empty(),

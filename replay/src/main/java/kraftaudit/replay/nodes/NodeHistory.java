@@ -23,10 +23,6 @@ import kraftaudit.replay.nodes.NodeSigns.Sign;
  */
 public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last, Liveness liveness,
                           Optional<Unanswered> unanswered, Optional<KafkaProcess> process, CauseKind disk) {
-    public NodeHistory {
-        absences = List.copyOf(absences);
-    }
-
     /** @param noticed the absences of all nodes that the metadata log shows */
     public static NodeHistory of(int id, List<Absence> noticed, Absences absences, NodeStates states, TextLogs logs) {
         List<Absence> own = noticed.stream().filter(absence -> absence.node() == id)

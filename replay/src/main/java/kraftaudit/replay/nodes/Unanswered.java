@@ -30,10 +30,6 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
     private record Failures(LogTime first, LogTime last, LogLine line) {
     }
 
-    public Unanswered {
-        callers = List.copyOf(callers);
-    }
-
     /** Silence alone is no evidence, because idle nodes are silent. */
     static Optional<Unanswered> of(int node, TextLogs logs) {
         Optional<NodeLog> own = logs.ofNode(node).stream().max(Comparator.comparing(NodeLog::last))

@@ -45,9 +45,6 @@ public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<
      * @param reached the high watermark that the log is known to have had before the restore; 0 if none is known
      */
     public record Undone(List<String> copies, long from, long reached) {
-        public Undone {
-            copies = List.copyOf(copies);
-        }
     }
 
     /** The other copies that have records which a restore undid, and which this copy lacks. */
@@ -102,9 +99,6 @@ public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<
      * @param provenEnd exclusive end of the proven part, at most {@code to}
      */
     public record Rest(List<String> copies, long from, long to, OptionalInt epoch, long provenEnd) {
-        public Rest {
-            copies = List.copyOf(copies);
-        }
     }
 
     /** Whether the voters of the last proven set that have a copy here are a majority of it. */

@@ -18,10 +18,6 @@ import kraftaudit.replay.lineage.UnrelatedLogs;
  * @param holder      the copy that has the most of the old history
  */
 public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHistory> controllers, CopyHistory holder) {
-    public Reformatted {
-        controllers = List.copyOf(controllers);
-    }
-
     /** Every such pair among the histories of a capture. */
     public static List<Reformatted> among(List<CaptureHistory> clusters) {
         return clusters.stream().flatMap(old -> clusters.stream().flatMap(anew -> of(old, anew).stream())).toList();

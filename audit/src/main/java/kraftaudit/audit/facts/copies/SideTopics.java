@@ -24,10 +24,6 @@ import kraftaudit.replay.state.StateFold;
  * side can only lack it if someone has deleted it there.
  */
 public record SideTopics(Branch side, List<String> names) {
-    public SideTopics {
-        names = List.copyOf(names);
-    }
-
     /** The two sides, that of the main branch first. */
     public static List<SideTopics> of(Analysis analysis, Branch other) {
         Branch main = analysis.cluster().main().orElseThrow();

@@ -23,11 +23,6 @@ public record Discard(int epoch, OptionalInt leader, long offset, long count, lo
     /** A leader that fails usually leaves a NoOp record or two behind. */
     private static final long USUAL_COUNT = 3;
 
-    public Discard {
-        changes = List.copyOf(changes);
-        logged = List.copyOf(logged);
-    }
-
     /** Whether it is more than the usual end of a term. */
     public boolean isNotable() {
         return count > USUAL_COUNT || hasChanges();

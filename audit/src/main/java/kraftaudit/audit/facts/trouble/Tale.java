@@ -7,10 +7,6 @@ import kraftaudit.audit.print.English;
 
 /** What to say about some trouble. The headline and each detail are clauses in lower case, without a full stop. */
 public record Tale(String headline, List<String> details) {
-    public Tale {
-        details = List.copyOf(details);
-    }
-
     static Tale of(String headline, String... details) {
         return new Tale(headline, List.of(details));
     }

@@ -15,9 +15,4 @@ import java.util.Optional;
  */
 public record CaseFile(Optional<String> name, Optional<String> examiner, List<String> captures, Optional<LocalDate> date,
     List<String> options) {
-
-    public CaseFile {
-        captures = List.copyOf(captures);
-        options = List.copyOf(options);
-    }
 }

@@ -13,10 +13,6 @@ import kraftaudit.replay.members.Quorum;
  * @param tail    the lost records that include it; empty if the copies no longer hold the next election
  */
 public record Shortfall(Reconfiguration change, List<Integer> holders, Optional<LostTail> tail) {
-    public Shortfall {
-        holders = List.copyOf(holders);
-    }
-
     public int needed() {
         return Quorum.majorityOf(change.after());
     }

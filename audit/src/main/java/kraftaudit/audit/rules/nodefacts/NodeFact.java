@@ -16,14 +16,8 @@ import kraftaudit.audit.print.Names;
  */
 public record NodeFact(String clusterId, List<Integer> nodes, Kind kind, String subject, String text, long count,
         List<String> evidence) {
-
     /** What every view calls these facts. */
     public static final String HEADING = "What the nodes show";
-
-    public NodeFact {
-        nodes = List.copyOf(nodes);
-        evidence = List.copyOf(evidence);
-    }
 
     /** In the order in which they are shown. */
     public enum Kind { FATAL_ERROR, COMPLAINT, CHANGED, DIFFERS }

@@ -48,9 +48,6 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
      * @param status of the record
      */
     public record VotersSince(long offset, List<Integer> ids, String time, Status status) {
-        public VotersSince {
-            ids = List.copyOf(ids);
-        }
     }
 
     static ClusterAnswers of(ClusterReport report, AuditReport whole, Recovery recovery, List<String> undecidedRules,

@@ -21,10 +21,6 @@ import kraftaudit.replay.quorum.changes.Transitions;
  * @param decided       changes of voters or kraft.version that are unproven now, as they would be decided then
  */
 public record StoppedAnswer(long provenEnd, long provenEndThen, List<Transition> decided) {
-    public StoppedAnswer {
-        decided = List.copyOf(decided);
-    }
-
     private record Once(Optional<StoppedAnswer> answer) {
     }
 

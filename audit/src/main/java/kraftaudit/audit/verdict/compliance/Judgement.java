@@ -16,10 +16,6 @@ import kraftaudit.audit.verdict.table.Extent;
 public record Judgement(Result result, String details, List<Source> sources, Optional<NextStep> next) {
     private static final int MOST_SHOWN = 6;
 
-    public Judgement {
-        sources = List.copyOf(sources);
-    }
-
     public List<String> evidence() {
         return sources.stream().map(Source::text).toList();
     }

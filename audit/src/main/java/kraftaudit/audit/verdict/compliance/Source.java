@@ -16,10 +16,6 @@ import kraftaudit.audit.print.English;
 public record Source(String what, List<String> copies) {
     private static final int MOST_NAMED = 12;
 
-    public Source {
-        copies = List.copyOf(copies);
-    }
-
     static Source of(String what) {
         return new Source(what.replaceFirst("\\.$", ""), List.of());
     }

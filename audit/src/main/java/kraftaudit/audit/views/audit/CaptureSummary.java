@@ -30,11 +30,6 @@ import kraftaudit.audit.verdict.diagnosis.Sources;
  */
 public record CaptureSummary(String capture, String problem, int exitCode, List<Cluster> clusters,
     List<Documents.FindingDocument> findings, String outcomes, String found) {
-    public CaptureSummary {
-        clusters = List.copyOf(clusters);
-        findings = List.copyOf(findings);
-    }
-
     /**
      * One row of the summary. Findings about the whole capture count for each of its clusters.
      *

@@ -52,9 +52,6 @@ public record Comparison(CaptureHistory cluster, List<PairOfCopies> pairs, List<
      * @param histories the copies of each history by folder, with how far it goes
      */
     public record Unrelated(String clusterId, List<Told> histories) {
-        public Unrelated {
-            histories = List.copyOf(histories);
-        }
     }
 
     /**
@@ -65,12 +62,6 @@ public record Comparison(CaptureHistory cluster, List<PairOfCopies> pairs, List<
      * @param voters  node ids of its last voters
      */
     public record Told(List<String> folders, List<Integer> nodes, int lastEpoch, long endOffset, List<Integer> voters) {
-        public Told {
-            folders = List.copyOf(folders);
-            nodes = List.copyOf(nodes);
-            voters = List.copyOf(voters);
-        }
-
         /**
          * Its voters whose copies have the other history instead of this one: their log was lost, or they were formatted again.
          */

@@ -52,9 +52,6 @@ public record Description(BranchName branch, OptionalLong asked, long highWaterm
      */
     public record Bounds(long exposedEnd, long durableEnd, Optional<VoterSpan> exposedVoters, Optional<VoterSpan> durableVoters,
                          List<Proof> durableProofs) {
-        public Bounds {
-            durableProofs = List.copyOf(durableProofs);
-        }
     }
 
     /** The committed voters of an answer. */

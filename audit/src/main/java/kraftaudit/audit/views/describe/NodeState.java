@@ -20,11 +20,6 @@ import kraftaudit.reader.identity.DirectoryId;
  */
 public record NodeState(int id, Optional<DirectoryId> directoryId, List<Endpoint> endpoints, Role role, List<String> copies,
                            OptionalLong logEndOffset, OptionalLong lag, String note) {
-    public NodeState {
-        endpoints = List.copyOf(endpoints);
-        copies = List.copyOf(copies);
-    }
-
     /** The role of a node for the leader. */
     public enum Role {
         LEADER("Leader"),

@@ -29,10 +29,6 @@ public sealed interface Fact {
      * @param isOpen whether it is undecided if these were the committed voters
      */
     record Voters(List<Integer> ids, boolean fromZeroCheckpoint, int number, boolean isOpen) implements Fact {
-        public Voters {
-            ids = List.copyOf(ids);
-        }
-
         Voters open(boolean isUndecided) {
             return new Voters(ids, fromZeroCheckpoint, number, isUndecided);
         }

@@ -29,12 +29,6 @@ import kraftaudit.replay.copy.VoterSet;
  */
 public record Transition(Change change, Cause appended, OptionalInt leader, Status status, List<Proof> proofs,
     List<Long> overlaps, List<String> holders, long logEnd) {
-    public Transition {
-        proofs = List.copyOf(proofs);
-        overlaps = List.copyOf(overlaps);
-        holders = List.copyOf(holders);
-    }
-
     /** The old and the new value. */
     public sealed interface Change {
     }
@@ -48,10 +42,6 @@ public record Transition(Change change, Cause appended, OptionalInt leader, Stat
      */
     public record Voters(Optional<VoterSet> before, List<Integer> fixed, boolean knownFirst, boolean formatted, VoterSet after)
         implements Change {
-        public Voters {
-            fixed = List.copyOf(fixed);
-        }
-
         /** The difference between two recorded sets; empty if there is no earlier one. */
         public Optional<VoterDifference> difference() {
             return before.map(set -> VoterDifference.between(set, after));

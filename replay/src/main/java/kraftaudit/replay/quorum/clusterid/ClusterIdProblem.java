@@ -17,12 +17,6 @@ import kraftaudit.replay.copy.CopyId;
  */
 public record ClusterIdProblem(Kind kind, long first, long last, Optional<Integer> level, Optional<String> id,
     List<String> otherIds, List<String> copies) {
-
-    public ClusterIdProblem {
-        otherIds = List.copyOf(otherIds);
-        copies = List.copyOf(copies);
-    }
-
     public enum Kind {
         MISSING, LATE, PREMATURE,
         /** A checkpoint has no record, or several. */

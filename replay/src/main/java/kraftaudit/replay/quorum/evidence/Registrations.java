@@ -21,11 +21,6 @@ public record Registrations(List<Registration> all, List<Registration> current, 
     /** Until the end of the log. */
     static final long OPEN = Long.MAX_VALUE;
 
-    public Registrations {
-        all = List.copyOf(all);
-        current = List.copyOf(current);
-    }
-
     /**
      * One registration.
      *
