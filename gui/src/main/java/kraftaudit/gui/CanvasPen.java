@@ -19,7 +19,6 @@ import javafx.scene.text.FontWeight;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextAlignment;
 import kraftaudit.audit.rules.Rule;
-import kraftaudit.audit.views.timeline.Ink;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Palette;
@@ -27,7 +26,7 @@ import kraftaudit.audit.views.timeline.Pen;
 import kraftaudit.audit.views.timeline.Symbol;
 
 /** Draws on a canvas. Colours, patterns and fonts are created once. */
-final class CanvasPen implements Pen, Ink {
+final class CanvasPen implements Pen {
     private static final int PATTERN = 6;
     /** From the baseline of a text to the edges of a bar around it. */
     private static final double ABOVE = 13;
@@ -137,23 +136,8 @@ final class CanvasPen implements Pen, Ink {
                 box(x, y + height - 1, x + width, y + height);
                 box(x + width - 1, y, x + width, y + height);
             }
-            case DIAMOND, HOLLOW_DIAMOND -> polygon(stroke, new double[] {x + width / 2, x + width, x + width / 2, x},
-                new double[] {y, y + height / 2, y + height, y + height / 2});
-            case TRIANGLE -> polygon(stroke, new double[] {x + width / 2, x + width, x},
-                new double[] {y, y + height, y + height});
-            case ARROW -> polygon(stroke, new double[] {x, x + width, x}, new double[] {y, y + height / 2, y + height});
-            case SQUARE -> {
-                box(x, y, x + width, y + height);
-                gc.setFill(stroke);
-                frame(Math.rint(x), Math.rint(y), Math.rint(x + width), Math.rint(y + height), 0);
-            }
-            case CIRCLE -> {
-                gc.setStroke(stroke);
-                gc.setLineWidth(1);
-                gc.fillOval(x, y, width, height);
-                gc.strokeOval(x, y, width, height);
-            }
-            case HIDDEN, STRUCK -> {
+            case DIAMOND -> diamond(x, y, width, height, stroke);
+            case HIDDEN, SYMBOL -> {
             }
         }
     }
@@ -198,7 +182,9 @@ final class CanvasPen implements Pen, Ink {
         }
     }
 
-    private void polygon(Paint stroke, double[] xs, double[] ys) {
+    private void diamond(double x, double y, double width, double height, Paint stroke) {
+        double[] xs = {x + width / 2, x + width, x + width / 2, x};
+        double[] ys = {y, y + height / 2, y + height, y + height / 2};
         gc.setStroke(stroke);
         gc.setLineWidth(1);
         gc.fillPolygon(xs, ys, xs.length);
@@ -218,12 +204,6 @@ final class CanvasPen implements Pen, Ink {
         gc.setFill(lines.get(rule));
         gc.fillRect(Math.floor(x1), Math.floor(y1), Math.max(1, Math.floor(x2) - Math.floor(x1)),
             Math.max(1, Math.floor(y2) - Math.floor(y1)));
-    }
-
-    @Override
-    public void curve(double[] curve, double[] area) {
-        polygon(palette.fill(Look.PROVEN), area);
-        stroke(palette.line(Rule.CURVE), curve);
     }
 
     @Override
@@ -371,7 +351,7 @@ final class CanvasPen implements Pen, Ink {
     }
 
     @Override
-    public void open(String name, double y, double height) {
+    public void open(String name) {
     }
 
     @Override

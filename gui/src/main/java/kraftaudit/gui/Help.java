@@ -14,7 +14,6 @@ import javafx.scene.layout.VBox;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.audit.views.timeline.Symbol;
-import kraftaudit.audit.views.timeline.TimelineSvg;
 
 /** The sheet of keys and signs. */
 final class Help {
@@ -85,7 +84,7 @@ final class Help {
                 signs.add(sign(Icons.sign(symbol, palette), symbol.words(), meaning(symbol)));
             }
         }
-        signs.add(sign(Icons.sign(Look.UNPROVEN, palette), TimelineSvg.words(Look.UNPROVEN),
+        signs.add(sign(Icons.sign(Look.UNPROVEN, palette), Look.UNPROVEN.words(),
             "no file shows that it was committed"));
         int rows = signs.size() / SIGNS_IN_A_ROW;
         for (int i = 0; i < signs.size(); i++) {

@@ -1,11 +1,14 @@
 package kraftaudit.gui;
 
+import java.util.Optional;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Tooltip;
+import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.audit.views.timeline.Symbol;
@@ -37,12 +40,8 @@ final class Icons {
 
     /** A look as the timeline draws it. */
     static Node sign(Look look, Palette palette) {
-        return sign(look, palette, new Item(kraftaudit.audit.views.timeline.Kind.NOTE, -1, -1, -1, -1, java.util.Optional.empty(),
-                "",
-            kraftaudit.audit.facts.Locator.offset("", -1)));
-    }
-
-    static Node sign(Look look, Palette palette, Item item) {
+        Item item = new Item(Kind.NOTE, -1, -1, -1, -1, Optional.empty(), "",
+            Locator.offset("", -1));
         Canvas canvas = new Canvas(SIZE, SIZE);
         double inset = look.form().isMark() ? 2 : 1;
         new CanvasPen(canvas.getGraphicsContext2D(), palette)

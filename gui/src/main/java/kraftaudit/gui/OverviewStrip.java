@@ -181,7 +181,7 @@ final class OverviewStrip extends Region {
             Set<Mark> gathered = new LinkedHashSet<>();
             for (Lane lane : model.timeline().get().lanes()) {
                 for (Item item : lane.items()) {
-                    if (item.isPlaced() && isShown(item) && !model.planned().test(item)) {
+                    if (item.isPlaced() && isShown(item) && !item.isRoutine()) {
                         gathered.add(new Mark(Math.round(left() + all.x(lane.from(item, all.axis()))), item.kind() == Kind.EPOCH
                             ? Look.OBSERVER : Look.of(item, 0)));
                     }

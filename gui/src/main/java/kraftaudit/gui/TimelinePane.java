@@ -136,7 +136,7 @@ final class TimelinePane extends Region {
     }
 
     private Picture picture(Layout layout) {
-        return new Picture(model.timeline().get(), layout, model.viewport().get(), GUTTER, ending, model.planned());
+        return new Picture(model.timeline().get(), layout, model.viewport().get(), GUTTER, ending);
     }
 
     Optional<Picture.Hit> hit(double x, double y) {

@@ -143,7 +143,7 @@ class RowsTest {
         List<Item> broker = night.whole().lanes().stream().filter(lane -> lane.name().equals("broker 11")).findFirst()
             .orElseThrow().items();
         List<Boolean> planned = broker.stream().filter(item -> item.label().equals("shut down"))
-            .map(night.planned()::test).toList();
+            .map(Item::isRoutine).toList();
         assertEquals(List.of(true, false), planned, "it came back after the first time");
     }
 
@@ -160,7 +160,7 @@ class RowsTest {
         ClusterViewModel model = withCluster(sample);
         List<Item> leaderless = model.whole().lanes().stream().flatMap(lane -> lane.items().stream())
             .filter(item -> item.kind() == Kind.LEADERLESS).toList();
-        return model.planned().test(leaderless.get(leaderless.size() - 1));
+        return leaderless.get(leaderless.size() - 1).isRoutine();
     }
 
     private static ClusterViewModel withCluster(String sample) throws Exception {

@@ -27,7 +27,6 @@ import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Layout;
-import kraftaudit.audit.views.timeline.Planned;
 import kraftaudit.audit.views.timeline.Row;
 import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.Timeline;
@@ -56,7 +55,6 @@ public final class ClusterViewModel {
     private Map<Item, List<Item>> companions = Map.of();
     private final ReadOnlyObjectWrapper<SelectedMoment> moment = new ReadOnlyObjectWrapper<>(SelectedMoment.END);
     private final Rows rows;
-    private final Planned planned;
     private final ReadOnlyObjectWrapper<Timeline> timeline;
     private final ObjectProperty<Viewport> viewport;
     private final ObjectProperty<Layout.Choice> choice;
@@ -76,7 +74,6 @@ public final class ClusterViewModel {
         base = whole;
         timeline = new ReadOnlyObjectWrapper<>(whole);
         rows = new Rows(report, whole);
-        planned = Planned.of(whole, report.cluster().main().map(main -> main.held().endOffset()).orElse(0L));
         choice = new SimpleObjectProperty<>(rows.usual());
         viewport = new SimpleObjectProperty<>(Viewport.all(whole, whole.hasTimes() ? Axis.TIME : Axis.OFFSET, FIRST_WIDTH));
         choice.addListener((of, old, now) -> lay());
@@ -120,11 +117,6 @@ public final class ClusterViewModel {
 
     public ReadOnlyObjectProperty<Layout> layout() {
         return layout.getReadOnlyProperty();
-    }
-
-    /** What somebody wanted to happen. */
-    public Planned planned() {
-        return planned;
     }
 
     /** All rows in their usual order, also hidden ones. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.Names;
 
@@ -122,20 +121,18 @@ final class ChartBrush {
             pen.line(left - 3, top, left + viewport.width(), top, Pen.Rule.GRID);
         }
         pen.line(left - 3, bottom, left + viewport.width(), bottom, Pen.Rule.BORDER);
-        if (pen instanceof Ink ink) {
-            double y = top + 7 + KEY_LINE;
-            ink.stroke(Symbol.LEADER.colour(ink), 15, y - 3, 25, y - 3);
-            ink.stroke(Symbol.COMMITTED.colour(ink), 15, y + KEY_LINE - 3, 25, y + KEY_LINE - 3);
-            ink.fill(14, y + 2 * KEY_LINE - 7, 12, 8, committedColour(ink));
-            for (String words : List.of("leader's log end", "high watermark, at least", "committed then or later")) {
-                pen.text(30, y, words, Pen.Type.DETAIL, Pen.Align.LEFT);
-                y += KEY_LINE;
-            }
+        double y = top + 7 + KEY_LINE;
+        pen.stroke(Symbol.LEADER.colour(pen), 15, y - 3, 25, y - 3);
+        pen.stroke(Symbol.COMMITTED.colour(pen), 15, y + KEY_LINE - 3, 25, y + KEY_LINE - 3);
+        pen.fill(14, y + 2 * KEY_LINE - 7, 12, 8, committedColour(pen));
+        for (String words : List.of("leader's log end", "high watermark, at least", "committed then or later")) {
+            pen.text(30, y, words, Pen.Type.DETAIL, Pen.Align.LEFT);
+            y += KEY_LINE;
         }
     }
 
-    private static String committedColour(Ink ink) {
-        return ink.isDark() ? "#14301f" : "#e2f3e5";
+    private static String committedColour(Pen pen) {
+        return pen.isDark() ? "#14301f" : "#e2f3e5";
     }
 
     // ---- the chart ----
@@ -145,32 +142,26 @@ final class ChartBrush {
             return;
         }
         Trace bound = atLeast.map(offset -> offset < low || offset == 0 ? Double.NaN : y(offset));
-        if (pen instanceof Ink ink) {
-            Trace committed = logEnd.with(atLeast, (end, least) -> Math.max(least, Math.min(end, chart.committedEnd())));
-            committed.map(this::y).areas(atLeast.map(this::y), left).forEach(area -> ink.polygon(committedColour(ink), area));
-            stalls.forEach(stall -> stall(ink, stall));
-            line(ink, bound, Symbol.COMMITTED);
-            sides.forEach((side, trace) -> side(ink, side, trace.map(this::y)));
-            drops.forEach(drop -> drop(ink, drop));
-            line(ink, logEnd.map(this::y), Symbol.LEADER);
-            boolean isAlone = chart.spells().stream()
-                .filter(spell -> axis != Axis.TIME || spell.until() >= viewport.from() && spell.from() <= viewport.to())
-                .count() == 1;
-            chart.spells().forEach(spell -> spell(ink, spell, isAlone));
-        } else {
-            List<double[]> areas = bound.areas(logEnd.map(this::y), left);
-            List<double[]> lines = bound.lines(left);
-            IntStream.range(0, lines.size()).forEach(i -> pen.curve(lines.get(i), areas.get(i)));
-        }
+        Trace committed = logEnd.with(atLeast, (end, least) -> Math.max(least, Math.min(end, chart.committedEnd())));
+        committed.map(this::y).areas(atLeast.map(this::y), left).forEach(area -> pen.polygon(committedColour(pen), area));
+        stalls.forEach(stall -> stall(pen, stall));
+        line(pen, bound, Symbol.COMMITTED);
+        sides.forEach((side, trace) -> side(pen, side, trace.map(this::y)));
+        drops.forEach(drop -> drop(pen, drop));
+        line(pen, logEnd.map(this::y), Symbol.LEADER);
+        boolean isAlone = chart.spells().stream()
+            .filter(spell -> axis != Axis.TIME || spell.until() >= viewport.from() && spell.from() <= viewport.to())
+            .count() == 1;
+        chart.spells().forEach(spell -> spell(pen, spell, isAlone));
     }
 
-    private void line(Ink ink, Trace line, Symbol symbol) {
-        line.lines(left).forEach(points -> ink.stroke(symbol.colour(ink), points));
+    private void line(Pen pen, Trace line, Symbol symbol) {
+        line.lines(left).forEach(points -> pen.stroke(symbol.colour(pen), points));
         drawn.add(line);
     }
 
     /** The gap between the log end and the highest high watermark that there can have been. */
-    private void stall(Ink ink, LogChart.Stalled stall) {
+    private void stall(Pen pen, LogChart.Stalled stall) {
         Trace limit = Trace.of(viewport, place -> stall.covers(axis, place) ? y(stall.highWatermark()) : Double.NaN);
         Trace end = logEnd.map(this::y).with(limit, Math::min);
         double to = Math.max(x(stall.until()), LEAST);
@@ -178,13 +169,13 @@ final class ChartBrush {
         double floor = y(stall.highWatermark());
         double ceiling = Math.min(floor - LEAST, end.known().min().orElse(floor));
         String words = "stalled: high watermark at most " + Names.number(stall.highWatermark());
-        ink.titled(() -> words, () -> {
+        pen.titled(() -> words, () -> {
             if (to - from <= LEAST || floor - ceiling <= LEAST) {
-                ink.fill(left + from, ceiling - LEAST, to - from, floor - ceiling + 2 * LEAST, Symbol.INCIDENT.textColour(ink));
+                pen.fill(left + from, ceiling - LEAST, to - from, floor - ceiling + 2 * LEAST, Symbol.INCIDENT.textColour(pen));
                 taken.add(new Box(from, to, ceiling - LEAST, floor + LEAST));
             } else {
-                end.areas(limit, left).forEach(area -> ink.polygon(Symbol.STALL.colour(ink), area));
-                ink.stroke(Symbol.INCIDENT.textColour(ink), left + from, floor, left + to, floor);
+                end.areas(limit, left).forEach(area -> pen.polygon(Symbol.STALL.colour(pen), area));
+                pen.stroke(Symbol.INCIDENT.textColour(pen), left + from, floor, left + to, floor);
             }
         });
         drawn.add(limit);
@@ -194,7 +185,7 @@ final class ChartBrush {
     }
 
     /** A strip along an edge of the chart: the upper one for the quorum, and the lower one for clients. */
-    private void spell(Ink ink, Spell spell, boolean isAlone) {
+    private void spell(Pen pen, Spell spell, boolean isAlone) {
         Clock clock = chart.log().clock();
         LogChart.Place from = new LogChart.Place(spell.from(), clock.offsetAt(spell.from()));
         LogChart.Place until = new LogChart.Place(spell.until(), clock.offsetAt(spell.until()) + 1);
@@ -202,8 +193,8 @@ final class ChartBrush {
             double right = Math.max(x(until), LEAST);
             double y = spell.symbol() == Symbol.STALL ? top - ABOVE + 1 : bottom;
             Box strip = new Box(Math.min(x(from), right - LEAST), right, y, y + LEAST);
-            ink.titled(spell.field()::value,
-                () -> spell.symbol().draw(ink, left + strip.left(), y, strip.right() - strip.left(), LEAST));
+            pen.titled(spell.field()::value,
+                () -> spell.symbol().draw(pen, left + strip.left(), y, strip.right() - strip.left(), LEAST));
             taken.add(strip);
             // A long caption could be taken for that of a neighbour.
             List<String> texts = spell.captions();
@@ -211,16 +202,16 @@ final class ChartBrush {
         }
     }
 
-    private void side(Ink ink, LogChart.Side side, Trace line) {
+    private void side(Pen pen, LogChart.Side side, Trace line) {
         double from = x(side.log().from());
         double to = x(side.log().until());
         double highest = line.known().min().orElse(y(side.log().until().offset()));
-        String colour = side.isRoutine() ? Symbol.ROUTINE.textColour(ink) : Symbol.LOST.colour(ink);
-        ink.titled(() -> side.captions().stream().findFirst().orElse("the earlier log"), () -> {
+        String colour = side.isRoutine() ? Symbol.ROUTINE.textColour(pen) : Symbol.LOST.colour(pen);
+        pen.titled(() -> side.captions().stream().findFirst().orElse("the earlier log"), () -> {
             if (to - from >= LEAST) {
-                line.lines(left).forEach(points -> ink.dashes(colour, points));
+                line.lines(left).forEach(points -> pen.dashes(colour, points));
             } else if (!side.isRoutine()) {
-                ink.fill(left + from - 1, highest - LEAST, 3, 2 * LEAST, colour);
+                pen.fill(left + from - 1, highest - LEAST, 3, 2 * LEAST, colour);
             }
         });
         drawn.add(line);
@@ -230,15 +221,15 @@ final class ChartBrush {
         }
     }
 
-    private void drop(Ink ink, LogChart.Drop drop) {
+    private void drop(Pen pen, LogChart.Drop drop) {
         double x = x(drop.at());
         double lower = y(drop.at().offset());
         double upper = Math.min(y(drop.from()), lower - 2 * LEAST);
         String to = "to " + Names.number((long) drop.at().offset());
         String words = "back from at least " + Names.number(drop.from()) + " " + to;
-        ink.titled(() -> words, () -> {
-            ink.fill(left + x - 1.5, upper, 3, lower - upper - LEAST, Symbol.LOST.colour(ink));
-            ink.polygon(Symbol.LOST.colour(ink), left + x - LEAST, lower - 8, left + x + LEAST, lower - 8, left + x, lower);
+        pen.titled(() -> words, () -> {
+            pen.fill(left + x - 1.5, upper, 3, lower - upper - LEAST, Symbol.LOST.colour(pen));
+            pen.polygon(Symbol.LOST.colour(pen), left + x - LEAST, lower - 8, left + x + LEAST, lower - 8, left + x, lower);
         });
         // The line of the break crosses the whole row.
         taken.add(new Box(x - LEAST, x + LEAST, top - ABOVE, bottom));
@@ -250,17 +241,15 @@ final class ChartBrush {
 
     /** Each goes to the nearest place that no line passes through. */
     void captions(Pen pen) {
-        if (pen instanceof Ink ink) {
-            captions.stream().limit(MOST_CAPTIONS).forEach(caption -> write(ink, caption));
-        }
+        captions.stream().limit(MOST_CAPTIONS).forEach(caption -> write(pen, caption));
     }
 
-    private void write(Ink ink, Caption caption) {
+    private void write(Pen pen, Caption caption) {
         for (String text : caption.texts()) {
             Optional<Box> place = places(caption.about(), FigureBrush.width(text)).filter(this::isFree).findFirst();
             if (place.isPresent()) {
                 taken.add(place.get());
-                ink.caption(left + place.get().left(), place.get().bottom() - 2.5, text, caption.symbol().textColour(ink));
+                pen.caption(left + place.get().left(), place.get().bottom() - 2.5, text, caption.symbol().textColour(pen));
                 return;
             }
         }

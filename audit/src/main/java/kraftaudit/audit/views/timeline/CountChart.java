@@ -63,14 +63,14 @@ final class CountChart {
         }
     }
 
-    void columns(Pen pen, Planned planned) {
-        steps(routine, (x, width, item) -> column(pen, x, width, item, planned.look(item, 0), LEAST_ROUTINE));
-        steps(trouble, (x, width, item) -> column(pen, x, width, item, planned.look(item, 0), LEAST_TROUBLE));
+    void columns(Pen pen) {
+        steps(routine, (x, width, item) -> column(pen, x, width, item, Look.drawn(item, 0), LEAST_ROUTINE));
+        steps(trouble, (x, width, item) -> column(pen, x, width, item, Look.drawn(item, 0), LEAST_TROUBLE));
     }
 
     private void column(Pen pen, int x, int width, Item item, Look look, int least) {
         double height = Math.max(least, height(item));
-        Signs.draw(pen, left + x, bottom - height, width, height, look, item, 1);
+        look.draw(pen, left + x, bottom - height, width, height, item, 1);
     }
 
     private double height(Item item) {

@@ -145,28 +145,28 @@ public record Ending(Map<String, List<Last>> byRow) {
     }
 
     /** @param width the width of the column. The caller computes it once for all rows */
-    void draw(Pen pen, Row row, Planned planned, double axisEnd, double width, double y, double height, boolean folded) {
+    void draw(Pen pen, Row row, double axisEnd, double width, double y, double height, boolean folded) {
         List<Last> lasts = of(row);
         double baseline = y + height / 2 + 4;
         double bar = width - GAP;
         for (int i = 0; i < lasts.size(); i++) {
             Item item = lasts.get(i).item();
-            Look look = lasts.get(i).lane().look(planned, item, 0);
+            Look look = lasts.get(i).lane().look(item, 0);
             boolean mark = look.form().isMark();
             if (mark && i >= MARKS) {
                 break;
             }
             double high = mark ? Math.min(MARK, height - 2) : Math.min(BAR, height - 2);
             Optional<Symbol> symbol = lasts.get(i).lane().figure(item).map(Figure::symbol);
-            if (symbol.isPresent() && pen instanceof Ink ink) {
-                symbol.get().draw(ink, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : bar, high);
+            if (symbol.isPresent()) {
+                symbol.get().draw(pen, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : bar, high);
                 if (!mark && !folded) {
                     String words = words(lasts.get(i));
-                    symbol.get().caption(ink, axisEnd + GAP + 6, baseline - 1, words, Widths.of(words, Picture.LABEL_SIZE));
+                    symbol.get().caption(pen, axisEnd + GAP + 6, baseline - 1, words, Widths.of(words, Picture.LABEL_SIZE));
                 }
                 continue;
             }
-            Signs.draw(pen, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : bar, high, look, item, 1);
+            look.draw(pen, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : bar, high, item, 1);
             if (!mark && !folded) {
                 pen.text(axisEnd + GAP + 6, baseline, words(item), look.isDotted() ? Pen.Type.LABEL_ON_DOTS : Pen.Type.LABEL,
                     Pen.Align.LEFT);

@@ -15,7 +15,7 @@ import kraftaudit.reader.batch.Sorted;
  * Draws a lane of {@link Figure}s. Bars are at the bottom of their row.
  * Marks stand above them on a stem, or on them if the row is low.
  */
-record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
+record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
     static final double BAR_ROW = 22;
     static final double MARK_ROW = 14;
     /** A narrower outage is widened. */
@@ -108,12 +108,12 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
     private void widened(Placed bar, double least, double top, double height) {
         double width = Math.max(least, bar.width());
         double left = Math.max(gutter, Math.min(bar.left - (width - bar.width()) / 2, end() - width));
-        ink.titled(bar.figure::tooltip, () -> bar.symbol().draw(ink, left, top, width, height));
+        pen.titled(bar.figure::tooltip, () -> bar.symbol().draw(pen, left, top, width, height));
     }
 
     private void bar(Placed bar, double top, double height, double[] marks) {
-        ink.titled(bar.figure::tooltip, () -> {
-            bar.symbol().draw(ink, bar.left, top, Math.max(1, bar.width() - 1), height);
+        pen.titled(bar.figure::tooltip, () -> {
+            bar.symbol().draw(pen, bar.left, top, Math.max(1, bar.width() - 1), height);
             if (bar.width() >= DENSE) {
                 caption(bar.symbol(), bar.figure.captions(), widestPart(bar.left, bar.right, marks), top, height);
             }
@@ -125,10 +125,10 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         double left = run.get(0).left;
         double width = run.get(run.size() - 1).right - left;
         String words = counted(run);
-        ink.titled(() -> words, () -> {
-            Symbol.CROWDED.draw(ink, left, top, width, height);
+        pen.titled(() -> words, () -> {
+            Symbol.CROWDED.draw(pen, left, top, width, height);
             run.stream().filter(bar -> bar.symbol().isAlarm()).mapToLong(bar -> Math.round(bar.left / 2) * 2).distinct()
-                .forEach(x -> ink.fill(x, top + height - 3, 2, 3, Symbol.LOST.colour(ink)));
+                .forEach(x -> pen.fill(x, top + height - 3, 2, 3, Symbol.LOST.colour(pen)));
             caption(Symbol.CROWDED, List.of(words), widestPart(left, left + width, marks), top, height);
         });
     }
@@ -166,7 +166,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
             fitting(captions, width - PADDING).ifPresent(text -> {
                 double margin = Math.min(PADDING, (width - width(text)) / 2);
                 double x = symbol.isDatedByItsEnd() ? left + width - margin - width(text) : left + margin;
-                symbol.caption(ink, x, top + height / 2 + 3.5, text, width(text));
+                symbol.caption(pen, x, top + height / 2 + 3.5, text, width(text));
             });
         }
     }
@@ -201,11 +201,11 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
 
     private void sign(List<Placed> group, double y, boolean onStem) {
         Placed worst = worst(group);
-        ink.titled(() -> group.stream().limit(CROWD).map(mark -> mark.figure.tooltip()).collect(Collectors.joining(". ")), () -> {
+        pen.titled(() -> group.stream().limit(CROWD).map(mark -> mark.figure.tooltip()).collect(Collectors.joining(". ")), () -> {
             if (onStem && hasExactPlace(worst)) {
-                ink.fill(worst.left - 1, y + Symbol.MARK - 1, 2, PADDING, worst.symbol().colour(ink));
+                pen.fill(worst.left - 1, y + Symbol.MARK - 1, 2, PADDING, worst.symbol().colour(pen));
             }
-            worst.symbol().draw(ink, worst.left, y, 0, Symbol.MARK);
+            worst.symbol().draw(pen, worst.left, y, 0, Symbol.MARK);
         });
     }
 
@@ -221,7 +221,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         // A caption that ends close to the next mark would seem to belong to that one.
         boolean goesLeft = width(text.get()) <= before - free && width(text.get()) + 2 * Symbol.MARK > next - after;
         double left = goesLeft ? before - width(text.get()) : after;
-        ink.caption(left, y + 11, text.get(), worst.symbol().textColour(ink));
+        pen.caption(left, y + 11, text.get(), worst.symbol().textColour(pen));
         return Math.max(after, left + width(text.get()) + PADDING);
     }
 
@@ -274,7 +274,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
     /** A band behind all rows for the time that each restore took back. */
     void undone(double top, double bottom) {
         inView().stream().filter(mark -> ((BreakFigure) mark.figure).undidTime() && mark.width() > 0)
-            .forEach(mark -> Symbol.UNDONE.draw(ink, mark.left, top - 3, mark.width(), bottom - top + 3));
+            .forEach(mark -> Symbol.UNDONE.draw(pen, mark.left, top - 3, mark.width(), bottom - top + 3));
     }
 
     /** A line across all rows where a split began, or where a log began again. */
@@ -283,7 +283,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
             boolean atEnd = lane.figure(item).orElseThrow() instanceof BreakFigure mark && mark.event().kind().isSuccession();
             double x = viewport.x(atEnd ? lane.to(item, viewport.axis()) : lane.from(item, viewport.axis()));
             if (x >= -1 && x <= viewport.width() + 1) {
-                ink.stroke(Symbol.LOST.colour(ink), gutter + x, top, gutter + x, bottom);
+                pen.stroke(Symbol.LOST.colour(pen), gutter + x, top, gutter + x, bottom);
             }
         }
     }

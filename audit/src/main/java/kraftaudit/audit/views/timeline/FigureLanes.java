@@ -20,7 +20,6 @@ import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.audit.rules.controllers.Leadership;
 import kraftaudit.audit.rules.controllers.LostRecords;
 import kraftaudit.audit.verdict.table.QuorumTable;
-import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
@@ -70,7 +69,7 @@ final class FigureLanes {
             leaders(side, offsets, detail);
             for (Map.Entry<Integer, List<ControllerState>> controller : side.states().entrySet()) {
                 String row = "controller " + controller.getKey();
-                Subject subject = Subject.ofVoter(controller.getKey(), DirectoryId.ZERO);
+                Subject subject = Subject.ofVoter(controller.getKey());
                 add(subject, row, row, detail, clocks.of(side.branch()),
                     states(controller.getValue(), side.branch(), offsets));
                 add(subject, row, "voter changes of " + row, detail, clocks.main(), marks(subject.voter(), onMain));

@@ -78,4 +78,14 @@ public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom
         status.ifPresent(s -> text.append(", ").append(s));
         return text.toString();
     }
+
+    /** The text for a place that it shares with others, which have less weight. */
+    String text(int count) {
+        return count == 1 ? text() : count + " items here; the most important: " + text();
+    }
+
+    /** Whether it is a broker that was down, or partitions in trouble, as part of routine. */
+    public boolean isRoutine() {
+        return planned && (kind == Kind.FENCED || kind == Kind.LEADERLESS || kind == Kind.UNDER_MIN_ISR);
+    }
 }

@@ -202,8 +202,8 @@ public final class Lane {
     }
 
     /** What is broken in the cluster, and not in the bytes of a copy, has the strongest look. */
-    Look look(Planned planned, Item item, int index) {
-        return item.kind().isFailure() && group() != Group.COPIES ? Look.LEADERLESS : planned.look(item, index);
+    Look look(Item item, int index) {
+        return item.kind().isFailure() && group() != Group.COPIES ? Look.LEADERLESS : Look.drawn(item, index);
     }
 
     /** The offset of a lost change now belongs to the next leader. Its mark stands just before that leader's first record. */

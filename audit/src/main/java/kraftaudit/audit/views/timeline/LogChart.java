@@ -67,7 +67,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
     }
 
     /** Between two places, the high watermark was at most this. */
-    record Stalled(Place from, Place until, long highWatermark, boolean isOngoing) {
+    record Stalled(Place from, Place until, long highWatermark) {
         boolean covers(Axis axis, double place) {
             return from.on(axis) <= place && place <= until.on(axis);
         }
@@ -154,7 +154,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
         long last = stall.until() - 1;
         Place until = stall.isOngoing() ? log.until() : new Place(last, log.clock().offsetAt(last) + 1);
         long offset = stall.record().offset();
-        return new Stalled(new Place(log.clock().timeAt(offset), offset), until, stall.highWatermark(), stall.isOngoing());
+        return new Stalled(new Place(log.clock().timeAt(offset), offset), until, stall.highWatermark());
     }
 
     // ---- other logs ----

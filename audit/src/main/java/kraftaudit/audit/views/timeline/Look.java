@@ -1,5 +1,6 @@
 package kraftaudit.audit.views.timeline;
 
+import java.util.Optional;
 import kraftaudit.replay.Status;
 
 /**
@@ -29,7 +30,7 @@ public enum Look {
     GAP(Form.DASHED, '_', "gap", "none", "#c0392b", "none", "#ff7a6b"),
     SEGMENT(Form.ENDS, Look.NO_SIGN, "segment", "#c3cad2", "#a3adb7", "#545f6a", "#6a747e"),
     CHECKPOINT(Form.DIAMOND, 'C', "checkpoint", "#8fa6b8", "#8fa6b8", "#6f8799", "#6f8799"),
-    BOOTSTRAP(Form.HOLLOW_DIAMOND, Look.NO_SIGN, "bootstrap checkpoint", "#ffffff", "#8fa6b8", "#0d1117", "#6f8799"),
+    BOOTSTRAP(Form.DIAMOND, Look.NO_SIGN, "bootstrap checkpoint", "#ffffff", "#8fa6b8", "#0d1117", "#6f8799"),
     DAMAGE(Form.BAR, '!', "damage", "#f6c6ae", "#8a2500", "#7a2a05", "#ffb08a"),
     LEVEL(Form.BAR, '=', "level in force", "#eef0f3", "#c3cad2", "#232a32", "#4a545e"),
     CLUSTER_ID(Form.BAR, '+', "cluster id record", "#d6e4f1", "#b4cbe0", "#23405a", "#3f6688"),
@@ -40,26 +41,24 @@ public enum Look {
     STARTING_OR_STOPPING(Form.BAR, 'r', "routine", "#d9cba6", "#8a7846", "#37332a", "#7d7462"),
     LEADERLESS(Form.BAR, 'O', "without a leader", "#f59a96", "#a4132a", "#a32a26", "#ff6a5e"),
     UNDER_MIN_ISR(Form.BAR, 'b', "below min ISR", "#f7b67e", "#bc4c00", "#8c4a12", "#f0883e"),
-    UNCLEAN_LEADER(Form.TRIANGLE, 'U', "unclean leader", "#e2762d", "#bc4c00", "#f0883e", "#f0883e"),
-    CREATED(Form.SQUARE, Look.NO_SIGN, "created", "#ffffff", "#6f879f", "#0d1117", "#a9bccd"),
-    CHANGED(Form.CIRCLE, Look.NO_SIGN, "change", "#ffffff", "#6f879f", "#0d1117", "#a9bccd"),
-    DELETED(Form.STRUCK, Look.NO_SIGN, "deleted", "#ffffff", "#6f879f", "#0d1117", "#a9bccd"),
+    UNCLEAN_LEADER(Form.SYMBOL, 'U', "unclean leader", "#e2762d", "#bc4c00", "#f0883e", "#f0883e"),
+    CHANGED(Form.SYMBOL, Look.NO_SIGN, "change", "#ffffff", "#6f879f", "#0d1117", "#a9bccd"),
     SILENCE(Form.BAR, Look.NO_SIGN, "no records", "#ffffff", "#c3cad2", "#0d1117", "#4a545e"),
-    VIOLATION(Form.TRIANGLE, 'V', "violation", "#cf222e", "#8f1620", "#ff6a5e", "#ffd0cc"),
-    IRREGULAR(Form.SQUARE, 'I', "irregular", "#e2762d", "#bc4c00", "#f0883e", "#f0883e"),
-    NOTE(Form.CIRCLE, 'n', "note", "#a9bccd", "#6f879f", "#5f7588", "#a9bccd"),
+    VIOLATION(Form.SYMBOL, 'V', "violation", "#cf222e", "#8f1620", "#ff6a5e", "#ffd0cc"),
+    IRREGULAR(Form.SYMBOL, 'I', "irregular", "#e2762d", "#bc4c00", "#f0883e", "#f0883e"),
+    NOTE(Form.SYMBOL, 'n', "note", "#a9bccd", "#6f879f", "#5f7588", "#a9bccd"),
     /** The note that a change was lost. */
-    LOST_CHANGE(Form.CIRCLE, 'n', "lost change", "#cf222e", "#c0392b", "#ff6a5e", "#ff7a6b"),
-    STARTED(Form.ARROW, Look.NO_SIGN, "process started", "#8fcfa0", "#1a7f37", "#3f8f55", "#7fd494"),
-    STOPPED(Form.SQUARE, Look.NO_SIGN, "process stopped", "#8b949e", "#57606a", "#79828c", "#bcc5cd"),
-    LOGGED_ERROR(Form.DIAMOND, Look.NO_SIGN, "logged error", "#cf222e", "#8f1620", "#ff6a5e", "#ffd0cc");
+    LOST_CHANGE(Form.SYMBOL, 'n', "lost change", "#cf222e", "#c0392b", "#ff6a5e", "#ff7a6b"),
+    STARTED(Form.SYMBOL, Look.NO_SIGN, "process started", "#8fcfa0", "#1a7f37", "#3f8f55", "#7fd494"),
+    STOPPED(Form.SYMBOL, Look.NO_SIGN, "process stopped", "#8b949e", "#57606a", "#79828c", "#bcc5cd"),
+    LOGGED_ERROR(Form.SYMBOL, Look.NO_SIGN, "logged error", "#cf222e", "#8f1620", "#ff6a5e", "#ffd0cc");
 
     /** For what is not drawn in plain characters. */
     private static final char NO_SIGN = 0;
 
     /** The outline. The first four span the range that an item covers, the others mark a place. */
     public enum Form {
-        BAR, THIN, DASHED, ENDS, HIDDEN, TICK, DIAMOND, HOLLOW_DIAMOND, TRIANGLE, SQUARE, STRUCK, CIRCLE, ARROW;
+        BAR, THIN, DASHED, ENDS, HIDDEN, TICK, DIAMOND, SYMBOL;
 
         /** Whether its size stays the same at every zoom level. */
         public boolean isMark() {
@@ -90,9 +89,19 @@ public enum Look {
         return this == PENDING || this == PENDING_REMOVAL || this == UNKNOWN || this == UNPROVEN || this == LOG_UNPROVEN;
     }
 
+    /** What it means. */
+    public String words() {
+        return words;
+    }
+
     /** The outline. */
     public Form form() {
         return form;
+    }
+
+    /** The look of an item in a picture, where routine is pale. */
+    static Look drawn(Item item, int index) {
+        return item.isRoutine() ? STARTING_OR_STOPPING : of(item, index);
     }
 
     /**
@@ -143,5 +152,30 @@ public enum Look {
             case LOGGED_ERROR -> LOGGED_ERROR;
             case SILENCE -> SILENCE;
         };
+    }
+
+    /**
+     * Findings and the lanes of the cluster are drawn with the symbols of the quorum, so that there is one small set of signs to
+     * learn. Empty for a bar that has words on it, and for the lanes about files and records.
+     */
+    Optional<Symbol> symbol() {
+        return Optional.ofNullable(switch (this) {
+            case ONLINE -> Symbol.VOTER;
+            case LEADERLESS -> Symbol.DOWN;
+            case FENCED, UNDER_MIN_ISR -> Symbol.DEGRADED;
+            case STARTING_OR_STOPPING -> Symbol.ROUTINE;
+            case UNKNOWN -> Symbol.UNKNOWN;
+            case CHANGING -> Symbol.CHANGING;
+            case VIOLATION, IRREGULAR, LOGGED_ERROR, UNCLEAN_LEADER -> Symbol.PROBLEM;
+            case NOTE, CHANGED, STARTED, STOPPED -> Symbol.EVENT;
+            case LOST_CHANGE -> Symbol.LOST;
+            default -> null;
+        });
+    }
+
+    /** See {@link Pen#shape}. */
+    void draw(Pen pen, double x, double y, double width, double height, Item item, int count) {
+        symbol().ifPresentOrElse(symbol -> pen.titled(() -> item.text(count), () -> symbol.draw(pen, x, y, width, height)),
+            () -> pen.shape(x, y, width, height, this, item, count));
     }
 }

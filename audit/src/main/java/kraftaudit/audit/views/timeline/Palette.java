@@ -7,8 +7,8 @@ import java.util.List;
  * what was lost. Shapes and words always say the same as the colours.
  */
 public enum Palette {
-    LIGHT("#ffffff", "#1f2328", "#434b54", "#8b949e", "#eef1f4", "#d5dbe1"),
-    DARK("#0d1117", "#e6edf3", "#bcc5cd", "#79828c", "#1b2128", "#39424c");
+    LIGHT("#ffffff", "#1f2328", "#434b54", "#eef1f4", "#d5dbe1"),
+    DARK("#0d1117", "#e6edf3", "#bcc5cd", "#1b2128", "#39424c");
 
     /** For sets of voters, in turn. None is red or orange. */
     private static final List<String> PALE = List.of("#dfd0f7", "#c3e8c9", "#b3e8e8", "#f0e9ae", "#c5ddf5", "#f3cdea", "#c9cdf9",
@@ -19,15 +19,13 @@ public enum Palette {
     private final String background;
     private final String text;
     private final String detail;
-    private final String faint;
     private final String grid;
     private final String border;
 
-    Palette(String background, String text, String detail, String faint, String grid, String border) {
+    Palette(String background, String text, String detail, String grid, String border) {
         this.background = background;
         this.text = text;
         this.detail = detail;
-        this.faint = faint;
         this.grid = grid;
         this.border = border;
     }
@@ -86,11 +84,8 @@ public enum Palette {
     /** Colour of a line. */
     public String line(Pen.Rule rule) {
         return switch (rule) {
-            case GRID -> grid;
+            case GRID, BASE -> grid;
             case BORDER -> border;
-            case BASE -> grid;
-            case LOG_END -> faint;
-            case CURVE -> stroke(Look.PROVEN);
         };
     }
 }

@@ -1,6 +1,8 @@
 package kraftaudit.audit.views.timeline;
 
-/** Draws a {@link Picture}. Lengths are in pixels, and y grows downwards. */
+import java.util.function.Supplier;
+
+/** Draws a {@link Picture}, in SVG or in the window. Lengths are in pixels, and y grows downwards. */
 public interface Pen {
     /** The styles of text. The last two have a rim in the background colour, which keeps them readable. */
     enum Type { TITLE, HEADING, NAME, DETAIL, TICK, LABEL, LABEL_ON_DOTS, ALARM }
@@ -9,7 +11,7 @@ public interface Pen {
     enum Align { LEFT, MIDDLE, RIGHT }
 
     /** What a line is for. */
-    enum Rule { GRID, BORDER, LOG_END, CURVE, BASE }
+    enum Rule { GRID, BORDER, BASE }
 
     /**
      * Something on a lane.
@@ -25,14 +27,11 @@ public interface Pen {
     /** A straight line. */
     void line(double x1, double y1, double x2, double y2, Rule rule);
 
-    /** The curve of the proven high watermark, and the area between it and the log end. Each array has x and y in turn. */
-    void curve(double[] curve, double[] area);
-
     /** One line of text on a baseline. */
     void text(double x, double y, String text, Type type, Align align);
 
     /** Everything up to {@link #close} belongs to a row or heading with this name. */
-    void open(String name, double y, double height);
+    void open(String name);
 
     /** Ends what {@link #open} began. */
     void close();
@@ -42,4 +41,30 @@ public interface Pen {
 
     /** Ends what {@link #clip} began. */
     void unclip();
+
+    // ---- the strokes from which symbols and charts are drawn; colours are #rrggbb ----
+
+    boolean isDark();
+
+    void fill(double x, double y, double width, double height, String colour);
+
+    /** Diagonal stripes over what is drawn already. */
+    void hatch(double x, double y, double width, double height, String colour);
+
+    void disc(double x, double y, double radius, String colour);
+
+    /** The area within points, given as x and y in turn. */
+    void polygon(String colour, double... points);
+
+    /** A line through points, given as x and y in turn. */
+    void stroke(String colour, double... points);
+
+    void dashes(String colour, double... points);
+
+    void caption(double x, double baseline, String text, String colour);
+
+    /** Draws something that has a tooltip, for the formats that store one. */
+    default void titled(Supplier<String> title, Runnable drawing) {
+        drawing.run();
+    }
 }

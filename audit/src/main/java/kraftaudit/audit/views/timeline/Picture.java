@@ -16,9 +16,8 @@ import kraftaudit.audit.print.Zone;
  *
  * @param gutter  pixels for the names of the rows; the viewport begins to the right of them
  * @param ending  what is to the right of the viewport
- * @param planned what is pale because somebody wanted it
  */
-public record Picture(Timeline timeline, Layout layout, Viewport viewport, double gutter, Ending ending, Planned planned) {
+public record Picture(Timeline timeline, Layout layout, Viewport viewport, double gutter, Ending ending) {
     /** Height of the ruler above the rows, in pixels. */
     public static final double RULER = 26;
     static final double LABEL_SIZE = 11;
@@ -32,7 +31,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     private static final double DETAIL_SIZE = 9.5;
 
     /** The item at a pixel. */
-    public record Hit(Row row, Lane lane, Item item) {
+    public record Hit(Lane lane, Item item) {
     }
 
     // ---- ruler ----
@@ -76,11 +75,11 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
      */
     public void rows(Pen pen, double top, double from, double to) {
         double last = Math.min(to, top + layout.height());
-        if (pen instanceof Ink ink && last > top) {
+        if (last > top) {
             timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class))
-                .forEach(lane -> new FigureBrush(ink, lane, viewport, gutter).bands(top, last));
+                .forEach(lane -> new FigureBrush(pen, lane, viewport, gutter).bands(top, last));
             timeline.lanes().stream().filter(lane -> lane.shows(BreakFigure.class))
-                .forEach(lane -> new FigureBrush(ink, lane, viewport, gutter).undone(top, last));
+                .forEach(lane -> new FigureBrush(pen, lane, viewport, gutter).undone(top, last));
         }
         for (Ticks.Tick tick : ticks()) {
             double x = gutter + viewport.x(tick.place());
@@ -106,14 +105,14 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 heading(pen, line, y);
             }
         }
-        if (pen instanceof Ink ink && last > top) {
+        if (last > top) {
             timeline.lanes().stream().filter(lane -> lane.shows(BreakFigure.class))
-                .forEach(lane -> new FigureBrush(ink, lane, viewport, gutter).rules(Math.max(from, top), last));
+                .forEach(lane -> new FigureBrush(pen, lane, viewport, gutter).rules(Math.max(from, top), last));
         }
     }
 
     private void heading(Pen pen, Layout.Line line, double y) {
-        pen.open(line.group().title(), y, line.height());
+        pen.open(line.group().title());
         pen.text(line.left() + 12, y + 16, (line.folded() ? "▸ " : "▾ ") + line.group().title(),
             line.folded() ? Pen.Type.DETAIL : Pen.Type.HEADING, Pen.Align.LEFT);
         pen.close();
@@ -135,7 +134,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     }
 
     private void chart(Pen pen, Layout.Line line, Row row, double y) {
-        pen.open(row.title(), y, line.height());
+        pen.open(row.title());
         pen.text(14, y + 14, (line.pinned() ? "• " : "") + row.title(), Pen.Type.NAME, Pen.Align.LEFT);
         ChartBrush brush = new ChartBrush(row.chart().orElseThrow(), viewport, gutter, y, line.height());
         brush.key(pen);
@@ -148,7 +147,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     }
 
     private void row(Pen pen, Layout.Line line, Row row, double y, double endingWidth) {
-        pen.open(row.name(), y, line.height());
+        pen.open(row.name());
         if (!line.folded()) {
             double room = gutter - 24;
             double baseline = y + line.height() - barRow(row, line) / 2 + 4;
@@ -171,7 +170,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         // The dots of what is not proven cover the bars but not their words.
         List<Words> words = new ArrayList<>();
         if (chart.isPresent()) {
-            chart.get().columns(pen, planned);
+            chart.get().columns(pen);
         } else {
             if (!row.isOfController()) {
                 pen.line(gutter, middle, gutter + viewport.width(), middle, Pen.Rule.BASE);
@@ -179,27 +178,27 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             row.lanes().forEach(lane -> lane(pen, words, lane, line, y));
         }
         boolean isOfVoters = row.isOfMain() && row.has(Subject.Type.VOTER_SETS);
-        if (pen instanceof Ink ink && (row.has(Subject.Type.BROKER) || isOfVoters) && viewport.axis() == Axis.TIME) {
+        if ((row.has(Subject.Type.BROKER) || isOfVoters) && viewport.axis() == Axis.TIME) {
             // The text logs can go on after the metadata log, which alone shows the brokers' states and the voters.
             double known = !isOfVoters ? timeline.clock().last() : row.lanes().stream().flatMap(lane -> lane.items().stream())
                 .mapToLong(Item::timestampTo).reduce(timeline.clock().last(), Math::max);
             double from = Math.max(0, viewport.x(known));
             double to = Math.min(viewport.width(), viewport.x(timeline.timeTo()));
             if (to - from > MARK) {
-                Symbol.UNKNOWN.draw(ink, gutter + from, y + GRAIN, to - from, line.height() - 2 * GRAIN);
+                Symbol.UNKNOWN.draw(pen, gutter + from, y + GRAIN, to - from, line.height() - 2 * GRAIN);
             }
         }
         if (row.isOfMain() && !row.has(Subject.Type.VOTER_SETS)) {
             doubt(pen, y, line.height());
         }
-        if (pen instanceof Ink ink && isOfVoters) {
-            StallBars.draw(ink, timeline, viewport, gutter, y, line.height());
+        if (isOfVoters) {
+            StallBars.draw(pen, timeline, viewport, gutter, y, line.height());
         }
         words.forEach(its -> pen.text(its.x(), its.y(), its.text(), its.type(), its.align()));
         chart.ifPresent(its -> its.numbers(pen));
         pen.unclip();
         double bars = barRow(row, line);
-        ending.draw(pen, row, planned, gutter + viewport.width(), endingWidth, y + line.height() - bars, bars, line.folded());
+        ending.draw(pen, row, gutter + viewport.width(), endingWidth, y + line.height() - bars, bars, line.folded());
         pen.close();
     }
 
@@ -227,8 +226,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             return;
         }
         Row row = line.row().orElseThrow();
-        if (lane.hasFigures() && pen instanceof Ink ink) {
-            new FigureBrush(ink, lane, viewport, gutter).row(row, y, line.height());
+        if (lane.hasFigures()) {
+            new FigureBrush(pen, lane, viewport, gutter).row(row, y, line.height());
             return;
         }
         boolean marks = lane.items().get(0).kind().isMark() || lane.items().get(lane.items().size() - 1).kind().isMark();
@@ -281,7 +280,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         void draw(double grain) {
             Bundles.of(lane, viewport, grain, (from, to, index, number) -> {
                 Item next = lane.order(viewport.axis()).item(index);
-                Look its = lane.look(planned, next, index);
+                Look its = lane.look(next, index);
                 double left = gutter + (its.form().isMark() ? from : Math.max(from, 0));
                 double right = gutter + (its.form().isMark() ? to : Math.min(to, viewport.width()));
                 boolean narrow = to - from < grain && !its.form().isMark();
@@ -300,7 +299,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             });
             flush(gutter + viewport.width() + 1);
             slivers.sort(Comparator.comparingDouble(Sliver::width));
-            slivers.forEach(its -> Signs.draw(pen, its.x(), its.y(), its.width(), its.height(), its.look(), its.item(),
+            slivers.forEach(its -> its.look().draw(pen, its.x(), its.y(), its.width(), its.height(), its.item(),
                 its.count()));
             ofEarlierLanes.addAll(words);
         }
@@ -316,7 +315,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             switch (look.form()) {
                 case BAR, DASHED -> {
                     ofEarlierLanes.replaceAll(its -> its.beside(x1, x2));
-                    Signs.draw(pen, x1, top + bar - high, x2 - x1, high, look, item, count);
+                    look.draw(pen, x1, top + bar - high, x2 - x1, high, item, count);
                     boolean trouble = look == Look.FENCED || look == Look.LOST || item.kind().isFailure();
                     if (trouble && x2 - x1 < CountChart.LEAST_TROUBLE) {
                         slivers.add(new Sliver(x1, top, CountChart.LEAST_TROUBLE, bar, look, item, count));
@@ -326,10 +325,10 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 }
                 case THIN -> {
                     double thick = look == Look.ONLINE ? bar : 3;
-                    Signs.draw(pen, x1, y + (height - thick) / 2, x2 - x1, thick, look, item, count);
+                    look.draw(pen, x1, y + (height - thick) / 2, x2 - x1, thick, item, count);
                 }
-                case ENDS -> Signs.draw(pen, x1, top + bar - 4, x2 - x1, 4, look, item, count);
-                case TICK -> Signs.draw(pen, x1 - 1, top, 2, bar, look, item, count);
+                case ENDS -> look.draw(pen, x1, top + bar - 4, x2 - x1, 4, item, count);
+                case TICK -> look.draw(pen, x1 - 1, top, 2, bar, item, count);
                 default -> mark(bar);
             }
             if (!folded && (count == 1 || wide)) {
@@ -347,7 +346,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             if (!isOfFile) {
                 ofEarlierLanes.replaceAll(its -> its.beside(x1 - size / 2, x1 + size / 2));
             }
-            Signs.draw(pen, x1 - size / 2, top, size, size, look, item, count);
+            look.draw(pen, x1 - size / 2, top, size, size, item, count);
         }
 
         private double barHeight() {
@@ -435,12 +434,12 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             return Optional.empty();
         }
         Optional<Hit> best = ending.at(row.get(), x - gutter - viewport.width())
-            .map(last -> new Hit(row.get(), last.lane(), last.item()));
+            .map(last -> new Hit(last.lane(), last.item()));
         if (best.isPresent() || x - gutter > viewport.width() + Symbol.MARK / 2) {
             return best;
         }
         for (Lane lane : row.get().lanes()) {
-            Optional<Hit> on = hit(row.get(), lane, x - gutter);
+            Optional<Hit> on = hit(lane, x - gutter);
             // The user aims at a mark or an item with more weight, not at the bar behind it.
             if (on.isPresent() && (best.isEmpty() || on.get().item().kind().isMark()
                 || on.get().item().weight() >= best.get().item().weight())) {
@@ -450,9 +449,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         return best;
     }
 
-    private Optional<Hit> hit(Row row, Lane lane, double x) {
+    private Optional<Hit> hit(Lane lane, double x) {
         if (lane.hasFigures()) {
-            return FigureBrush.at(lane, viewport, x).map(item -> new Hit(row, lane, item));
+            return FigureBrush.at(lane, viewport, x).map(item -> new Hit(lane, item));
         }
         Lane.Order order = lane.order(viewport.axis());
         Item best = null;
@@ -472,6 +471,6 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             }
             tries--;
         }
-        return Optional.ofNullable(best).map(item -> new Hit(row, lane, item));
+        return Optional.ofNullable(best).map(item -> new Hit(lane, item));
     }
 }

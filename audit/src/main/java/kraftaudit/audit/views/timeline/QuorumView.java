@@ -53,7 +53,7 @@ public final class QuorumView {
             .concat(lanes(layout), timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class)))
             .filter(Lane::hasFigures).flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
             .map(Figure::symbol);
-        Stream<Symbol> ofOthers = used(layout, Planned.of(timeline, timeline.mainEnd())).flatMap(look -> Signs.of(look).stream());
+        Stream<Symbol> ofOthers = used(layout).flatMap(look -> look.symbol().stream());
         Stream<Symbol> ofStalls = StallBars.of(timeline).stream().map(stall -> Symbol.STALL);
         Stream<Symbol> ofChart = Spell.between(timeline, 0, Double.MAX_VALUE).stream().map(Spell::symbol);
         return Stream.of(ofFigures, ofOthers, ofStalls, ofChart).flatMap(Function.identity()).distinct()
@@ -61,8 +61,8 @@ public final class QuorumView {
     }
 
     /** The looks that follow the symbols in the legend, each with its meaning. */
-    public static Map<Look, String> looks(Timeline timeline, Layout layout, Planned planned) {
-        Set<Look> used = used(layout, planned).collect(Collectors.toCollection(HashSet::new));
+    public static Map<Look, String> looks(Timeline timeline, Layout layout) {
+        Set<Look> used = used(layout).collect(Collectors.toCollection(HashSet::new));
         if (used.contains(Look.PENDING) || timeline.items(Subject.Type.PROVEN).anyMatch(item -> item.kind() == Kind.UNPROVEN)) {
             used.add(Look.UNPROVEN);
         }
@@ -71,14 +71,14 @@ public final class QuorumView {
         return looks;
     }
 
-    private static Stream<Look> used(Layout layout, Planned planned) {
+    private static Stream<Look> used(Layout layout) {
         return lanes(layout).filter(lane -> !lane.hasFigures())
-            .flatMap(lane -> LOOKS.computeIfAbsent(lane, any -> looks(lane, planned)).stream());
+            .flatMap(lane -> LOOKS.computeIfAbsent(lane, any -> looks(lane)).stream());
     }
 
-    private static Set<Look> looks(Lane lane, Planned planned) {
+    private static Set<Look> looks(Lane lane) {
         return lane.items().stream().limit(ENOUGH).filter(item -> !item.fact().fromZeroCheckpoint())
-            .map(item -> lane.look(planned, item, 0)).collect(Collectors.toSet());
+            .map(item -> lane.look(item, 0)).collect(Collectors.toSet());
     }
 
     private static Stream<Lane> lanes(Layout layout) {

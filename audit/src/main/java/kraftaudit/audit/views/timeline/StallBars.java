@@ -18,7 +18,7 @@ final class StallBars {
                 .stream())).toList();
     }
 
-    static void draw(Ink ink, Timeline timeline, Viewport viewport, double gutter, double y, double height) {
+    static void draw(Pen pen, Timeline timeline, Viewport viewport, double gutter, double y, double height) {
         double end = timeline.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS))
             .flatMapToDouble(lane -> lane.items().stream().mapToDouble(bar -> lane.to(bar, viewport.axis()))).max().orElse(0);
         boolean byTime = viewport.axis() == Axis.TIME;
@@ -28,12 +28,12 @@ final class StallBars {
             // The lane of a stall that has not ended goes on after the last record.
             double right = Math.min(viewport.width(), viewport.x(stall.isOngoing() ? end : until));
             if (right >= left) {
-                Symbol.STALL.draw(ink, gutter + left, y + MARGIN, Math.max(LEAST_WIDTH, right - left), height - 2 * MARGIN);
+                Symbol.STALL.draw(pen, gutter + left, y + MARGIN, Math.max(LEAST_WIDTH, right - left), height - 2 * MARGIN);
             }
             // The bar of a stall that has not ended has its own label. The voters' label is at the left of theirs.
             double words = Widths.of(Standing.STALLED.word(), Picture.LABEL_SIZE);
             if (!stall.isOngoing() && right - left > 3 * words) {
-                Symbol.STALL.caption(ink, gutter + right - words - 2 * LEAST_WIDTH, y + height / 2 + 4,
+                Symbol.STALL.caption(pen, gutter + right - words - 2 * LEAST_WIDTH, y + height / 2 + 4,
                     Standing.STALLED.word(), words);
             }
         }

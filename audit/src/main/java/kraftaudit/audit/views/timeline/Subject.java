@@ -3,7 +3,6 @@ package kraftaudit.audit.views.timeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 
 /**
@@ -11,9 +10,8 @@ import kraftaudit.replay.Branch;
  *
  * @param onlyOn    the copies that hold the lane's branch; empty for the main branch, and for lanes of copies and findings
  * @param voter     node id of the voter or observer; empty for other lanes
- * @param directory directory id of that voter or observer, if it has one
  */
-public record Subject(Type type, Optional<List<String>> onlyOn, OptionalInt voter, Optional<DirectoryId> directory) {
+public record Subject(Type type, Optional<List<String>> onlyOn, OptionalInt voter) {
     /** The types of lanes. */
     public enum Type {
         FINDINGS(Group.FINDINGS),
@@ -51,16 +49,15 @@ public record Subject(Type type, Optional<List<String>> onlyOn, OptionalInt vote
     }
 
     static Subject of(Type type) {
-        return new Subject(type, Optional.empty(), OptionalInt.empty(), Optional.empty());
+        return new Subject(type, Optional.empty(), OptionalInt.empty());
     }
 
     static Subject of(Type type, Branch branch) {
-        return new Subject(type, branch.isMain() ? Optional.empty() : Optional.of(branch.copies()), OptionalInt.empty(),
-            Optional.empty());
+        return new Subject(type, branch.isMain() ? Optional.empty() : Optional.of(branch.copies()), OptionalInt.empty());
     }
 
-    static Subject ofVoter(int id, DirectoryId directory) {
-        return new Subject(Type.VOTER, Optional.empty(), OptionalInt.of(id), Optional.of(directory).filter(one -> !one.isZero()));
+    static Subject ofVoter(int id) {
+        return new Subject(Type.VOTER, Optional.empty(), OptionalInt.of(id));
     }
 
     /** Whether it has this type, on any branch. */

@@ -1,7 +1,5 @@
 package kraftaudit.audit.views.timeline;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -10,11 +8,10 @@ import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.rules.Rule;
 
 /** Writes SVG elements. The same calls always give the same bytes. */
-final class SvgPen implements Pen, Ink {
+final class SvgPen implements Pen {
     private final StringBuilder out;
     private final Palette palette;
     private final String prefix;
-    private final Deque<Integer> opened = new ArrayDeque<>();
     private final Set<String> hatches = new HashSet<>();
     private int clips;
 
@@ -48,53 +45,36 @@ final class SvgPen implements Pen, Ink {
     @Override
     public void shape(double x, double y, double width, double height, Look look, Item item, int count) {
         String fill = look.isDotted() ? "url(#" + id(look) + ")" : palette.fill(look, item);
-        String paint = " fill=\"" + fill + "\" stroke=\""
-            + (look.form() == Look.Form.THIN ? "none" : palette.stroke(look)) + "\"";
+        String paint = " fill=\"" + fill + "\" stroke=\"" + (look.form() == Look.Form.THIN ? "none" : palette.stroke(look))
+            + "\"";
+        String title = "<title>" + escaped(item.text(count)) + "</title>";
         double right = x + width;
         double bottom = y + height;
         double middle = x + width / 2;
         double centre = y + height / 2;
-        switch (look.form()) {
-            case DIAMOND, HOLLOW_DIAMOND -> outlined(paint, middle, y, right, centre, middle, bottom, x, centre);
-            case TRIANGLE -> outlined(paint, middle, y, right, bottom, x, bottom);
-            case ARROW -> outlined(paint, x, y, right, centre, x, bottom);
-            case CIRCLE -> out.append("<circle cx=\"").append(number(middle)).append("\" cy=\"").append(number(centre))
-                .append("\" r=\"")
-                .append(number(width / 2)).append('"').append(paint).append('>');
-            case ENDS -> out.append("<path d=\"M").append(number(x)).append(',').append(number(y)).append(" V")
-                .append(number(bottom)).append(" H")
-                .append(number(right)).append(" V").append(number(y)).append("\" fill=\"none\" stroke=\"")
-                .append(palette.stroke(look)).append("\">");
-            default -> rectangle(x, y, width, height, look, paint);
-        }
-        out.append("<title>").append(escaped(Signs.title(item, count))).append("</title></").append(element(look)).append(">\n");
+        out.append(switch (look.form()) {
+            case DIAMOND -> "<polygon points=\"" + points(middle, y, right, centre, middle, bottom, x, centre) + "\"" + paint
+                + ">" + title + "</polygon>\n";
+            case ENDS -> "<path d=\"M" + number(x) + "," + number(y) + " V" + number(bottom) + " H" + number(right) + " V"
+                + number(y) + "\" fill=\"none\" stroke=\"" + palette.stroke(look) + "\">" + title + "</path>\n";
+            default -> rectangle(x, y, width, height) + paint + outline(look, width) + ">" + title + "</rect>\n";
+        });
     }
 
-    private static String element(Look look) {
-        return switch (look.form()) {
-            case DIAMOND, HOLLOW_DIAMOND, TRIANGLE, ARROW -> "polygon";
-            case CIRCLE -> "circle";
-            case ENDS -> "path";
-            default -> "rect";
-        };
+    /** The beginning of the element. */
+    private static String rectangle(double x, double y, double width, double height) {
+        return "<rect x=\"" + number(x) + "\" y=\"" + number(y) + "\" width=\"" + number(width) + "\" height=\""
+            + number(height) + "\"";
     }
 
-    private void rectangle(double x, double y, double width, double height, Look look, String paint) {
-        out.append("<rect x=\"").append(number(x)).append("\" y=\"").append(number(y)).append("\" width=\"").append(number(width))
-            .append("\" height=\"").append(number(height)).append('"').append(paint);
+    private static String outline(Look look, double width) {
         if (look.form() == Look.Form.BAR) {
-            out.append(" rx=\"").append(number(Math.min(3, width / 3))).append('"');
-        } else if (look.form() == Look.Form.DASHED) {
-            out.append(" stroke-dasharray=\"4,3\"");
+            return " rx=\"" + number(Math.min(3, width / 3)) + "\"";
         }
-        out.append('>');
+        return look.form() == Look.Form.DASHED ? " stroke-dasharray=\"4,3\"" : "";
     }
 
-    private void outlined(String paint, double... points) {
-        out.append("<polygon points=\"").append(points(points)).append('"').append(paint).append('>');
-    }
-
-    private static String points(double[] points) {
+    private static String points(double... points) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < points.length; i += 2) {
             text.append(i == 0 ? "" : " ").append(number(points[i])).append(',').append(number(points[i + 1]));
@@ -104,8 +84,7 @@ final class SvgPen implements Pen, Ink {
 
     @Override
     public void doubt(double x, double y, double width, double height) {
-        out.append("<rect x=\"").append(number(x)).append("\" y=\"").append(number(y)).append("\" width=\"").append(number(width))
-            .append("\" height=\"").append(number(height)).append("\" fill=\"url(#").append(id(Look.UNPROVEN))
+        out.append(rectangle(x, y, width, height)).append(" fill=\"url(#").append(id(Look.UNPROVEN))
             .append(")\" fill-opacity=\"0.5\" pointer-events=\"none\"/>\n");
     }
 
@@ -115,12 +94,6 @@ final class SvgPen implements Pen, Ink {
             .append("\" y2=\"")
             .append(number(y2)).append("\" stroke=\"").append(palette.line(rule)).append('"')
             .append(rule == Rule.BASE ? " stroke-dasharray=\"1,3\"" : "").append("/>\n");
-    }
-
-    @Override
-    public void curve(double[] curve, double[] area) {
-        polygon(palette.fill(Look.PROVEN), area);
-        stroke(palette.line(Rule.CURVE), curve);
     }
 
     @Override
@@ -155,24 +128,20 @@ final class SvgPen implements Pen, Ink {
     }
 
     @Override
-    public void open(String name, double y, double height) {
+    public void open(String name) {
         out.append("<g role=\"list\" aria-label=\"").append(escaped(name)).append("\">\n");
-        opened.push(0);
     }
 
     @Override
     public void close() {
-        opened.pop();
         out.append("</g>\n");
     }
 
     @Override
     public void clip(double x, double y, double width, double height) {
         String name = prefix + "c" + clips++;
-        out.append("<clipPath id=\"").append(name).append("\"><rect x=\"").append(number(x - 6)).append("\" y=\"")
-            .append(number(y)).append("\" width=\"")
-            .append(number(width + 12)).append("\" height=\"").append(number(height))
-            .append("\"/></clipPath><g clip-path=\"url(#").append(name).append(")\">\n");
+        out.append("<clipPath id=\"" + name + "\">" + rectangle(x - 6, y, width + 12, height) + "/></clipPath>")
+            .append("<g clip-path=\"url(#" + name + ")\">\n");
     }
 
     @Override
@@ -187,8 +156,7 @@ final class SvgPen implements Pen, Ink {
 
     @Override
     public void fill(double x, double y, double width, double height, String colour) {
-        out.append("<rect x=\"" + number(x) + "\" y=\"" + number(y) + "\" width=\"" + number(width) + "\" height=\""
-            + number(height) + "\" fill=\"" + colour + "\"/>\n");
+        out.append(rectangle(x, y, width, height) + " fill=\"" + colour + "\"/>\n");
     }
 
     @Override

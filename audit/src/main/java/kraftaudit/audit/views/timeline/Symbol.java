@@ -82,132 +82,132 @@ public enum Symbol {
         return this == DOWN || this == DEGRADED || this == FAILED || this == SPLIT || this == LOST;
     }
 
-    public String colour(Ink ink) {
-        return colour(ink.isDark());
+    public String colour(Pen pen) {
+        return colour(pen.isDark());
     }
 
     public String colour(boolean isDark) {
         return (isDark ? dark : light).get(0);
     }
 
-    public String textColour(Ink ink) {
-        return (ink.isDark() ? dark : light).get(1);
+    public String textColour(Pen pen) {
+        return (pen.isDark() ? dark : light).get(1);
     }
 
-    public static String paper(Ink ink) {
-        return ink.isDark() ? "#0d1117" : "#ffffff";
+    public static String paper(Pen pen) {
+        return pen.isDark() ? "#0d1117" : "#ffffff";
     }
 
     /** A mark is centred in the box, and a bar fills it. */
-    public void draw(Ink ink, double x, double y, double width, double height) {
+    public void draw(Pen pen, double x, double y, double width, double height) {
         switch (this) {
-            case ADDED, REMOVED, COMMITTED, LOST, ABORTED, UNDECIDED, STALLED -> mark(ink, x + width / 2, y + height / 2);
-            case PROBLEM -> triangle(ink, x + width / 2, y + height / 2);
+            case ADDED, REMOVED, COMMITTED, LOST, ABORTED, UNDECIDED, STALLED -> mark(pen, x + width / 2, y + height / 2);
+            case PROBLEM -> triangle(pen, x + width / 2, y + height / 2);
             case EVENT -> {
-                ink.disc(x + width / 2, y + height / 2, 3.5, colour(ink));
-                ink.disc(x + width / 2, y + height / 2, 2, paper(ink));
+                pen.disc(x + width / 2, y + height / 2, 3.5, colour(pen));
+                pen.disc(x + width / 2, y + height / 2, 2, paper(pen));
             }
             case OBSERVER -> {
-                ink.fill(x, y, width, height, colour(ink));
+                pen.fill(x, y, width, height, colour(pen));
                 if (width > 2) {
-                    ink.fill(x + 1, y + 1, width - 2, height - 2, paper(ink));
+                    pen.fill(x + 1, y + 1, width - 2, height - 2, paper(pen));
                 }
             }
             case UNKNOWN, WENT_DOWN -> {
-                ink.fill(x, y, width, height, paper(ink));
-                ink.hatch(x, y, width, height, colour(ink));
+                pen.fill(x, y, width, height, paper(pen));
+                pen.hatch(x, y, width, height, colour(pen));
             }
             case RESTARTED -> {
-                ink.fill(x, y, width, height, VOTER.colour(ink));
-                ink.hatch(x, y, width, height, colour(ink));
-                ink.fill(x + Math.max(0, width - 2), y, Math.min(2, width), height, textColour(ink));
+                pen.fill(x, y, width, height, VOTER.colour(pen));
+                pen.hatch(x, y, width, height, colour(pen));
+                pen.fill(x + Math.max(0, width - 2), y, Math.min(2, width), height, textColour(pen));
             }
             case CHANGING -> {
-                ink.fill(x, y, width, height, paper(ink));
-                ink.polygon(colour(ink), x, y + height, x + width, y, x + width, y + height);
-                ink.fill(x, y + height - 1, width, 1, textColour(ink));
+                pen.fill(x, y, width, height, paper(pen));
+                pen.polygon(colour(pen), x, y + height, x + width, y, x + width, y + height);
+                pen.fill(x, y + height - 1, width, 1, textColour(pen));
             }
             case CROWDED -> {
-                ink.fill(x, y, width, height, VOTER.colour(ink));
+                pen.fill(x, y, width, height, VOTER.colour(pen));
                 for (double stripe = 0; stripe < width - 1; stripe += 4) {
-                    ink.fill(x + stripe, y, 2, height, colour(ink));
+                    pen.fill(x + stripe, y, 2, height, colour(pen));
                 }
             }
-            default -> ink.fill(x, y, width, height, colour(ink));
+            default -> pen.fill(x, y, width, height, colour(pen));
         }
-        edges(ink, x, y, width, height);
+        edges(pen, x, y, width, height);
     }
 
     /** These tell the bars apart without their colours. A narrow bar in trouble has the strong colour all over. */
-    private void edges(Ink ink, double x, double y, double width, double height) {
+    private void edges(Pen pen, double x, double y, double width, double height) {
         boolean isNarrow = width < MARK / 2;
         switch (this) {
             case DOWN -> {
                 double edge = isNarrow ? height : 3;
-                ink.fill(x, y + height - edge, width, edge, LOST.colour(ink));
+                pen.fill(x, y + height - edge, width, edge, LOST.colour(pen));
             }
-            case WENT_DOWN -> ink.fill(x, y + height - 2, width, 2, LOST.colour(ink));
+            case WENT_DOWN -> pen.fill(x, y + height - 2, width, 2, LOST.colour(pen));
             case DEGRADED -> {
-                ink.fill(x, y, width, isNarrow ? height : 2, INCIDENT.textColour(ink));
-                ink.fill(x, y + height - 2, width, 2, INCIDENT.textColour(ink));
+                pen.fill(x, y, width, isNarrow ? height : 2, INCIDENT.textColour(pen));
+                pen.fill(x, y + height - 2, width, 2, INCIDENT.textColour(pen));
             }
             case STALL -> {
                 for (double dash = 0; dash < width; dash += 6) {
-                    ink.fill(x + dash, y + height - 2, Math.min(4, width - dash), 2, textColour(ink));
+                    pen.fill(x + dash, y + height - 2, Math.min(4, width - dash), 2, textColour(pen));
                 }
             }
             case ROUTINE -> {
-                ink.fill(x, y, 2, height, textColour(ink));
-                ink.fill(x + Math.max(0, width - 2), y, 2, height, textColour(ink));
+                pen.fill(x, y, 2, height, textColour(pen));
+                pen.fill(x + Math.max(0, width - 2), y, 2, height, textColour(pen));
             }
-            case INCIDENT, UNDONE -> ink.fill(x, y, width, 3, textColour(ink));
+            case INCIDENT, UNDONE -> pen.fill(x, y, width, 3, textColour(pen));
             case FAILED -> {
-                ink.fill(x, y + 1, width, 1, paper(ink));
-                ink.fill(x, y + height - 2, width, 1, paper(ink));
+                pen.fill(x, y + 1, width, 1, paper(pen));
+                pen.fill(x, y + height - 2, width, 1, paper(pen));
             }
             default -> { }
         }
     }
 
     /** Writes on a bar. A pattern is cleared behind the text. */
-    public void caption(Ink ink, double x, double baseline, String text, double width) {
+    public void caption(Pen pen, double x, double baseline, String text, double width) {
         if (this == UNKNOWN || this == CROWDED || isDatedByItsEnd()) {
-            ink.fill(x - 3, baseline - 10, width + 6, 13, paper(ink));
+            pen.fill(x - 3, baseline - 10, width + 6, 13, paper(pen));
         }
-        ink.caption(x, baseline, text, textColour(ink));
+        pen.caption(x, baseline, text, textColour(pen));
     }
 
-    private void triangle(Ink ink, double x, double y) {
-        ink.polygon(paper(ink), x, y - 7.5, x + 7.5, y + 6, x - 7.5, y + 6);
-        ink.polygon(colour(ink), x, y - 5.5, x + 6, y + 5, x - 6, y + 5);
+    private void triangle(Pen pen, double x, double y) {
+        pen.polygon(paper(pen), x, y - 7.5, x + 7.5, y + 6, x - 7.5, y + 6);
+        pen.polygon(colour(pen), x, y - 5.5, x + 6, y + 5, x - 6, y + 5);
     }
 
-    private void mark(Ink ink, double x, double y) {
-        String paper = paper(ink);
-        ink.disc(x, y, MARK / 2 + 1, paper);
-        ink.disc(x, y, MARK / 2, colour(ink));
+    private void mark(Pen pen, double x, double y) {
+        String paper = paper(pen);
+        pen.disc(x, y, MARK / 2 + 1, paper);
+        pen.disc(x, y, MARK / 2, colour(pen));
         switch (this) {
             case ADDED -> {
-                ink.stroke(paper, x - 3.5, y, x + 3.5, y);
-                ink.stroke(paper, x, y - 3.5, x, y + 3.5);
+                pen.stroke(paper, x - 3.5, y, x + 3.5, y);
+                pen.stroke(paper, x, y - 3.5, x, y + 3.5);
             }
-            case REMOVED -> ink.stroke(paper, x - 3.5, y, x + 3.5, y);
-            case COMMITTED -> ink.stroke(paper, x - 3.2, y + 0.2, x - 1, y + 2.6, x + 3.2, y - 2.6);
+            case REMOVED -> pen.stroke(paper, x - 3.5, y, x + 3.5, y);
+            case COMMITTED -> pen.stroke(paper, x - 3.2, y + 0.2, x - 1, y + 2.6, x + 3.2, y - 2.6);
             case LOST -> {
-                ink.stroke(paper, x - 2.7, y - 2.7, x + 2.7, y + 2.7);
-                ink.stroke(paper, x - 2.7, y + 2.7, x + 2.7, y - 2.7);
+                pen.stroke(paper, x - 2.7, y - 2.7, x + 2.7, y + 2.7);
+                pen.stroke(paper, x - 2.7, y + 2.7, x + 2.7, y - 2.7);
             }
             case STALLED -> {
-                ink.stroke(paper, x - 2, y - 3, x - 2, y + 3);
-                ink.stroke(paper, x + 2, y - 3, x + 2, y + 3);
+                pen.stroke(paper, x - 2, y - 3, x - 2, y + 3);
+                pen.stroke(paper, x + 2, y - 3, x + 2, y + 3);
             }
             case ABORTED -> {
-                ink.stroke(paper, x, y - 3.8, x, y + 0.6);
-                ink.disc(x, y + 3.6, 1.1, paper);
+                pen.stroke(paper, x, y - 3.8, x, y + 0.6);
+                pen.disc(x, y + 3.6, 1.1, paper);
             }
             default -> {
-                ink.stroke(paper, x - 2.2, y - 2.6, x - 1, y - 4, x + 1.2, y - 4, x + 2.2, y - 2.2, x, y - 0.2, x, y + 0.8);
-                ink.disc(x, y + 3.8, 1.1, paper);
+                pen.stroke(paper, x - 2.2, y - 2.6, x - 1, y - 4, x + 1.2, y - 4, x + 2.2, y - 2.2, x, y - 0.2, x, y + 0.8);
+                pen.disc(x, y + 3.8, 1.1, paper);
             }
         }
     }

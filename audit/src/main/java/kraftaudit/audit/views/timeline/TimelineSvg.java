@@ -54,8 +54,7 @@ public final class TimelineSvg {
         List<String> top = QuorumView.top(rows).stream().map(Row::key).toList();
         Layout layout = Layout.of(rows, new Layout.Choice(top, List.of(), Set.of(), Set.of()), Comparator.naturalOrder())
                 .withoutPins(top);
-        return new Picture(all, layout, Viewport.all(timeline, timeline.hasTimes() ? axis : Axis.OFFSET, plot), GUTTER, ending,
-            Planned.of(all, end));
+        return new Picture(all, layout, Viewport.all(timeline, timeline.hasTimes() ? axis : Axis.OFFSET, plot), GUTTER, ending);
     }
 
     /** Over time, the picture shows the quorum and the cluster. The lanes about the log itself belong to the offsets. */
@@ -175,11 +174,11 @@ public final class TimelineSvg {
         for (Layout.Line line : picture.layout().lines()) {
             for (Lane lane : line.row().filter(row -> !row.hasCurve()).map(Row::lanes).orElse(List.of())) {
                 for (Item item : lane.hasFigures() ? List.<Item>of() : lane.items()) {
-                    looks.add(picture.planned().look(item, 0));
+                    looks.add(Look.drawn(item, 0));
                 }
             }
         }
-        looks.removeIf(look -> look.form() == Look.Form.HIDDEN || Signs.of(look).isPresent());
+        looks.removeIf(look -> look.form() == Look.Form.HIDDEN || look.symbol().isPresent());
         return looks;
     }
 
@@ -190,13 +189,13 @@ public final class TimelineSvg {
             .forEach(symbol -> entries.put(symbol.words(), (x, y) -> symbol.draw(pen, x, y, 20, 14)));
         boolean hasFigures = picture.timeline().lanes().stream().anyMatch(Lane::hasFigures);
         if (!hasFigures || picture.viewport().axis() == Axis.OFFSET) {
-            looks(picture).forEach(look -> entries.put(words(look) + (entries.containsKey(words(look)) ? " records" : ""),
+            looks(picture).forEach(look -> entries.put(look.words() + (entries.containsKey(look.words()) ? " records" : ""),
                 (x, y) -> sample(pen, look, x, y)));
         } else {
-            QuorumView.looks(picture.timeline(), picture.layout(), picture.planned())
+            QuorumView.looks(picture.timeline(), picture.layout())
                 .forEach((look, words) -> entries.put(words, (x, y) -> sample(pen, look, x, y)));
         }
-        pen.open("Legend", top, 0);
+        pen.open("Legend");
         double x = 14;
         double y = top;
         for (Map.Entry<String, BiConsumer<Double, Double>> entry : entries.entrySet()) {
@@ -214,17 +213,12 @@ public final class TimelineSvg {
     }
 
     private static void sample(SvgPen pen, Look look, double x, double y) {
-        Item sample = new Item(Kind.NOTE, -1, -1, -1, -1, Optional.empty(), words(look), Locator.offset("", -1));
+        Item sample = new Item(Kind.NOTE, -1, -1, -1, -1, Optional.empty(), look.words(), Locator.offset("", -1));
         if (look.form().isMark() && look.form() != Look.Form.TICK) {
             pen.shape(x + 8, y + 2, 10, 10, look, sample, 1);
         } else {
             double height = look.form() == Look.Form.THIN ? 3 : look.form() == Look.Form.ENDS ? 5 : 12;
             pen.shape(x, y + 7 - height / 2, look.form() == Look.Form.TICK ? 2 : 20, height, look, sample, 1);
         }
-    }
-
-    /** What a look means. */
-    public static String words(Look look) {
-        return look.words;
     }
 }

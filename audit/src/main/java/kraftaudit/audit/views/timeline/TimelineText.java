@@ -135,8 +135,8 @@ public final class TimelineText {
         return switch (look) {
             case COMMITTED, VOTERS, LEVEL, EPOCH, NEXT_EPOCH -> "in force";
             case UNPROVEN -> "not known to be committed";
-            case DEAD_BRANCH -> TimelineSvg.words(Look.LOST);
-            default -> TimelineSvg.words(look);
+            case DEAD_BRANCH -> Look.LOST.words();
+            default -> look.words();
         };
     }
 

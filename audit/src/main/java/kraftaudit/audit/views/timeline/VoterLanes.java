@@ -72,7 +72,7 @@ final class VoterLanes {
                 String name = (row + " " + directory).trim();
                 // Only a node with several directories needs their ids to be told apart.
                 boolean only = voters.items.keySet().stream().filter(other -> other.id() == key.id()).count() == 1;
-                lanes.add(new Lane(Subject.ofVoter(key.id(), key.directoryId()), only ? row : name, name,
+                lanes.add(new Lane(Subject.ofVoter(key.id()), only ? row : name, name,
                     only ? "" : directory.isEmpty() ? "no directory id" : directory, "", clocks.of(main.get()), items));
             });
         }

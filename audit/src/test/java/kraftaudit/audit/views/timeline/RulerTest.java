@@ -21,7 +21,7 @@ class RulerTest {
             for (long span : List.of(3_400L, 4_500L, 6_800L)) {
                 StringBuilder svg = new StringBuilder();
                 new Picture(timeline, new Layout(List.of(), 0), new Viewport(Axis.TIME, start + shift, start + shift + span, 690),
-                    200, Ending.NONE, Planned.of(timeline, 0)).ruler(new SvgPen(svg, Palette.LIGHT, ""), Picture.RULER);
+                    200, Ending.NONE).ruler(new SvgPen(svg, Palette.LIGHT, ""), Picture.RULER);
                 List<MatchResult> labels = TICK.matcher(svg).results().toList();
                 assertTrue(labels.size() > 2, svg.toString());
                 double free = 200 - 1;
