@@ -139,8 +139,7 @@ final class AccessCommand extends CaptureCommand {
 
     @Override
     int answer(CaptureInput capture) throws IOException, WrongUsage {
-        Rows<AccessRow> rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), AccessRow.TABLE)
-            : Rows.json(this::print, isOfRedactedCopy());
+        Rows<AccessRow> rows = rows(format, AccessRow.TABLE);
         List<String> notes = new ArrayList<>();
         ChosenGenerations chosen = ChosenGenerations.at(at.orElse(Moment.END), capture);
         Moment moment = chosen.moment();

@@ -21,6 +21,8 @@ import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Json;
 import kraftaudit.audit.print.Page;
+import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.WithNotice;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.rules.original.OriginalResult;
@@ -122,6 +124,12 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     CsvForm csvForm() {
         return new CsvForm(output.csvRaw(), isOfRedactedCopy());
+    }
+
+    /** Prints rows while the log is read: as CSV, or else as JSON with one document on each line. */
+    <R> Rows<R> rows(FormatOption option, Table<R> table) {
+        return option.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), table)
+            : Rows.json(this::print, isOfRedactedCopy());
     }
 
     String json(Object document) {

@@ -15,7 +15,6 @@ import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.MigrationWords;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Rows;
-import kraftaudit.audit.print.Table;
 import kraftaudit.audit.verdict.table.GenerationPeriod;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.audit.views.changes.ChangeRow;
@@ -86,8 +85,8 @@ final class ChangesCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws IOException {
         PrintWriter out = spec().commandLine().getOut();
-        Rows<OutageRow> outageRows = rows(OutageRow.TABLE);
-        Rows<ChangeRow> changeRows = rows(ChangeRow.TABLE);
+        Rows<OutageRow> outageRows = rows(format, OutageRow.TABLE);
+        Rows<ChangeRow> changeRows = rows(format, ChangeRow.TABLE);
         for (GenerationPeriod share : period.shares(capture)) {
             CaptureHistory cluster = share.generation().cluster();
             Period part = share.period().withGap(cluster);
@@ -108,11 +107,6 @@ final class ChangesCommand extends CaptureCommand {
         }
         (outages ? outageRows : changeRows).flush();
         return ExitCode.NOTHING;
-    }
-
-    private <R> Rows<R> rows(Table<R> table) {
-        return format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), table)
-            : Rows.json(this::print, isOfRedactedCopy());
     }
 
     private void write(CaptureHistory cluster, ClusterChanges changes, Rows<OutageRow> outageRows, Rows<ChangeRow> rows)

@@ -1,20 +1,37 @@
 package kraftaudit.audit.cli;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
-/** The groups in which the help and the manual list the commands. */
+/** Every command, in the groups and the order in which the help and the manual list them. */
 enum CommandGroup {
-    START("Start here", "audit", "voters", "describe", "check", "logs", "collect", "gui"),
-    REPAIR("Repair a cluster", "plan", "partitions", "compare", "recover"),
-    ASK("Ask about one thing", "explain", "incidents", "changes", "state", "timeline", "disk", "access"),
-    MORE("More", "redact", "verify", "dump", "rules", "schema", "completion", "man");
+    START("Start here", AuditCommand.class, VotersCommand.class, DescribeCommand.class, CheckCommand.class, LogsCommand.class,
+        CollectCommand.class, GuiCommand.class),
+    REPAIR("Repair a cluster", PlanCommand.class, PartitionsCommand.class, CompareCommand.class, RecoverCommand.class),
+    ASK("Ask about one thing", ExplainCommand.class, IncidentsCommand.class, ChangesCommand.class, StateCommand.class,
+        TimelineCommand.class, DiskCommand.class, AccessCommand.class),
+    MORE("More", RedactCommand.class, VerifyCommand.class, DumpCommand.class, RulesCommand.class, SchemaCommand.class,
+        CompletionCommand.class, ManCommand.class);
 
     private final String title;
-    private final List<String> commands;
+    private final Map<String, Class<?>> commands = new LinkedHashMap<>();
 
-    CommandGroup(String title, String... commands) {
+    /** A command is named after its class, because reading the annotations of all of them would slow the start. */
+    CommandGroup(String title, Class<?>... types) {
         this.title = title;
-        this.commands = List.of(commands);
+        for (Class<?> type : types) {
+            commands.put(type.getSimpleName().replace("Command", "").toLowerCase(Locale.ROOT), type);
+        }
+    }
+
+    static Map<String, Class<?>> all() {
+        Map<String, Class<?>> all = new LinkedHashMap<>();
+        for (CommandGroup group : values()) {
+            all.putAll(group.commands);
+        }
+        return all;
     }
 
     String title() {
@@ -22,6 +39,6 @@ enum CommandGroup {
     }
 
     List<String> commands() {
-        return commands;
+        return List.copyOf(commands.keySet());
     }
 }

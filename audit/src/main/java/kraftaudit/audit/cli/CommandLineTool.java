@@ -10,7 +10,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -29,36 +28,7 @@ import picocli.CommandLine.Command;
 
 /** The command line, which can run inside any process. */
 public final class CommandLineTool {
-    /** Every command, in the order of the help. Each is also in a {@link CommandGroup}. */
-    private static final Map<String, Class<?>> COMMANDS = new LinkedHashMap<>();
-
-    static {
-        COMMANDS.put("audit", AuditCommand.class);
-        COMMANDS.put("voters", VotersCommand.class);
-        COMMANDS.put("describe", DescribeCommand.class);
-        COMMANDS.put("check", CheckCommand.class);
-        COMMANDS.put("logs", LogsCommand.class);
-        COMMANDS.put("collect", CollectCommand.class);
-        COMMANDS.put("gui", GuiCommand.class);
-        COMMANDS.put("plan", PlanCommand.class);
-        COMMANDS.put("partitions", PartitionsCommand.class);
-        COMMANDS.put("compare", CompareCommand.class);
-        COMMANDS.put("recover", RecoverCommand.class);
-        COMMANDS.put("explain", ExplainCommand.class);
-        COMMANDS.put("incidents", IncidentsCommand.class);
-        COMMANDS.put("changes", ChangesCommand.class);
-        COMMANDS.put("state", StateCommand.class);
-        COMMANDS.put("timeline", TimelineCommand.class);
-        COMMANDS.put("disk", DiskCommand.class);
-        COMMANDS.put("access", AccessCommand.class);
-        COMMANDS.put("redact", RedactCommand.class);
-        COMMANDS.put("verify", VerifyCommand.class);
-        COMMANDS.put("dump", DumpCommand.class);
-        COMMANDS.put("rules", RulesCommand.class);
-        COMMANDS.put("schema", SchemaCommand.class);
-        COMMANDS.put("completion", CompletionCommand.class);
-        COMMANDS.put("man", ManCommand.class);
-    }
+    private static final Map<String, Class<?>> COMMANDS = CommandGroup.all();
 
     private CommandLineTool() {
     }

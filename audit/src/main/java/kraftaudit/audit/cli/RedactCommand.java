@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.shell.ProgressLine;
@@ -22,9 +21,7 @@ import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.stored.StoredFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Writes a copy that can be handed over. */
 @Command(addMethodSubcommands = false, name = "redact", header = "a copy without credentials, for an auditor or a ticket",
@@ -33,13 +30,9 @@ import picocli.CommandLine.Spec;
         "The copy cannot count lost messages, and is no backup. Redact all nodes in one run.", ""},
     footer = {"", "Examples:", "  kraft-audit redact /captures/incident-42 --output ticket.tar.gz",
         "  kraft-audit redact --without-text-logs --output for-the-auditor /srv/evidence"})
-final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
+final class RedactCommand extends PrintingCommand {
     @Mixin
     private InputOptions input;
-    @Mixin
-    private OutputOptions output;
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = {"-o", "--output"}, paramLabel = "DIR", required = true,
         description = "write the copy into this new or empty folder, or into a new archive such as ticket.tar.gz")
@@ -50,11 +43,6 @@ final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
     private boolean withoutTextLogs;
 
     @Override
-    public OutputOptions output() {
-        return output;
-    }
-
-    @Override
     public Integer call() throws Exception {
         InputOptions.named("--output", folder.toString());
         Pipe.Settings settings = input.settings();
@@ -62,10 +50,10 @@ final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
         Summary summary;
         try (OutputFolder writing = OutputFolder.openNew(folder, Access.OWNER_ONLY, input.paths());
                 Archives archives = input.archives();
-                ProgressLine line = new ProgressLine(spec.commandLine().getErr(), System::nanoTime)) {
+                ProgressLine line = new ProgressLine(spec().commandLine().getErr(), System::nanoTime)) {
             Capture capture = CaptureFinder.findWithTextLogsOrSettings(archives.given(input.paths()));
             summary = Redaction.write(capture, settings, !withoutTextLogs, writing,
-                output.progress() ? line : CaptureLoader.Progress.NONE, CommandResults::of);
+                output().progress() ? line : CaptureLoader.Progress.NONE, CommandResults::of);
             if (isPacked) {
                 Files.createDirectories(folder.toAbsolutePath().getParent());
                 PackedCopy.write(writing.unfinished(), folder);
@@ -73,10 +61,10 @@ final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
                 writing.commit();
             }
         } catch (RedactionRefused refused) {
-            Failures.problem(spec.commandLine().getErr(), refused.getMessage());
+            complain(refused.getMessage());
             return ExitCode.INPUT;
         }
-        spec.commandLine().getOut().print(summary.screen(folder.toString(), output.style()));
+        print(summary.screen(folder.toString(), output().style()));
         return ExitCode.NOTHING;
     }
 

@@ -63,8 +63,7 @@ final class StateCommand extends CaptureCommand {
         at = chosen.moment();
         tellOfMissing(chosen.notes());
         PrintWriter out = spec().commandLine().getOut();
-        Rows<StateRow> rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), StateRow.TABLE)
-            : Rows.json(this::print, isOfRedactedCopy());
+        Rows<StateRow> rows = rows(format, StateRow.TABLE);
         for (CaptureHistory cluster : capture.clusters()) {
             for (Branch main : cluster.main().stream().toList()) {
                 try (StateFold fold = capture.analysis(cluster).replay(main, wanted.wanted().needsPartitions())) {
