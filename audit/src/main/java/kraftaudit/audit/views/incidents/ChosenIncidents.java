@@ -1,6 +1,5 @@
 package kraftaudit.audit.views.incidents;
 
-import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -117,8 +116,14 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         return Collections.unmodifiableMap(breaks);
     }
 
-    /** The breaks, incidents, stalls and times of late commits that have an entry of their own, worst first. */
-    List<Object> worstFirst() {
+    /** The faults that have an entry of their own. The worst come first, in the order of these lists. */
+    record WorstFirst(List<Break> breaks, List<Incident> worse, List<Stall> stalls, List<LateSpell> late, List<Incident> lesser) {
+        int count() {
+            return breaks.size() + worse.size() + stalls.size() + late.size() + lesser.size();
+        }
+    }
+
+    WorstFirst worstFirst() {
         List<Incident> own = incidents.stream().filter(one -> !one.planned() && !isToldAsBreak(one)).toList();
         long longest = Stream.concat(stallsByThemselves().stream().map(StallOutages::during),
             late.stream().map(StallOutages::during)).mapToLong(time -> time.last() - time.first()).max().orElse(0);
@@ -126,14 +131,16 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         List<Incident> worse = own.stream().takeWhile(one -> one.mayLoseData() || !one.offline().isEmpty()
             || one.of(Episode.Type.NO_QUORUM_LEADER).stream().anyMatch(gap -> gap.milliseconds(analysis.last()) >= longest))
             .toList();
-        return Stream.of(breaks.keySet(), worse, stallsByThemselves(), late, own.subList(worse.size(), own.size()))
-            .<Object>flatMap(Collection::stream).toList();
+        return new WorstFirst(List.copyOf(breaks.keySet()), worse, stallsByThemselves(), late,
+            own.subList(worse.size(), own.size()));
     }
 
     /** The rank of each fault. Those of {@link #worstFirst} are followed by the other incidents, and then by the rest. */
     Map<Object, Integer> ranks() {
         Map<Object, Integer> ranks = new IdentityHashMap<>();
-        Stream.of(worstFirst(), incidents, unrecorded, stalls, discards).flatMap(List::stream)
+        WorstFirst first = worstFirst();
+        Stream.of(first.breaks, first.worse, first.stalls, first.late, first.lesser, incidents, unrecorded, stalls, discards)
+            .flatMap(List::stream)
             .forEach(fault -> ranks.putIfAbsent(fault, ranks.size() + 1));
         return ranks;
     }

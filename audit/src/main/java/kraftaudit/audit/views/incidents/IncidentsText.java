@@ -1,6 +1,8 @@
 package kraftaudit.audit.views.incidents;
 
 import java.util.List;
+import java.util.PrimitiveIterator;
+import java.util.stream.IntStream;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.trouble.StatedCause;
 import kraftaudit.audit.facts.words.CoverageWords;
@@ -40,14 +42,14 @@ public final class IncidentsText {
         List<Unrecorded> told = chosen.late().stream().flatMap(spell -> chosen.faultsIn(spell).stream()).toList();
         List<String> unrecorded = chosen.unrecorded().stream().filter(fault -> !told.contains(fault))
             .map(fault -> IncidentWords.sentence(fault.clause())).toList();
-        List<Object> faults = chosen.worstFirst();
+        ChosenIncidents.WorstFirst faults = chosen.worstFirst();
         page.line(0, 2, Words.cluster(chosen.cluster()) + Overview.period(chosen.coverage()).map(period -> ", " + period)
             .orElse("") + chosen.endedBy().map(end -> ", before " + BreakWords.name(end)).orElse(""));
         String none = "The metadata log records no incident, but other files do";
         if (unrecorded.isEmpty()) {
             none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";
         }
-        int count = faults.size();
+        int count = faults.count();
         page.line(0, 2, (count == 0 ? none : English.count(count, "incident")) + chosenBy + (count > 1 ? ", worst first." : "."));
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
         List<Interval> bursts = LateCommits.unobserved(chosen.analysis().quorum()).stream()
@@ -56,18 +58,12 @@ public final class IncidentsText {
             page.line(0, 2, "Commits may have been late after " + English.count(bursts.size(), "burst") + " of writes, last at "
                 + Times.second(bursts.get(bursts.size() - 1).first()) + ". Only the text log of a leader on Kafka 4 shows that.");
         }
-        for (int rank = 1; rank <= count; rank++) {
-            Object fault = faults.get(rank - 1);
-            if (fault instanceof Break event) {
-                historyBreak(page, rank, event, chosen);
-            } else if (fault instanceof Stall stall) {
-                stall(page, rank, stall);
-            } else if (fault instanceof LateSpell spell) {
-                late(page, rank, spell, chosen);
-            } else if (fault instanceof Incident incident) {
-                incident(page, rank, incident, chosen, details);
-            }
-        }
+        PrimitiveIterator.OfInt ranks = IntStream.rangeClosed(1, count).iterator();
+        faults.breaks().forEach(event -> historyBreak(page, ranks.next(), event, chosen));
+        faults.worse().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
+        faults.stalls().forEach(stall -> stall(page, ranks.next(), stall));
+        faults.late().forEach(spell -> late(page, ranks.next(), spell, chosen));
+        faults.lesser().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
         if (!unrecorded.isEmpty()) {
             page.heading("Not recorded in the metadata log");
             unrecorded.forEach(line -> page.line(2, 4, line));
