@@ -11,7 +11,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
-import kraftaudit.audit.output.casefile.AuditHtml;
+import kraftaudit.audit.output.casefile.AuditHtmlTest;
 import kraftaudit.audit.output.casefile.CaseFile;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.print.Style;
@@ -27,7 +27,6 @@ import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.views.audit.AuditText;
 import kraftaudit.audit.views.audit.Sarif;
 import kraftaudit.audit.views.audit.TriageTables;
-import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
@@ -52,8 +51,8 @@ class NewTroubleTest {
 
         String text = AuditText.render(report, Answers.of(report), "COPIES", Style.PLAIN);
         assertTrue(text.startsWith("ACT NOW  " + SUMMARY) && text.contains("1. On controller 3: " + STEP), text);
-        String html = AuditHtml.render(report, report.clusters().stream().map(Timeline::of).toList(),
-                new CaseFile(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of()), List.of());
+        String html = AuditHtmlTest.render(report,
+                new CaseFile(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of()));
         String incidents = html.substring(html.indexOf("<dt>Incidents"), html.indexOf("</header>"));
         assertTrue(html.contains(STEP) && incidents.contains(SUMMARY), html);
         assertTrue(incidents.indexOf(SUMMARY) < incidents.indexOf("was lost"), incidents);

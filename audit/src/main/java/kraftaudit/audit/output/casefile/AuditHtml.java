@@ -1,7 +1,6 @@
 package kraftaudit.audit.output.casefile;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -47,23 +46,6 @@ public final class AuditHtml {
         this.report = report;
         this.answers = Answers.of(report).readWith(caseFile.options());
         this.clusters = clusters;
-    }
-
-    /**
-     * With the account of a period.
-     *
-     * @throws UncheckedIOException if a file of the capture can no longer be read
-     */
-    public static String render(AuditReport report, List<Timeline> timelines, CaseFile caseFile, List<PeriodSection> periods) {
-        List<ClusterCase> clusters = new ArrayList<>();
-        try {
-            for (ClusterVerdict verdict : ComplianceCheck.all(report, ComplianceRequest.DEFAULT)) {
-                clusters.add(ClusterCase.of(verdict.history().cluster(), verdict, Optional.empty()));
-            }
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-        return new AuditHtml(report, clusters, caseFile).document(timelines, caseFile, periods, Set.of(), Optional.empty());
     }
 
     /** @param evidence the SHA-256 of the folder's list of evidence */

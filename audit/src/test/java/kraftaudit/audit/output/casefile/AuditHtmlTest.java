@@ -14,15 +14,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.print.Escape;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.verdict.compliance.ComplianceCheck;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import kraftaudit.written.WrittenLog;
+import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +36,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 /** The HTML report. It is well-formed XML, so a parser can read it. */
-class AuditHtmlTest {
+public class AuditHtmlTest {
     @TempDir
     Path folder;
 
@@ -96,8 +99,12 @@ class AuditHtmlTest {
             .getNodeName().equals("article")).count());
     }
 
-    private static String render(AuditReport report, CaseFile caseFile) {
-        return AuditHtml.render(report, report.clusters().stream().map(Timeline::of).toList(), caseFile, List.of());
+    /** The report by itself, without a case folder. */
+    public static String render(AuditReport report, CaseFile caseFile) {
+        List<ClusterCase> clusters = Uncheck.get(() -> ComplianceCheck.all(report, ComplianceRequest.DEFAULT)).stream()
+            .map(verdict -> ClusterCase.of(verdict.history().cluster(), verdict, Optional.empty())).toList();
+        return AuditHtml.ofCaseFolder(report, report.clusters().stream().map(Timeline::of).toList(), caseFile, List.of(),
+            clusters, Set.of(), Optional.empty());
     }
 
     /** The first page names the case and has the answers; the details follow. */
