@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.copies.Recovering;
@@ -124,7 +123,7 @@ class SimulatedAnswersTest {
     }
 
     private void compared(SimulatedCapture capture, CaptureHistory answer) {
-        Comparison comparison = Compare.compare(answer, SCHEMAS, Recovering.recovery(answer, Set.of()));
+        Comparison comparison = Compare.compare(answer, SCHEMAS, Recovering.recovery(answer));
         Map<String, String> labels = new TreeMap<>();
         answer.copies().forEach(copy -> labels.put(copy.id().name(), copy.id().label()));
         for (PairOfCopies pair : comparison.pairs()) {

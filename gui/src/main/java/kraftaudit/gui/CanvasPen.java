@@ -40,9 +40,6 @@ final class CanvasPen implements Pen {
     private final GraphicsContext gc;
     private final Palette palette;
     private final Map<Look, Paint> fills = new EnumMap<>(Look.class);
-    private final Map<Look, Paint> strokes = new EnumMap<>(Look.class);
-    private final Map<Type, Color> texts = new EnumMap<>(Type.class);
-    private final Map<Rule, Color> lines = new EnumMap<>(Rule.class);
     private final Color background;
     private final List<Written> written = new ArrayList<>();
 
@@ -64,15 +61,6 @@ final class CanvasPen implements Pen {
         this.gc = gc;
         this.palette = palette;
         background = Color.web(palette.background());
-        for (Look look : Look.values()) {
-            strokes.put(look, color(palette.stroke(look)));
-        }
-        for (Type type : Type.values()) {
-            texts.put(type, Color.web(palette.text(type)));
-        }
-        for (Rule rule : Rule.values()) {
-            lines.put(rule, Color.web(palette.line(rule)));
-        }
     }
 
     private static Map<Type, Font> fonts() {
@@ -117,7 +105,7 @@ final class CanvasPen implements Pen {
 
     @Override
     public void shape(double x, double y, double width, double height, Look look, Item item, int count) {
-        Paint stroke = strokes.get(look);
+        Paint stroke = color(palette.stroke(look));
         gc.setFill(look == Look.VOTERS ? color(palette.fill(look, item)) : fillOf(look));
         switch (look.form()) {
             case BAR -> bar(x, y, width, height, stroke);
@@ -201,7 +189,7 @@ final class CanvasPen implements Pen {
 
     @Override
     public void line(double x1, double y1, double x2, double y2, Rule rule) {
-        gc.setFill(lines.get(rule));
+        gc.setFill(color(palette.line(rule)));
         gc.fillRect(Math.floor(x1), Math.floor(y1), Math.max(1, Math.floor(x2) - Math.floor(x1)),
             Math.max(1, Math.floor(y2) - Math.floor(y1)));
     }
@@ -219,7 +207,7 @@ final class CanvasPen implements Pen {
             gc.setFill(background);
             box(align == Align.RIGHT ? x - width - 2 : x - 2, y - 9, align == Align.RIGHT ? x + 2 : x + width + 2, y + 3);
         }
-        gc.setFill(texts.get(type));
+        gc.setFill(color(palette.text(type)));
         gc.fillText(shown, x, y);
     }
 

@@ -19,6 +19,7 @@ import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.output.OutputFolder;
 import kraftaudit.audit.output.OutputRefused;
 import kraftaudit.audit.output.casefile.CompliancePackage;
+import kraftaudit.audit.output.casefile.PeriodAccount;
 import kraftaudit.audit.output.casefile.PeriodTables;
 import kraftaudit.audit.output.casefile.RunFacts;
 import kraftaudit.audit.print.Zone;
@@ -112,18 +113,15 @@ final class CaseFolder extends Reading<String> {
 
     private String writeAudit(OutputFolder writing, CaptureInput capture, RunFacts facts) throws IOException, OutputRefused {
         ComplianceRequest request = shown.request();
-        if (shown.isOfEverything()) {
-            AuditReport report = Rules.check(capture);
-            return CompliancePackage.writeWhole(writing, capture, report, request, ExitCode.of(report), facts);
-        }
+        boolean isWhole = shown.isOfEverything();
         List<Period> periods = new ArrayList<>();
         for (CaptureHistory cluster : capture.clusters()) {
-            periods.add(Period.between(request.since(), request.until(), cluster));
+            periods.add(isWhole ? PeriodAccount.WHOLE : Period.between(request.since(), request.until(), cluster));
         }
         PeriodTables tables = PeriodTables.of(capture, periods, Authorizer.UNKNOWN, false);
         AuditReport report = Rules.check(tables.narrowed());
-        return CompliancePackage.writeWith(ComplianceCheck.all(ComplianceCheck.applyRules(capture), request), writing, "", tables,
-            report, Set.of(), ExitCode.of(report), facts);
+        List<ClusterVerdict> verdicts = ComplianceCheck.all(isWhole ? report : ComplianceCheck.applyRules(capture), request);
+        return CompliancePackage.writeWith(verdicts, writing, "", tables, report, Set.of(), ExitCode.of(report), facts);
     }
 
     private synchronized void commit(OutputFolder writing) throws OutputRefused {

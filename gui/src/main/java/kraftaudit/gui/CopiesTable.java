@@ -29,7 +29,7 @@ final class CopiesTable {
         /** Such as {@code offsets 52 to 57, lost: 5 NO_OP, 1 KRAFT_VOTERS}. */
         String holds() {
             return branch.map(its -> "offsets " + its.from() + " to " + (its.to() - 1) + ", "
-                + EntryWords.word(its.status()) + ": " + its.counts().entrySet().stream()
+                + Names.status(its.status()) + ": " + its.counts().entrySet().stream()
                 .map(count -> count.getValue() + " " + count.getKey()).collect(Collectors.joining(", "))).orElse("no fork");
         }
     }

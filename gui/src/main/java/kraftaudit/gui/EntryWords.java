@@ -47,7 +47,7 @@ record EntryWords(String what, String when) {
             return new EntryWords(English.sentences(List.of(IncidentWords.summary(incident))),
                 Times.second(incident.began())
                 + (incident.lasts() ? ", ongoing" : ", over after " + IncidentWords.duration(incident))
-                + (incident.status() != Status.UNPROVEN ? "" : ", " + word(incident.status())));
+                + (incident.status() != Status.UNPROVEN ? "" : ", " + Names.status(incident.status())));
         }
         if (entry instanceof Entry.Led led) {
             Takeover takeover = led.takeover();
@@ -80,11 +80,6 @@ record EntryWords(String what, String when) {
             : words;
     }
 
-    /** The word for a commit status everywhere in the window. */
-    static String word(Status status) {
-        return Names.status(status);
-    }
-
     /** The word for an urgency everywhere in the window. */
     static String word(Urgency urgency) {
         return urgency == Urgency.OVER ? "RESOLVED" : urgency.label();
@@ -97,6 +92,6 @@ record EntryWords(String what, String when) {
             return Standing.STALLED.word();
         }
         boolean isPassed = !change.aside() && offset < present.highWatermark().atLeast();
-        return isPassed && change.status() == Status.UNPROVEN ? "committed" : word(change.status());
+        return isPassed && change.status() == Status.UNPROVEN ? "committed" : Names.status(change.status());
     }
 }

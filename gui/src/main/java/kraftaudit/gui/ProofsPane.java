@@ -46,7 +46,7 @@ final class ProofsPane extends ScrollPane {
         for (Branch branch : holding) {
             String whose = holding.size() > 1 || !branch.isMain() ? " " + QuorumWords.whose(cluster, branch) : "";
             Status status = cluster.status(offset, branch.held().epochAt(offset).getAsInt());
-            out.text("The record at offset " + Names.number(offset) + whose + " is " + EntryWords.word(status) + ".", "strong");
+            out.text("The record at offset " + Names.number(offset) + whose + " is " + Names.status(status) + ".", "strong");
             branch.proofsOf(offset).forEach(proof -> proof(out, proof));
             branch.copies().stream().limit(1).map(copy -> Locator.offset(copy, offset))
                 .forEach(place -> out.link("Show the record " + place.text(), () -> show.accept(place)));

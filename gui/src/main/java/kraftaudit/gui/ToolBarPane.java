@@ -19,6 +19,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Kind;
@@ -193,7 +194,7 @@ final class ToolBarPane extends StackPane {
         }
         filter.getItems().add(heading("Commit status"));
         for (Status status : Status.values()) {
-            filter.getItems().add(check(EntryWords.word(status), model.filter().get().statuses().contains(status),
+            filter.getItems().add(check(Names.status(status), model.filter().get().statuses().contains(status),
                 on -> model.filter().set(model.filter().get().with(status, on))));
         }
         List<Integer> voters = Row.of(model.whole()).stream().flatMap(row -> row.voter().stream().boxed()).distinct().sorted()

@@ -276,7 +276,8 @@ final class Manifests {
             return isOfNode ? List.of(ofVariables) : List.of();
         }
         return files.stream().map(file -> new Described(file.getValue().asText(), ofVariables.variables(),
-            Launch.ofFile(files.size() == 1 ? configMap.name() : file.getKey(), FIXED_ID.matcher(file.getValue().asText()).find(),
-                List.of()))).toList();
+            Launch.ofFile(files.size() == 1 ? configMap.name() : file.getKey(), FIXED_ID.matcher(file.getValue().asText())
+                    .find())))
+            .toList();
     }
 }

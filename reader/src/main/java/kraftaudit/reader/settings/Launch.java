@@ -39,8 +39,8 @@ public record Launch(String name, Image image, Optional<String> release, boolean
     }
 
     /** For a properties file, which is read as it is. */
-    public static Launch ofFile(String name, boolean whole, List<String> files) {
-        return new Launch(name, Image.OTHER, Optional.empty(), whole, files, Set.of(), 0, Optional.empty(), List.of(),
+    public static Launch ofFile(String name, boolean whole) {
+        return new Launch(name, Image.OTHER, Optional.empty(), whole, List.of(), Set.of(), 0, Optional.empty(), List.of(),
             List.of(), Site.UNKNOWN, Set.of(), List.of(), false,
             whole ? Caveats.NONE : new Caveats(List.of("what is added to it before Kafka starts"), List.of(), Set.of(), false));
     }

@@ -176,7 +176,7 @@ public final class LoggedCommits {
             long offset = latest.get().record().offset();
             heldUp(line, left.highWatermark(), true);
             if (left.highWatermark() <= offset || offset >= main.exposedEnd()) {
-                resignations.add(new Resignation(left.epoch(), left.highWatermark(), silentVoters(), line.line().toString()));
+                resignations.add(new Resignation(left.epoch(), left.highWatermark()));
             }
         }
         complaint = Optional.empty();

@@ -132,7 +132,7 @@ public final class CheckpointCheck implements Change.Listener {
                 }
             }
         }
-        return new CheckpointComparison(checkpoint, true, differences, count);
+        return new CheckpointComparison(checkpoint, differences, count);
     }
 
     /** Whether the log decides this value without the help of a checkpoint. */

@@ -70,19 +70,14 @@ public final class Recovering {
 
     /** Which copy is safest to recover from, if no checkpoint has a wrong state. */
     public static Recovery recovery(CaptureHistory history) {
-        return recovery(history, Set.of());
+        return recovery(history, Set.of(), List.of(), Optional.empty());
     }
 
     /**
-     * Which copy is safest to recover from.
+     * The same, with the restores that only text logs, earlier copies or the folders of topics show.
      *
      * @param wrong names of copies with a checkpoint whose state is not that of the log; an equal copy is preferred
      */
-    public static Recovery recovery(CaptureHistory history, Set<String> wrong) {
-        return recovery(history, wrong, List.of(), Optional.empty());
-    }
-
-    /** The same, with the restores that only text logs, earlier copies or the folders of topics show. */
     public static Recovery recovery(Analysis analysis, Set<String> wrong) {
         List<Recovery.Undone> undone = new ArrayList<>();
         Generations.lostTails(analysis).forEach((tail, restore) ->

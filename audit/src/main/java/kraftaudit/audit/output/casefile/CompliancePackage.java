@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.output.OutputFolder;
 import kraftaudit.audit.output.OutputRefused;
@@ -28,7 +27,6 @@ import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.NextCommand;
 import kraftaudit.audit.verdict.compliance.ClusterVerdict;
-import kraftaudit.audit.verdict.compliance.ComplianceCheck;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.audit.verdict.table.AskedFor;
 import kraftaudit.audit.views.audit.AuditCsv;
@@ -49,7 +47,6 @@ import kraftaudit.audit.views.timeline.TimelineCsv;
 import kraftaudit.audit.views.timeline.TimelineSvg;
 import kraftaudit.audit.views.voters.ChangesDocument;
 import kraftaudit.audit.views.voters.QuorumDocument;
-import kraftaudit.replay.access.Authorizer;
 
 /** An audit in every format, as a folder that can be attached to a case. */
 public final class CompliancePackage {
@@ -57,13 +54,6 @@ public final class CompliancePackage {
     private static final double TIMELINE_WIDTH = 1400;
 
     private CompliancePackage() {
-    }
-
-    /** Writes the package of the whole log, with a verdict that has options. */
-    public static String writeWhole(OutputFolder folder, CaptureInput capture, AuditReport report, ComplianceRequest request,
-        int exitCode, RunFacts facts) throws OutputRefused, IOException {
-        PeriodTables whole = PeriodTables.of(capture, List.of(), Authorizer.UNKNOWN, false);
-        return writeWith(ComplianceCheck.all(report, request), folder, "", whole, report, Set.of(), exitCode, facts);
     }
 
     /** Writes the package of a period whose verdicts are decided already. */

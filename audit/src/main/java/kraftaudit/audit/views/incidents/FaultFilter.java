@@ -21,7 +21,7 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
 
     public static final FaultFilter ALL = new FaultFilter(Wanted.ALL, Set.of(), Set.of(), Set.of());
 
-    /** The kinds of incident that the released {@link Incident.Type} lacks. */
+    /** The kinds of fault that {@code incidents} lists although they are no {@link Incident}. */
     public enum Own { STALLED_VOTER_CHANGE, LATE_COMMITS, DISCARDED_WRITES }
 
     public FaultFilter {

@@ -11,7 +11,6 @@ import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import kraftaudit.audit.Pipe;
@@ -245,7 +244,7 @@ class CsvAgainstJsonTest {
         CaptureInput capture = CaptureLoader.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         Schemas schemas = Schemas.builtIn().with(capture.profile());
         List<Comparison> comparisons = capture.clusters().stream().map(cluster -> Compare.compare(cluster, schemas,
-                Recovering.recovery(cluster, Set.of())))
+                Recovering.recovery(cluster)))
             .toList();
         List<Comparison.Unrelated> unrelated = Compare.unrelated(capture.clusters());
         List<List<String>> rows = parse(CompareCsv.render(comparisons, unrelated, new CsvForm(true, false)));

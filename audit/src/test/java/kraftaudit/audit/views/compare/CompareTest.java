@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import kraftaudit.audit.Auditing;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Profiles;
@@ -51,8 +50,7 @@ public class CompareTest {
     }
 
     public static Comparison compare(CaptureHistory history) {
-        return Compare.compare(history, Schemas.builtIn().with(Profiles.builtIn().get(0)), Recovering.recovery(history,
-                Set.of()));
+        return Compare.compare(history, Schemas.builtIn().with(Profiles.builtIn().get(0)), Recovering.recovery(history));
     }
 
     private Comparison copies(ReplayOptions options, Object... namesAndNodes) {
