@@ -18,7 +18,6 @@ import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionChange;
-import kraftaudit.replay.state.PartitionChanges;
 import kraftaudit.replay.state.StateFold;
 import kraftaudit.replay.state.Unreplayable;
 
@@ -29,7 +28,7 @@ public final class ClusterWalk {
     private final List<Observer> observers;
     private final CheckpointCheck check;
     private final List<Change> changes = new ArrayList<>();
-    private final PartitionChanges partitions = new PartitionChanges();
+    private final List<PartitionChange> partitions = new ArrayList<>();
     private final List<Change> acrossGap = new ArrayList<>();
     private final List<Coverage.Hole> holes = new ArrayList<>();
     private Origin first;
@@ -134,11 +133,6 @@ public final class ClusterWalk {
         @Override
         public void partitionChanged(PartitionChange change) {
             partitions.add(change);
-        }
-
-        @Override
-        public Optional<PartitionChanges> routineChangesGoTo() {
-            return Optional.of(partitions);
         }
 
         private void reached(Origin at) {

@@ -14,9 +14,7 @@ import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionChange;
-import kraftaudit.replay.state.PartitionChanges;
 import kraftaudit.replay.state.PartitionState;
-import kraftaudit.replay.state.RoutineChange;
 import kraftaudit.replay.state.Value;
 
 /**
@@ -55,13 +53,7 @@ public final class Departures {
         if (brokers.events().stream().anyMatch(event -> event.type() == Cause.Type.CONTROLLED_SHUTDOWN)) {
             return;
         }
-        List<PartitionChange> changes = decision.partitions();
-        for (int i = 0; i < changes.size(); i++) {
-            RoutineChange routine = changes instanceof PartitionChanges some ? some.routine(i) : null;
-            if (routine == null || routine.shrinksIsr()) {
-                note(changes.get(i));
-            }
-        }
+        decision.partitions().forEach(this::note);
         for (Cause event : brokers.events()) {
             Deque<Share> shares = recent.remove(event.node());
             if (shares != null && event.type() != Cause.Type.UNFENCED) {

@@ -14,9 +14,7 @@ import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionChange;
-import kraftaudit.replay.state.PartitionChanges;
 import kraftaudit.replay.state.PartitionState;
-import kraftaudit.replay.state.RoutineChange;
 import kraftaudit.replay.state.Value;
 
 /** Follows a walk and finds the {@link Health} of brokers and partitions. */
@@ -48,7 +46,7 @@ public final class HealthObserver implements Observer {
         List<Change> settings = settings(decision, state);
         List<PartitionChange> changes = decision.partitions();
         hasPartitions |= !changes.isEmpty();
-        changed(state, changes);
+        changes.forEach(change -> changed(state, change));
         departures.decided(decision, state, brokers);
         for (Change setting : settings) {
             Cause cause = new Cause(Cause.Type.MIN_ISR_CHANGED, -1, setting.at());
@@ -64,18 +62,6 @@ public final class HealthObserver implements Observer {
             }
         }
         count(changes.isEmpty() ? decision.first() : changes.get(0).at());
-    }
-
-    private void changed(ClusterState state, List<PartitionChange> changes) {
-        PartitionChanges atHand = changes instanceof PartitionChanges some && partitions.takesRoutine(state) ? some : null;
-        for (int i = 0; i < changes.size(); i++) {
-            RoutineChange routine = atHand == null ? null : atHand.routine(i);
-            if (routine != null) {
-                partitions.changed(state, routine);
-            } else {
-                changed(state, changes.get(i));
-            }
-        }
     }
 
     private void changed(ClusterState state, PartitionChange change) {

@@ -16,7 +16,6 @@ import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionChange;
 import kraftaudit.replay.state.PartitionState;
-import kraftaudit.replay.state.RoutineChange;
 import kraftaudit.replay.state.Value;
 
 /** The one calculation of which partitions are offline, below min ISR, out of sync or being moved. */
@@ -60,34 +59,6 @@ final class PartitionHealth {
         } else if (change.isLatest()) {
             look(state, partition, change.after(), change, null);
         }
-    }
-
-    /** Whether a {@link RoutineChange} tells all that matters about it. */
-    boolean takesRoutine(ClusterState state) {
-        return state.doubtedBelow() == 0 && !minIsr.mayBeUncapped();
-    }
-
-    /** Like a whole change, which it only builds if an episode can begin or end. */
-    void changed(ClusterState state, RoutineChange change) {
-        if (!change.isLatest()) {
-            return;
-        }
-        boolean lacking = change.isrCount() != change.replicaCount();
-        Track track = track(change.partition(), !lacking);
-        if (track == null) {
-            return;
-        }
-        if (track.outage != null || track.move != null || lacking && !hasEnough(state, change)) {
-            PartitionChange whole = change.whole();
-            update(track, state, change.partition(), whole.after(), whole, null);
-        } else if (lacking && track.lacking == null) {
-            track.lacking = change.at();
-        }
-    }
-
-    private boolean hasEnough(ClusterState state, RoutineChange change) {
-        int least = minIsr.of(state, change.partition(), change.leader());
-        return least != MinIsr.UNKNOWN && change.isrCount() >= least;
     }
 
     private void unclean(PartitionChange change) {

@@ -1,7 +1,6 @@
 package kraftaudit.replay.state;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What one record did to one entity.
@@ -53,14 +52,6 @@ public record Change(Entity entity, Action action, List<Difference> differences,
         /** A record changed a partition. Override it to get the typed values, which is much faster. */
         default void partitionChanged(PartitionChange change) {
             change.asChange().ifPresent(this::changed);
-        }
-
-        /**
-         * A list that routine changes of partitions are added to, instead of being passed to {@link #partitionChanged}. That is
-         * faster still. To keep the order, add the other changes of partitions to it too.
-         */
-        default Optional<PartitionChanges> routineChangesGoTo() {
-            return Optional.empty();
         }
 
         /** A batch or a transaction has ended. Its changes took effect together. */

@@ -184,35 +184,6 @@ final class PartitionEntity extends Entity {
         return isr == Packed.TOO_LARGE;
     }
 
-    /** Whether one of the {@link PlainChanges} with this leader would be a {@link RoutineChange}. */
-    boolean isRoutine(long givenLeader) {
-        boolean usual = rare == RareValues.NONE && Packed.isList(isr) && Packed.isList(replicas) && leader > Packed.NOBODY
-            && Packed.isEpoch(leaderEpoch) && Packed.isEpoch(partitionEpoch);
-        return usual && (givenLeader == Packed.NONE || Packed.has(isr, Packed.toLeader(givenLeader)));
-    }
-
-    /** Applies a routine change as {@link PlainChanges#on} does, and describes it. */
-    void change(long givenIsr, long givenLeader, Source source, RoutineChange description) {
-        description.setPartition(this, replicas, directories);
-        description.setBefore(isr, leader, leaderEpoch, partitionEpoch);
-        description.setRecord(givenIsr, givenLeader, source);
-        int slots = 1 << PartitionState.PARTITION_EPOCH;
-        partitionEpoch++;
-        if (givenIsr != Packed.NONE && givenIsr != isr) {
-            slots |= 1 << PartitionState.ISR;
-            isr = givenIsr;
-        }
-        if (givenLeader != Packed.NONE) {
-            slots |= 1 << PartitionState.LEADER_EPOCH | (givenLeader == leader ? 0 : 1 << PartitionState.LEADER);
-            leader = givenLeader;
-            leaderEpoch++;
-        }
-        if (byName != null) {
-            byName = null;
-        }
-        setByRecord(slots, source.offset(), source.epoch(), source.timestamp());
-    }
-
     /** @param slots a bit for each slot that the record has changed, as in {@link PartitionState#slotsUnlike} */
     void setBy(int slots, Origin origin) {
         if (origin.checkpoint() || slots == 0) {

@@ -8,15 +8,12 @@ final class StateEditor implements Edit.Sink {
     private final ClusterState state;
     private final Change.Listener listener;
     private final Consumer<Unreplayable> faults;
-    /** Null if the listener wants every change passed to it. */
-    private final PartitionChanges routine;
     private final Patch removal = new Patch(true);
 
     StateEditor(ClusterState state, Change.Listener listener, Consumer<Unreplayable> faults) {
         this.state = state;
         this.listener = listener;
         this.faults = faults;
-        this.routine = listener.routineChangesGoTo().orElse(null);
     }
 
     @Override
@@ -54,9 +51,6 @@ final class StateEditor implements Edit.Sink {
         long leader = changes.leader(index);
         if (partition == null || partition.hasLargeIsr() || state.doubtedBelow() > 0) {
             edit(changes.edit(index), source);
-        } else if (routine != null && partition.isRoutine(leader)) {
-            partition.change(isr, leader, source, routine.addRoutine());
-            state.edited(partition);
         } else {
             PartitionState before = partition.partitionState();
             move(partition, before, PlainChanges.on(before, isr, leader), source);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -22,14 +21,11 @@ import kraftaudit.replay.cluster.Observer;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.HealthObserver;
 import kraftaudit.written.Slow;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A walk finds the same decisions, health and state with routine changes as with every record decoded and passed on whole. */
-class RoutineChangeTest {
-    private int routine;
-
+/** A walk finds the same decisions, health and state with plain changes as with every record decoded and passed on whole. */
+class PlainChangesTest {
     @Slow
     @ParameterizedTest
     @CsvSource({"1,WHOLE,0", "2,WHOLE,0", "3,WHOLE,9000", "4,BEGINS_LATE,0", "5,BEGINS_LATE,0", "6,WITH_GAP,0", "7,WITH_GAP,0"})
@@ -37,43 +33,17 @@ class RoutineChangeTest {
         CaptureHistory history = Replayed.nodes(ReplayOptions.NONE, new RandomChurn(seed).node(copy));
         Map<Integer, Long> uncapped = uncappedUntil == 0 ? Map.of() : Map.of(1, uncappedUntil);
         List<String> thorough = told(history, uncapped, StateFold::readThoroughly);
-        assertEquals(0, routine);
         assertEquals(thorough, told(history, uncapped, fold -> { }));
-        assertEquals(uncapped.isEmpty(), routine > 500, routine + " routine changes were not built whole");
         assertEquals(thorough, told(history, uncapped, StateFold::useSecondThread));
-    }
-
-    @Test
-    void anObserverCanSortAndEditItsListLikeAnyOther() throws IOException {
-        CaptureHistory history = Replayed.nodes(ReplayOptions.NONE, new RandomChurn(1).node(RandomChurn.Copy.WHOLE));
-        List<Integer> sizes = new ArrayList<>();
-        Observer editor = (decision, state) -> {
-            List<PartitionChange> plain = new ArrayList<>(decision.partitions());
-            sizes.add(plain.size());
-            for (List<PartitionChange> changes : List.of(plain, decision.partitions())) {
-                changes.sort(Comparator.comparingLong(change -> -change.at().offset()));
-                changes.removeIf(change -> change.at().offset() % 3 == 0);
-                changes.addAll(0, List.copyOf(changes));
-            }
-            assertEquals(plain, decision.partitions());
-        };
-        Branch branch = history.main().orElseThrow();
-        try (StateFold fold = new StateFold(history, branch, Schemas.builtIn(), Replayed.profile(), true, new KeyNumbers())) {
-            ClusterWalk.along(history, branch, fold, List.of(editor), any -> false);
-        }
-        assertTrue(sizes.stream().anyMatch(size -> size > 2), "hardly a test");
     }
 
     private List<String> told(CaptureHistory history, Map<Integer, Long> uncapped, Consumer<StateFold> way) throws IOException {
         List<String> told = new ArrayList<>();
         HealthObserver observer = new HealthObserver(broker -> broker == 2 ? OptionalInt.of(2) : OptionalInt.empty(), uncapped,
             List.of());
-        // It comes last, because a change that was asked for is no longer at hand as a routine one.
         Observer teller = (decision, state) -> {
-            PartitionChanges changes = (PartitionChanges) decision.partitions();
-            routine += (int) IntStream.range(0, changes.size()).filter(i -> changes.routine(i) != null).count();
             told.add(decision.first() + " to " + decision.last());
-            changes.forEach(change -> told.add(change.partition() + " " + change.at() + " " + change.baseOffset()
+            decision.partitions().forEach(change -> told.add(change.partition() + " " + change.at() + " " + change.baseOffset()
                 + List.of(change.before().copyOfSlots()) + List.of(change.after().copyOfSlots()) + change.isLatest()));
         };
         Branch branch = history.main().orElseThrow();
@@ -84,7 +54,7 @@ class RoutineChangeTest {
             Health health = observer.finish(result.end());
             assertTrue(health.episodes().size() > 100, "hardly a test");
             health.episodes().forEach(episode -> told.add(episode
-                + episode.partition().map(RoutineChangeTest::values).orElse("")));
+                + episode.partition().map(PlainChangesTest::values).orElse("")));
             told.add(health.counts() + " " + health.holes() + health.assumedMinIsr() + health.hasPartitions());
             result.end().entities().forEach(entity -> told.add(entity + values(entity)));
             assertEquals(result.end().entities(Kind.PARTITION).filter(partition -> partition.partition() > 6).toList(),
