@@ -108,7 +108,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         Sources.rows(answers.triage().examined().stream().filter(one -> one.clusterId().equals(cluster.clusterId())).toList())
             .forEach(row -> out.fact(row.get(0), row.get(1)));
         out.heading("Quorum");
-        answers.brief(cluster).forEach(answer -> out.fact(answer.question(),
+        cluster.overview().brief().forEach(answer -> out.fact(answer.question(),
             answer.answer() + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")")));
         if (!answers.triage().plan().isEmpty()) {
             stories.plan(out);

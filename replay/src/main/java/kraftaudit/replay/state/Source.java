@@ -60,16 +60,6 @@ final class Source {
         return checkpoint != null ? checkpoint.offset() : baseOffset;
     }
 
-    /** Of a record in a log. */
-    int epoch() {
-        return epoch;
-    }
-
-    /** Of a record in a log. */
-    long timestamp() {
-        return timestamp;
-    }
-
     Origin origin() {
         return checkpoint != null ? checkpoint : new Origin(offset, epoch, timestamp, false);
     }

@@ -193,11 +193,6 @@ public final class IncidentWords {
             : Names.count(reach.partitions(), "partition") + " were";
     }
 
-    /** What ended the worst of it, or that it lasts. */
-    public static String end(Incident incident) {
-        return end(incident, Naming.BY_ROLE);
-    }
-
     /** When it ended, and how its partitions came back, for an incident that had some offline and is over. */
     public static String backOnline(Incident incident, Function<List<Integer>, String> names) {
         List<Episode> all = incident.of(Episode.Type.OFFLINE);
@@ -210,19 +205,20 @@ public final class IncidentWords {
             + ".";
     }
 
-    private static String end(Incident incident, Naming naming) {
+    /** What ended the worst of it, or that it lasts. */
+    public static String end(Incident incident) {
         if (incident.lasts()) {
             return "it is not over when the log ends";
         }
         List<Episode> worst = Stream.of(Episode.Type.OFFLINE, Episode.Type.BROKER_DOWN, Episode.Type.NO_QUORUM_LEADER)
             .map(incident::of).filter(some -> !some.isEmpty()).findFirst().orElse(incident.episodes());
         if (worst.stream().allMatch(episode -> episode.type() == Episode.Type.CONTROLLER_RESTART)) {
-            return naming.of("controller", incident.nodes(Episode.Type.CONTROLLER_RESTART)) + " registered again";
+            return Names.nodes("controller", incident.nodes(Episode.Type.CONTROLLER_RESTART)) + " registered again";
         }
         List<Cause> ends = IncidentParts.lastStretch(worst, incident.until()).stream()
             .filter(one -> one.type() != Episode.Type.UPGRADE).flatMap(one -> one.ended().stream()).toList();
         long last = ends.stream().mapToLong(Cause::time).max().orElse(Long.MAX_VALUE);
-        List<String> clauses = new ArrayList<>(CauseWords.of(ends.stream(), naming));
+        List<String> clauses = new ArrayList<>(CauseWords.of(ends.stream(), Naming.BY_ROLE));
         if (incident.until().timestamp() - last > 1000) {
             clauses.add("everything else recovered within " + Times.lasted(incident.until().timestamp() - last));
         }

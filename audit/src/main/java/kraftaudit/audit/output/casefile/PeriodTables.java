@@ -13,15 +13,21 @@ import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Rows;
+import kraftaudit.audit.print.Style;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.table.GenerationPeriod;
 import kraftaudit.audit.verdict.table.StalledMoments;
 import kraftaudit.audit.views.access.AccessRow;
 import kraftaudit.audit.views.access.ClusterAccess;
+import kraftaudit.audit.views.audit.Words;
+import kraftaudit.audit.views.changes.ChangeRow;
+import kraftaudit.audit.views.changes.ChangesText;
+import kraftaudit.audit.views.changes.ClusterChanges;
 import kraftaudit.audit.views.changes.StateAt;
 import kraftaudit.audit.views.changes.StateRow;
-import kraftaudit.audit.views.changes.Tables;
+import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.audit.views.logs.ChosenLogs;
 import kraftaudit.audit.views.logs.LogsDocument;
 import kraftaudit.audit.views.voters.VotersCsv;
@@ -107,12 +113,24 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
 
     public void changes(Consumer<String> out) throws IOException {
         PeriodTables all = acrossGenerations();
-        Tables.changes(all.capture, all.accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw, out);
+        Rows<ChangeRow> rows = Rows.csv(out, all.form(), ChangeRow.TABLE);
+        for (PeriodAccount account : all.accounts) {
+            CaptureHistory cluster = account.analysis().cluster();
+            new ClusterChanges(all.capture, cluster, Wanted.ALL, account.offsets())
+                .each(change -> rows.addAll(ChangeRow.of(cluster, change)));
+        }
+        rows.flush();
     }
 
     public void sentences(Consumer<String> out) throws IOException {
         PeriodTables all = acrossGenerations();
-        Tables.sentences(all.capture, all.accounts.stream().map(PeriodAccount::offsets).toList(), out);
+        for (PeriodAccount account : all.accounts) {
+            CaptureHistory cluster = account.analysis().cluster();
+            out.accept(new Page(Style.PLAIN).line(0, 2, Words.cluster(cluster)).toString());
+            new ClusterChanges(all.capture, cluster, Wanted.ALL, account.offsets())
+                .groups(new ChangesText(out, Style.PLAIN, true));
+            out.accept("\n");
+        }
     }
 
     public void access(Consumer<String> out) throws IOException {

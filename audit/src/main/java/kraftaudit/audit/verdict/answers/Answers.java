@@ -162,11 +162,6 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         return triage.examined().isEmpty() ? headline : lead(triage, clusters);
     }
 
-    /** The answers that the first screen shows for a cluster. */
-    public List<Answer> brief(ClusterAnswers cluster) {
-        return cluster.overview().brief();
-    }
-
     /** How bad the headline is; empty if all is well. What asks for action is trouble, even if its findings are notes. */
     public Optional<Severity> tone() {
         if (triage.needsAttention() && !worst.equals(Optional.of(Severity.VIOLATION))) {

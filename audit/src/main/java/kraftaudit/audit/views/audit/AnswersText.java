@@ -57,7 +57,7 @@ public final class AnswersText {
                 .orElse(""));
             List<List<String>> rows = new ArrayList<>();
             Optional<String> omitted = cluster.overview().changesRow().filter(any -> tight).map(Answer::question);
-            answers.brief(cluster).stream().filter(answer -> !omitted.equals(Optional.of(answer.question())))
+            cluster.overview().brief().stream().filter(answer -> !omitted.equals(Optional.of(answer.question())))
                 .forEach(answer -> rows.add(List.of(answer.question(),
                     answer.answer() + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")"))));
             cluster.overview().routine().filter(any -> !tight).ifPresent(routine -> rows.add(List.of("Routine events", routine)));

@@ -206,10 +206,6 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         return Optional.of(worst);
     }
 
-    String clusterId() {
-        return String.join(";", cluster.clusterIds());
-    }
-
     /** The discarded writes that no chosen incident tells of. */
     List<Discard> discardsByThemselves() {
         return discards.stream().filter(lost -> incidents.stream().filter(one -> !one.planned() && !isToldAsBreak(one))

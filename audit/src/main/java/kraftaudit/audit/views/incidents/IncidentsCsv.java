@@ -20,6 +20,7 @@ import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Table.Within;
 import kraftaudit.audit.print.Times;
+import kraftaudit.audit.views.audit.Words;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
@@ -91,7 +92,8 @@ public final class IncidentsCsv {
         for (ChosenIncidents cluster : clusters) {
             Stream.concat(IncidentsDocument.entries(cluster).stream().map(IncidentsCsv::row),
                     others(cluster).stream().map(Other::row))
-                .sorted(Comparator.comparingInt(Row::rank)).forEach(row -> rows.add(new Within<>(cluster.clusterId(), row)));
+                .sorted(Comparator.comparingInt(Row::rank))
+                        .forEach(row -> rows.add(new Within<>(Words.clusterId(cluster.cluster()), row)));
         }
         return TABLE.csv(form, rows.stream());
     }

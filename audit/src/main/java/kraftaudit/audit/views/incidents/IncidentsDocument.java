@@ -18,6 +18,7 @@ import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.audit.AnswersDocument;
+import kraftaudit.audit.views.audit.Words;
 import kraftaudit.audit.views.voters.BreakEntry;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Episode;
@@ -38,10 +39,11 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
         List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded, Optional<List<BreakEntry>> breaks,
         Optional<List<StallEntry>> stalls, Optional<List<LateEntry>> lateCommits, Optional<List<DiscardEntry>> discarded) {
         public static ClusterIncidents of(ChosenIncidents cluster) {
-            return new ClusterIncidents(cluster.clusterId(), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
+            return new ClusterIncidents(Words.clusterId(cluster.cluster()), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
                 cluster.assumedMinIsr(), entries(cluster),
                 Optional.of(cluster.unrecorded().stream().map(UnrecordedFault::of).toList()),
-                Optional.of(cluster.breaks().keySet().stream().map(one -> BreakEntry.of(cluster.clusterId(), one)).toList()),
+                Optional.of(cluster.breaks().keySet().stream().map(one -> BreakEntry.of(Words.clusterId(cluster.cluster()), one))
+                        .toList()),
                 Optional.of(cluster.stalls().stream().map(StallEntry::of).toList()),
                 Optional.of(cluster.late().stream().map(LateEntry::of).toList()),
                 Optional.of(cluster.discards().stream().map(DiscardEntry::of).toList()));
