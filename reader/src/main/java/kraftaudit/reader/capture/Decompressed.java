@@ -1,6 +1,7 @@
 package kraftaudit.reader.capture;
 
 import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
@@ -8,10 +9,9 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.compressors.CompressorException;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
 import org.apache.commons.io.input.BoundedInputStream;
-import org.apache.commons.io.input.ProxyInputStream;
 
 /** The content of a file that is plain, or compressed with gzip, xz, zstd, bzip2 or lz4. */
-public final class Decompressed extends ProxyInputStream {
+public final class Decompressed extends FilterInputStream {
     private static final Set<String> FORMATS = Set.of(CompressorStreamFactory.XZ, CompressorStreamFactory.ZSTANDARD,
         CompressorStreamFactory.BZIP2, CompressorStreamFactory.LZ4_FRAMED);
     private static final int BUFFER = 1 << 16;
@@ -70,18 +70,18 @@ public final class Decompressed extends ProxyInputStream {
     @Override
     public int read(byte[] bytes, int from, int length) throws IOException {
         try {
-            return super.read(bytes, from, length);
+            return counted(super.read(bytes, from, length));
         } catch (RuntimeException damaged) {
             // The libraries throw many kinds of these for damaged input.
             throw new IOException("cannot be decompressed", damaged);
         }
     }
 
-    @Override
-    protected void afterRead(int count) throws IOException {
+    private int counted(int count) throws IOException {
         unpacked += Math.max(0, count);
         if (unpacked > ratioFrom && unpacked / LARGEST_RATIO > packed.getCount()) {
             throw new IOException("unpacks to more than " + LARGEST_RATIO + " times its own length; unpack it yourself");
         }
+        return count;
     }
 }
