@@ -33,6 +33,18 @@ class NodeLanesTest {
         assertEquals(List.of("online"), labelsAt(broker, "2026-12-29T01:04:55Z"));
     }
 
+    /** Broker 11 logged at 14:42:06 that it had stood still for 14 s. It was fenced at 14:42:00. */
+    @Test
+    void aFrozenBrokerIsNotOnline() throws Exception {
+        Explorer explorer = explorer(Captures.unpacked(Path.of("../audit/src/test/incidents/killed-then-frozen.tar.xz")));
+        Lane broker = explorer.timeline().lanes().stream().filter(lane -> lane.name().equals("broker 11")).findFirst()
+            .orElseThrow();
+        assertEquals(List.of("online"), labelsAt(broker, "2027-01-05T14:41:50Z"));
+        assertEquals(List.of("frozen, but not fenced"), labelsAt(broker, "2027-01-05T14:41:55Z"));
+        assertEquals(List.of("fenced"), labelsAt(broker, "2027-01-05T14:42:03Z"));
+        assertEquals(List.of("online"), labelsAt(broker, "2027-01-05T14:42:10Z"));
+    }
+
     /** Controllers 2 and 3 still ran, although the quorum could not commit the removal of 3. */
     @Test
     void aRunningControllerIsNotMarkedDown() throws Exception {

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.nodes.CauseKind;
 
 /**
  * What the controllers of a cluster did until the files end.
@@ -35,10 +36,12 @@ public record Controllers(List<Side> sides) {
         return new Controllers(analysis.cluster().main().isEmpty() ? List.of() : new SideFinder(analysis).sides(apart));
     }
 
-    /** The times at which the process of any node is known to have been gone, the earliest first. */
+    /** The times at which the process of any node is known to have been gone or frozen, the earliest first. */
     public static List<Outage> downtimes(Analysis analysis, int node) {
         return new Outages(analysis, node, new TreeSet<>()).until(analysis.last().timestamp()).stream()
-            .filter(outage -> outage.type() == Outage.Type.DOWN).sorted(Comparator.comparingLong(Outage::from)).toList();
+            .filter(outage -> outage.type() == Outage.Type.DOWN
+                || outage.type() == Outage.Type.UNREACHABLE && outage.cause() == CauseKind.FROZEN)
+            .sorted(Comparator.comparingLong(Outage::from)).toList();
     }
 
     /** Timestamps before 2000 and after 2199 are missing or damaged. */

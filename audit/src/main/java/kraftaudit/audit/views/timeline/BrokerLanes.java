@@ -58,21 +58,25 @@ public final class BrokerLanes {
                 ClusterLanes.end(analysis), copy), Controllers.downtimes(analysis, id), clock))).toList();
     }
 
-    /** The metadata calls a dead broker online until its session expires, and for as long as the quorum has no leader. */
+    /** The metadata calls a silent broker online until its session expires, and for as long as the quorum has no leader. */
     private static List<Item> withDowntimes(List<Item> bars, List<Outage> downtimes, Clock clock) {
         List<Item> items = new ArrayList<>();
         for (Item bar : bars) {
             Item rest = bar;
-            for (Outage down : bar.kind() == Kind.ONLINE ? downtimes : List.<Outage>of()) {
+            for (int i = 0; bar.kind() == Kind.ONLINE && i < downtimes.size(); i++) {
+                Outage down = downtimes.get(i);
+                boolean hasEnded = down.type() == Outage.Type.DOWN;
+                // A frozen process can be killed before it goes on.
+                long next = hasEnded || i + 1 == downtimes.size() ? Outage.OPEN : downtimes.get(i + 1).from();
                 long from = Math.max(rest.timestampFrom(), down.from());
-                long until = Math.min(rest.timestampTo(), down.until());
+                long until = Math.min(rest.timestampTo(), Math.min(down.until(), next));
                 if (until - from >= SHORTEST_DOWNTIME_MS) {
                     items.add(part(rest, rest.timestampFrom(), from, clock));
                     Item gone = part(rest, from, until, clock);
                     items.add(new Item(Kind.FENCED, gone.offsetFrom(), gone.offsetTo(), from, until, Optional.empty(),
-                        "down, but not fenced yet", Locator.offset("", -1)));
+                        hasEnded ? "down, but not fenced yet" : "frozen, but not fenced", Locator.offset("", -1)));
                     rest = part(rest, until, rest.timestampTo(), clock);
-                    rest = down.from() > bar.timestampFrom() ? restarted(rest) : rest;
+                    rest = hasEnded && down.from() > bar.timestampFrom() ? restarted(rest) : rest;
                 }
             }
             if (rest == bar || rest.timestampFrom() < rest.timestampTo()) {
