@@ -198,7 +198,10 @@ final class ChartBrush {
             taken.add(strip);
             // A long caption could be taken for that of a neighbour.
             List<String> texts = spell.captions();
-            captions.add(new Caption(isAlone ? texts : texts.subList(texts.size() - 1, texts.size()), strip, spell.symbol()));
+            Caption own = new Caption(isAlone ? texts : texts.subList(texts.size() - 1, texts.size()), strip, spell.symbol());
+            if (captions.stream().noneMatch(near -> near.texts().equals(own.texts()) && near.about().distanceTo(strip) < REACH)) {
+                captions.add(own);
+            }
         }
     }
 

@@ -10,6 +10,8 @@ import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.Discard;
+import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -200,7 +202,9 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
             Clock.Builder clock = new Clock.Builder();
             clock.add(tail.offset() - 1, tail.lastKept());
             clock.add(end - 1, time.getAsLong());
-            String lost = "at least " + Names.count(end - tail.offset(), "record") + " lost";
+            long count = DiscardedWrites.of(analysis).all().stream().filter(discard -> discard.offset() == tail.offset())
+                .mapToLong(Discard::count).reduce(end - tail.offset(), Math::max);
+            String lost = "at least " + Names.count(count, "record") + " lost";
             sides.put(tail, new Side(new Stretch(clock.build(), offset -> true, new Place(tail.lastKept(), tail.offset()),
                 new Place(Math.max(tail.elected(), time.getAsLong()), end)),
                 List.of(lost + nodes(shortfall.holders()), lost, "lost"), false));
