@@ -48,6 +48,9 @@ import kraftaudit.replay.quorum.QuorumHistory;
  * examined is one click away.
  */
 final class VerdictBanner extends HBox {
+    /** In large type, more characters would take more than two lines from the timeline of a small window. */
+    private static final int LONGEST_HEADLINE = 200;
+
     /**
      * @param cluster the one that the window shows
      * @param table   its central table, if that could be read
@@ -58,7 +61,8 @@ final class VerdictBanner extends HBox {
         Timeline timeline, Analysis analysis) {
         getStyleClass().addAll("verdict", tone(answers));
         setId("verdict");
-        HBox headline = new HBox(8, Paragraphs.whole(FactGrid.unmarked(answers.lead()), "headline"));
+        String lead = FactGrid.unmarked(answers.lead());
+        HBox headline = new HBox(8, Paragraphs.whole(lead, lead.length() > LONGEST_HEADLINE ? "strong" : "headline"));
         headline.setAlignment(Pos.BASELINE_LEFT);
         answers.triage().diagnoses().stream().findFirst()
             .ifPresent(first -> headline.getChildren().add(0, Paragraphs.badge(first, analysis)));
@@ -66,8 +70,8 @@ final class VerdictBanner extends HBox {
         if (answers.isOfRedactedCopy()) {
             facts.getChildren().add(fact("Files", "a redacted copy", RedactedCopy.NOTICE));
         }
-        facts.getChildren().addAll(facts(cluster.committedVoters()));
         QuorumAnswer present = QuorumHistory.of(analysis.quorum()).present();
+        facts.getChildren().add(fact("Committed voters", AnswerWords.briefly(present), cluster.committedVoters().reason()));
         if (present.branch().isPresent()) {
             facts.getChildren().add(fact("High watermark", AnswerWords.range(present.highWatermark()),
                 AnswerWords.lowerBound(present.highWatermark()).orElse("This is its range at the end of the files.")));

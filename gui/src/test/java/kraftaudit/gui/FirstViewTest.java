@@ -81,6 +81,24 @@ class FirstViewTest {
         assertShowsTheWholeStory(capture, selection);
     }
 
+    @Slow
+    @ParameterizedTest
+    @CsvSource({"split-quorum, '1, 2, 3, 4, 5 (in one of two logs'",
+        TESTS + "voters/stall-without-text-logs.tar.xz, '(last known)'"})
+    void theBannerSaysIfTheVotersAreInDoubt(String capture, String voters) {
+        String banner = opened.open(capture).words("verdict");
+        assertTrue(banner.contains(voters), banner);
+    }
+
+    @Slow
+    @Test
+    void aLongHeadlineLeavesTheTimelineItsRoom() {
+        opened.open(TESTS + "histories/restore-old-side-current.tar.xz");
+        double twoLines = opened.get(() -> opened.view().lookup("#verdict").getLayoutBounds().getHeight());
+        opened.open(TESTS + "incidents/killed-then-frozen.tar.xz");
+        assertTrue(opened.get(() -> opened.view().lookup("#verdict").getLayoutBounds().getHeight()) <= twoLines + 10);
+    }
+
     private static boolean showsSelectedRow(Node table) {
         return table.lookupAll(".table-row-cell:selected").stream().filter(Node::isVisible).anyMatch(row ->
             row.localToScene(row.getLayoutBounds()).getMaxY() <= table.localToScene(table.getLayoutBounds()).getMaxY());

@@ -41,6 +41,12 @@ public final class AnswerWords {
         return provisos(answer).isEmpty() ? withReason(answer) : voters(answer) + " (" + certainty(answer) + ")";
     }
 
+    /** The voters alone, unless they are not simply committed. */
+    public static String briefly(QuorumAnswer answer) {
+        String doubt = answer.certainty().isCommitted() ? "" : certainty(answer);
+        return voters(answer) + (doubt.isEmpty() ? "" : " (" + doubt + ")");
+    }
+
     /** What {@link #withCertainty} leaves out, as sentences. */
     public static Optional<String> provisos(QuorumAnswer answer) {
         List<String> clauses = answer.committed().provisos().stream()
