@@ -103,14 +103,15 @@ final class ComplianceSheet {
         new TreeMap<>(verdict.request().accepted()).forEach((id, reason) -> out.add(
             Controls.row(8, steps.withdrawal(id), Paragraphs.whole("You accepted " + id + ": " + reason, "plain"))));
         compliance.notes().forEach(note -> out.text(note, "small"));
-        for (Compliance.Control control : compliance.controls()) {
+        decision.controls().forEach((control, judged) -> {
             Paragraphs text = new Paragraphs();
             text.setMinWidth(0);
             text.text(control.title(), "strong");
-            text.text(control.details());
-            text.text(control.evidence(), "small");
-            Label result = Controls.label(ComplianceWords.word(control.result()), "check-result", style(control.result()));
+            text.text(judged.details());
+            text.text(judged.firstEvidence().stream().filter(evidence -> !judged.details().contains(evidence))
+                .collect(Collectors.joining("; ")), "small");
+            Label result = Controls.label(ComplianceWords.word(judged.result()), "check-result", style(judged.result()));
             out.add(new HBox(result, text));
-        }
+        });
     }
 }

@@ -1,6 +1,7 @@
 package kraftaudit.gui;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -98,6 +99,7 @@ class SignOffTest {
     void aQuarterGoesFromFailToPassWithTwoStatements() throws IOException {
         opened.open("lost-voter-change");
         chooseQuarter("Q4 2026", "FAIL");
+        assertFalse(opened.words("controls").contains("; No copy has"), "the evidence repeats the reason");
         accept("add-4-at-54", "ticket 812");
         accept("unwitnessed", "nothing else was changed");
         press("controls", "Use this period");
