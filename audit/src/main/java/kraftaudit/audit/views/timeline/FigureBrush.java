@@ -221,7 +221,9 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
         // A caption that ends close to the next mark would seem to belong to that one.
         boolean goesLeft = width(text.get()) <= before - free && width(text.get()) + 2 * Symbol.MARK > next - after;
         double left = goesLeft ? before - width(text.get()) : after;
-        pen.caption(left, y + 11, text.get(), worst.symbol().textColour(pen));
+        boolean hasStalled = worst.figure instanceof ChangeFigure change && change.stall().isPresent()
+            && change.effect().isPresent();
+        pen.caption(left, y + 11, text.get(), (hasStalled ? Symbol.STALL : worst.symbol()).textColour(pen));
         return Math.max(after, left + width(text.get()) + PADDING);
     }
 

@@ -216,6 +216,17 @@ class LogChartTest {
 
     @Slow
     @Test
+    void aStallHasTheSameColourAtItsMarkAsInTheChart() throws Exception {
+        Path folder = Captures.unpacked(Path.of("src/test/incidents/timed-second-dies.tar.xz"));
+        String svg = TimelineSvg.svg(List.of(timeline(folder.resolve("timed-second-dies/afterwards"))), Axis.TIME, 1000,
+            Palette.LIGHT);
+        List<String> colours = Stream.of("added, stalled for", "stalled: high watermark").map(caption ->
+            Pattern.compile("fill=\"([^\"]+)\">" + caption).matcher(svg).results().findFirst().orElseThrow().group(1)).toList();
+        assertEquals(colours.get(0), colours.get(1));
+    }
+
+    @Slow
+    @Test
     void aRestoreIsADropAndTheUndoneTimeHasNoLine() throws Exception {
         Timeline timeline = timeline(Captures.unpacked(Path.of("src/test/histories/restore-of-combined-nodes.tar.xz")));
         LogChart.Drop drop = chart(timeline).drops().get(0);
