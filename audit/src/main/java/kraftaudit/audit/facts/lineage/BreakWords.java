@@ -125,10 +125,14 @@ public final class BreakWords {
         if (event.doubt() == Break.Doubt.NOT_STARTED) {
             return event.sources().get(1) + " shows the disk after the last record of " + first + ", but ends before it";
         }
-        boolean mayBeClone = event.kind() == Break.Kind.RESTORE && event.basis() == Break.Basis.EARLIER_COPIES
+        String clause = "the committed records of " + event.sources().get(1) + " do not continue those of " + first
+            + (event.isCertain() ? "" : " in time");
+        return mayBeClone(event) ? clause + "; a clone with the same addresses would look the same" : clause;
+    }
+
+    private static boolean mayBeClone(Break event) {
+        return event.kind() == Break.Kind.RESTORE && event.basis() == Break.Basis.EARLIER_COPIES
             && !event.fork().orElseThrow().byRecovery();
-        return "the committed records of " + event.sources().get(1) + " do not continue those of " + first
-            + (event.isCertain() ? "" : " in time") + (mayBeClone ? "; a clone with the same addresses would look the same" : "");
     }
 
     /** Tells one generation of a cluster from the others, such as {@code , before the restore at ...}; empty if it has one. */
