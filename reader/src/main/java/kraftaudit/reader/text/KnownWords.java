@@ -99,10 +99,8 @@ public final class KnownWords {
 
     /** Makes the words of a name known. */
     public void add(String name) {
-        for (int at = nextUnknown(name, 0); at >= 0; at = nextUnknown(name, at + 1)) {
-            if (isInWord(name.charAt(at))) {
-                at = lookUp(name, at, true) - 1;
-            }
+        for (int at = 0; at < name.length();) {
+            at = isInWord(name.charAt(at)) ? lookUp(name, at, true) : at + 1;
         }
     }
 

@@ -56,9 +56,11 @@ public record Reach(int partitions, int lasting, List<Topic> topics, long millis
             if (episode.lasts()) {
                 lasting.add(partition);
             }
-            sum += episode.milliseconds(end);
-            longest = Math.max(longest, episode.milliseconds(end));
-            until = episode.until(end).offset() > until.offset() ? episode.until(end) : until;
+            long lasted = episode.milliseconds(end);
+            Origin ended = episode.until(end);
+            sum += lasted;
+            longest = Math.max(longest, lasted);
+            until = ended.offset() > until.offset() ? ended : until;
         }
         List<Topic> ranked = new ArrayList<>();
         topics.forEach((topic, count) -> ranked.add(new Topic(topic, count)));

@@ -29,12 +29,12 @@ public final class QuorumHistory {
         return quorum.derived(QuorumHistory.class, QuorumHistory::new);
     }
 
-    /** The last committed voters. */
+    /** The last committed voters. Worked out once. */
     public QuorumAnswer present() {
         if (branches.isEmpty()) {
             return QuorumAnswer.unknown(Asked.PRESENT, Optional.empty(), Certainty.UNKNOWN, Proviso.Plain.NO_LOG);
         }
-        return new Present(branches.get(0)).answer();
+        return quorum.derived(QuorumAnswer.class, self -> new Present(branches.get(0)).answer());
     }
 
     /** The same in one branch, for the other side of a split. */

@@ -30,17 +30,23 @@ public final class ClientWords {
         ClientImpact led = impact.leadersDown();
         ClientImpact waiting = impact.waiting();
         if (!led.isEmpty()) {
-            boolean isOne = Reach.of(led.episodes(), end).partitions() == 1
-                || led.episodes().stream().map(Episode::node).distinct().count() == 1;
-            String were = isOngoing(led) ? (isOne ? " has" : " have") + " been" : isOne ? " was" : " were";
-            clauses.add((isOne ? "the leader of " : "the leaders of ") + partitions(led, end) + were + " down "
-                    + length(led, end));
+            clauses.add(leadersDown(led, end));
         }
         if (!waiting.isEmpty()) {
-            clauses.add("writes with acks=all to " + partitions(waiting, end)
+            clauses.add("writes with acks=all to " + partitions(waiting, Reach.of(waiting.episodes(), end))
                 + (isOngoing(waiting) ? " have waited " : " waited ") + length(waiting, end));
         }
         return impact.isEmpty() ? Optional.empty() : Optional.of(condition(impact) + String.join(", and ", clauses));
+    }
+
+    private static String leadersDown(ClientImpact led, Origin end) {
+        Reach reach = Reach.of(led.episodes(), end);
+        boolean isOne = reach.partitions() == 1 || led.outages().stream().map(one -> one.absence().node()).distinct()
+                .count() == 1;
+        String past = isOne ? " was" : " were";
+        String present = isOne ? " has been" : " have been";
+        return (isOne ? "the leader of " : "the leaders of ") + partitions(led, reach) + (isOngoing(led) ? present : past)
+            + " down " + length(led, end);
     }
 
     /** A clause for one of {@link ClientOutages#lostContacts}. */
@@ -67,8 +73,7 @@ public final class ClientWords {
         return impact.episodes().stream().allMatch(Episode::lasts);
     }
 
-    private static String partitions(ClientImpact impact, Origin end) {
-        Reach reach = Reach.of(impact.episodes(), end);
+    private static String partitions(ClientImpact impact, Reach reach) {
         return reach.partitions() == 1 ? "partition " + impact.episodes().get(0).partition().orElseThrow().name()
             : IncidentWords.partitions(reach, "");
     }

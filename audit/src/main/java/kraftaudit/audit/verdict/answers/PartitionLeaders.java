@@ -74,7 +74,9 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
         }
         ClientImpact down = ClientOutages.of(analysis).within(analysis.times()).leadersDown();
         ClientImpact certain = new ClientImpact(down.outages().stream().filter(ClientOutage::isCertain).toList());
-        ClientWords.clause(certain, analysis.last()).filter(any -> clauses.isEmpty()).ifPresent(clauses::add);
+        if (clauses.isEmpty()) {
+            ClientWords.clause(certain, analysis.last()).ifPresent(clauses::add);
+        }
         Coverage coverage = analysis.coverage();
         if (!clauses.isEmpty()) {
             return new PartitionLeaders(State.MISSING, String.join("; ", clauses),
