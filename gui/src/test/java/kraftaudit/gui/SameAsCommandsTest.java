@@ -90,7 +90,9 @@ class SameAsCommandsTest {
             Map<Boolean, List<String[]>> isBreak = incidents.stream()
                 .filter(row -> row[3].equals("false") && !Set.of("UNRECORDED", "LATE_COMMITS", "DISCARDED_WRITES", STALL)
                         .contains(row[2]))
-                .collect(Collectors.partitioningBy(row -> !row[row.length - 5].isEmpty()));
+                // A break between the copies of two brokers names no controller.
+                .collect(Collectors.partitioningBy(row -> !row[row.length - 5].isEmpty()
+                    || row[2].equals("SPLIT") && row[6].equals(row[7])));
             assertEquals(isBreak.get(false).stream()
                     .map(row -> millis(row[row.length - 6]) + " " + row[6] + " " + millis(row[5])).sorted().toList(),
                 listed.apply(all.stream().flatMap(SameAsCommandsTest::bands)));

@@ -122,6 +122,8 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
             }
         }
         List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks, analysis.textLogs()).stream()
+            // Several copies can leave the main branch at the same record.
+            .distinct()
             .filter(episode -> episode.type() != Episode.Type.SPLIT || analysis.lineage().behindConflict(cluster).isEmpty())
             .filter(episode -> analysis.lineage().breaks().stream().noneMatch(event -> isPartOf(event, episode))).toList();
         List<Incident> incidents = Incidents.of(cluster, health, quorum, made, result.last(), analysis.absences())
