@@ -9,7 +9,6 @@ import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.Outcome;
 import kraftaudit.audit.rules.RuleOutcome;
 import kraftaudit.audit.rules.catalogue.Rules;
-import kraftaudit.audit.rules.catalogue.VersionRules;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
@@ -85,7 +84,7 @@ public final class Auditing {
 
     /** The level in force at a high watermark; empty if there is none or it is unknown. */
     public static Optional<Integer> level(AuditReport report, long highWatermark) {
-        return VersionRules.steps(report.clusters().get(0).cluster().main().orElseThrow().state()).at(highWatermark - 1).value();
+        return report.clusters().get(0).cluster().main().orElseThrow().state().metadataVersion().at(highWatermark - 1).value();
     }
 
     /** The exclusive end of the log. */

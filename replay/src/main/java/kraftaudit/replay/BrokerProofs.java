@@ -194,8 +194,7 @@ final class BrokerProofs {
     /** Before 3.6 a leader counts from the last committed offset, which can be the one before its own first record. */
     private long settledAt(long brokerEpoch) {
         Step<Integer> kraftVersion = branch.state().kraftVersion().at(brokerEpoch - 1);
-        Optional<Step<Integer>> level = Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION))
-            .map(l -> l.at(brokerEpoch - 1));
+        Optional<Step<Integer>> level = Optional.ofNullable(branch.state().metadataVersion()).map(l -> l.at(brokerEpoch - 1));
         boolean since36 = kraftVersion.known() && kraftVersion.value().orElse(0) > 0
             || level.filter(l -> l.known() && l.value().orElse(0) >= LogProofs.KAFKA_3_6_LEVEL).isPresent();
         return since36 ? brokerEpoch : brokerEpoch + 1;
@@ -216,7 +215,7 @@ final class BrokerProofs {
 
     /** The first record that lets controllers register; empty if an earlier one can be in a part that no copy holds. */
     private Optional<Step<Integer>> levelForControllers() {
-        return branch.state().features().get(LogState.METADATA_VERSION).steps().stream().takeWhile(Step::known)
+        return branch.state().metadataVersion().steps().stream().takeWhile(Step::known)
             .filter(level -> level.value().orElse(0) >= ControllerRegistration.FIRST_LEVEL).findFirst()
             .filter(level -> level.cause().kind() == Cause.Kind.RECORD && branch.held().epochAt(level.offset()).isPresent());
     }

@@ -42,7 +42,7 @@ public record LeaderLists(CaptureHistory history, Branch branch) {
             (stored, logged) -> stored.ids().equals(logged.ids()) ? better(stored, logged) : logged));
         stated().ifPresent(list -> branch.held().ranges().stream().map(EpochRange::epoch).filter(epoch -> fits(list, epoch))
             .forEach(epoch -> lists.merge(epoch, list, LeaderLists::better)));
-        List<Event.LeaderChange> elections = branch.state().events().only(Event.LeaderChange.class).toList();
+        List<Event.LeaderChange> elections = branch.state().elections().toList();
         for (Event.LeaderChange election : elections) {
             lists.put(election.at().epoch(), new StaticList(StaticVoterFinder.listed(election), Basis.ELECTION,
                 "voters listed in the LeaderChange record at " + election.at().offset()));

@@ -100,7 +100,7 @@ final class LogProofs {
         long last = span.endOffset() - 1;
         Step<Integer> kraftVersion = branch.state().kraftVersion().at(last);
         boolean dynamic = kraftVersion.known() && kraftVersion.value().orElse(0) > 0;
-        Step<Integer> level = branch.state().features().get(LogState.METADATA_VERSION).at(span.firstData().get().offset());
+        Step<Integer> level = branch.state().metadataVersion().at(span.firstData().get().offset());
         boolean levelInForce = level.known() && level.value().orElse(0) >= KAFKA_3_6_LEVEL;
         return dynamic || levelInForce || branch.events().from(span.startOffset()).stream().map(LogState.Sourced::event)
             .takeWhile(event -> event.at().epoch() == span.epoch()).anyMatch(LogProofs::onlySince36);

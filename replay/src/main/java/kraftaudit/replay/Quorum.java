@@ -131,8 +131,7 @@ final class Quorum {
      */
     static Optional<Set<Integer>> allControllers(List<CopyHistory> copies) {
         Set<Integer> registered = registeredControllers(copies);
-        boolean hasAllVoters = copies.stream()
-            .flatMap(copy -> copy.state().voters().steps().stream()).flatMap(step -> step.value().stream())
+        boolean hasAllVoters = copies.stream().flatMap(copy -> copy.state().voters().values())
             .allMatch(set -> registered.containsAll(set.ids()));
         return hasAllVoters ? Optional.of(registered) : Optional.empty();
     }

@@ -159,7 +159,7 @@ final class FoundProfile {
     }
 
     private static Optional<Written> firstRecord(Branch branch) {
-        Steps<Integer> levels = branch.state().features().get(LogState.METADATA_VERSION);
+        Steps<Integer> levels = branch.state().metadataVersion();
         Optional<Step<String>> first = branch.state().clusterId().steps().stream().filter(step -> step.value().isPresent())
             .findFirst().filter(step -> step.cause().kind() == Cause.Kind.RECORD);
         if (levels == null || first.isEmpty()) {
@@ -185,9 +185,8 @@ final class FoundProfile {
 
     /** Every level in the cluster's logs and checkpoints. */
     private static IntStream levels(CaptureHistory cluster) {
-        IntStream logged = cluster.branches().stream()
-            .flatMap(branch -> Stream.ofNullable(branch.state().features().get(LogState.METADATA_VERSION)))
-            .flatMap(steps -> steps.steps().stream()).flatMap(step -> step.value().stream()).mapToInt(Integer::intValue);
+        IntStream logged = cluster.branches().stream().flatMap(branch -> branch.state().metadataVersion().values())
+                .mapToInt(Integer::intValue);
         return IntStream.concat(logged, checkpoints(cluster).flatMapToInt(FoundProfile::level));
     }
 }

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What all text logs of a capture say.
@@ -65,5 +66,23 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
     /** The logs that name a node id, of whichever cluster. */
     public List<NodeLog> ofNode(int nodeId) {
         return nodes.stream().filter(node -> node.nodeId().equals(OptionalInt.of(nodeId))).toList();
+    }
+
+    public Stream<LogEvent> events(int nodeId) {
+        return ofNode(nodeId).stream().flatMap(log -> log.events().stream());
+    }
+
+    public Stream<KafkaProcess> processes(int nodeId) {
+        return ofNode(nodeId).stream().flatMap(log -> log.processes().stream());
+    }
+
+    /** The {@link NodeLog#current} process in each log of a node. */
+    public Stream<KafkaProcess> lastProcesses(int nodeId) {
+        return ofNode(nodeId).stream().flatMap(log -> log.current().stream());
+    }
+
+    /** How the {@link #lastProcesses} ended, if they did. */
+    public Stream<Ending> lastEndings(int nodeId) {
+        return lastProcesses(nodeId).flatMap(process -> process.ending().stream());
     }
 }

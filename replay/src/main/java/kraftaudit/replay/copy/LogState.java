@@ -3,6 +3,7 @@ package kraftaudit.replay.copy;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 
 /**
@@ -24,6 +25,15 @@ public record LogState(Steps<VoterSet> voters, Steps<Integer> kraftVersion, Sort
     public LogState {
         features = new TreeMap<>(features);
         transactions = List.copyOf(transactions);
+    }
+
+    /** Every log has these steps, even if no record sets a level. */
+    public Steps<Integer> metadataVersion() {
+        return features.get(METADATA_VERSION);
+    }
+
+    public Stream<Event.LeaderChange> elections() {
+        return events.only(Event.LeaderChange.class);
     }
 
     /** An event, and the name of the copy it was read from. */

@@ -1,6 +1,7 @@
 package kraftaudit.replay.copy;
 
 import java.util.List;
+import java.util.stream.Stream;
 import kraftaudit.reader.batch.Sorted;
 
 /**
@@ -28,6 +29,11 @@ public record Steps<T>(List<Step<T>> steps) {
     /** The steps with offsets in {@code [from, to)}. */
     public List<Step<T>> within(long from, long to) {
         return steps.subList(firstAtOrAbove(from), firstAtOrAbove(Math.max(from, to)));
+    }
+
+    /** The values that it has had, in their order. */
+    public Stream<T> values() {
+        return steps.stream().flatMap(step -> step.value().stream());
     }
 
     private int firstAtOrAbove(long offset) {

@@ -32,7 +32,7 @@ final class Intent {
         this.history = history;
         this.notices = notices;
         upgrades = Episode.only(Episode.Type.UPGRADE, quorum);
-        leaders = history.main().map(main -> main.state().events().only(Event.LeaderChange.class).toList()).orElse(List.of());
+        leaders = history.main().map(main -> main.state().elections().toList()).orElse(List.of());
         voters = leaders.stream().flatMap(change -> change.voters().stream()).map(voter -> voter.id())
             .collect(Collectors.toSet());
         this.terms = List.copyOf(terms);

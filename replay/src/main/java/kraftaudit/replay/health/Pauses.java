@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Sorted;
-import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
@@ -34,7 +33,7 @@ final class Pauses {
     private final Map<Long, List<Standstill>> byPiece = new HashMap<>();
 
     Pauses(CaptureHistory history) {
-        Stream<Integer> earlier = history.main().stream().flatMap(main -> main.state().events().only(Event.LeaderChange.class))
+        Stream<Integer> earlier = history.main().stream().flatMap(main -> main.state().elections())
             .flatMap(change -> change.voters().stream()).map(voter -> voter.id());
         Stream<Integer> last = history.main().flatMap(Branch::lastVoters).stream().flatMap(set -> set.ids().stream());
         voters = Stream.concat(earlier, last).distinct().toList();

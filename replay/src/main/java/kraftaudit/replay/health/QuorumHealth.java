@@ -60,7 +60,7 @@ public final class QuorumHealth {
         this.history = history;
         this.main = history.main().orElseThrow();
         this.log = LogPieces.of(history, main);
-        this.leaders = main.state().events().only(Event.LeaderChange.class).toList();
+        this.leaders = main.state().elections().toList();
     }
 
     /** The same, with what the text logs of the cluster's nodes say about the stops of leaders. */
@@ -181,8 +181,7 @@ public final class QuorumHealth {
     /** A text log whose time zone is unknown shows none. */
     private static TimeIndex<Ending> orderlyStops(TextLogs logs, int node) {
         TimeIndex<Ending> stops = new TimeIndex<>();
-        logs.ofNode(node).stream().flatMap(own -> own.processes().stream()).flatMap(process -> process.ending().stream())
-            .filter(ending -> ending.kind() == Ending.Kind.STOPPED)
+        logs.processes(node).flatMap(process -> process.ending().stream()).filter(ending -> ending.kind() == Ending.Kind.STOPPED)
             .forEach(stop -> stop.at().utc().ifPresent(time -> stops.add(stop, time, time)));
         return stops;
     }
@@ -234,7 +233,7 @@ public final class QuorumHealth {
         Cause began = new Cause(Cause.Type.LAST_RECORD, leaderOf(first.epoch()), first);
         if (history.conflict() && branch.provenEnd() > fork) {
             // If that side changed nothing, the split shows in the first election after the fork.
-            Optional<Cause> elected = Stream.concat(branch.state().events().only(Event.LeaderChange.class), leaders.stream())
+            Optional<Cause> elected = Stream.concat(branch.state().elections(), leaders.stream())
                 .map(Event::at).filter(at -> at.offset() >= fork && journal.times().isEmpty())
                 .min(Comparator.comparingLong(RecordAt::timestamp)).map(at -> cause(Cause.Type.LAST_RECORD, at));
             add(Episode.Type.SPLIT, journal.count(), elected.orElse(began), null);

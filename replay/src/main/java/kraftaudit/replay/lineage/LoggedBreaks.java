@@ -39,7 +39,7 @@ final class LoggedBreaks {
         this.history = history;
         main = history.main().orElseThrow();
         places = new LogPlaces(history);
-        main.state().events().only(Event.LeaderChange.class).forEach(one -> elections.put(one.at().epoch(), one));
+        main.state().elections().forEach(one -> elections.put(one.at().epoch(), one));
         splits = new LoggedSplits(main, places, elections);
     }
 

@@ -191,8 +191,7 @@ final class Side {
     /** Whether a copy is of a dedicated controller that voted once, and no longer does at the end of this side. */
     boolean hasRetired(CommittedLog log) {
         int node = log.copy().id().nodeId().orElse(-1);
-        boolean hasVoted = log.voters().contains(node) || log.copy().state().voters().steps().stream()
-            .flatMap(step -> step.value().stream()).anyMatch(set -> set.hasId(node));
+        boolean hasVoted = log.voters().contains(node) || log.copy().state().voters().values().anyMatch(set -> set.hasId(node));
         return hasVoted && !furthest.voters().contains(node) && !hasBroker(node);
     }
 

@@ -74,7 +74,7 @@ public final class Standings {
             retiredAt(history, node).ifPresent(span -> {
                 LogPlaces log = new LogPlaces(history);
                 long time = Math.max(log.timeOf(span.from() - 1), log.timeOf(span.from()));
-                boolean logsOn = logs.ofNode(node).stream().flatMap(own -> own.current().stream()).anyMatch(process ->
+                boolean logsOn = logs.lastProcesses(node).anyMatch(process ->
                     process.ending().isEmpty() && process.last().millis() > recentFrom(time, log.end()));
                 if (!logsOn || isSeenStopped(history, node)) {
                     removed.put(node, span.record().map(Cause::timestamp).orElse(time));

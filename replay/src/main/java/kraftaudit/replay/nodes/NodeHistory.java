@@ -42,7 +42,7 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
             .or(() -> absences.atEnd(id).filter(absence -> liveness != Liveness.STOPPED_CLEANLY || absence.ending().isPresent())
                 .filter(absence -> !absence.isSilent() || back - absence.from() <= Unanswered.RETRY_MS)
                 .filter(absence -> own.stream().noneMatch(recorded -> cameBackFrom(absence, recorded))));
-        Optional<KafkaProcess> process = logs.ofNode(id).stream().flatMap(log -> log.current().stream())
+        Optional<KafkaProcess> process = logs.lastProcesses(id)
             .filter(current -> current.startSeen() && current.ending().isEmpty()).findFirst();
         return new NodeHistory(id, own, last, liveness, unanswered, process, disk);
     }
@@ -86,7 +86,7 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
 
     /** Whether it shut down in order well after its files end, and {@code collect} copied them after that. */
     private static boolean stoppedLater(NodeSigns copy, TextLogs logs) {
-        return logs.ofNode(copy.id()).stream().flatMap(log -> log.current().flatMap(KafkaProcess::ending).stream())
+        return logs.lastEndings(copy.id())
             .filter(ending -> ending.kind() == Ending.Kind.STOPPED).flatMapToLong(ending -> ending.at().utc().stream())
             .anyMatch(stop -> stop - copy.lastRecord() > NodeStates.SAME_MOMENT_MS && copy.lastNote() > stop
                 && !copy.has(Sign.SOME_DISK_CLOSED));

@@ -58,7 +58,7 @@ public enum Reachability {
         boolean retried = failed - lead.replaced() > UNDER_WAY_MS;
         boolean retriesGetThrough = retried && Math.min(end, contacts.end()) - failed > Contacts.REPEATED_WITHIN_MS;
         boolean ledSince = lead.lastLed() - failed > Contacts.REPEATED_WITHIN_MS;
-        boolean calledSince = logs.ofNode(lead.node()).stream().flatMap(log -> log.events().stream())
+        boolean calledSince = logs.events(lead.node())
             .anyMatch(event -> isRequestToController(event) && event.last().millis() > failed);
         if (retriesGetThrough || ledSince || calledSince) {
             return RESTORED;

@@ -163,8 +163,7 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
 
     /** A leader that has lost the lead logs its last events as slow, so only a line within the term counts. */
     private boolean wasBusy(Term term, long time) {
-        return logs.ofNode(term.leader()).stream().flatMap(log -> log.events().stream())
-            .filter(event -> event.is("CONTROLLER_SLOW") || event.is("CONTROLLER_OVERLOADED"))
+        return logs.events(term.leader()).filter(event -> event.is("CONTROLLER_SLOW") || event.is("CONTROLLER_OVERLOADED"))
             .filter(event -> event.last().millis() > term.elected() && event.first().millis() <= term.last())
             .anyMatch(event -> event.first().millis() <= time + Absences.SLACK_MS && event.last().millis() >= time - BEHIND_MS);
     }

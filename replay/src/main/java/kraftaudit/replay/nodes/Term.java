@@ -44,7 +44,7 @@ public record Term(int leader, int epoch, long elected, long last, OptionalLong 
         ForcedVoters.in(history.named(branch.copies()).toList())
             .forEach(forced -> leaderEnds.put(forced.endOffset(), forced.leaderEnd()));
         List<Term> terms = new ArrayList<>();
-        for (Event.LeaderChange change : branch.state().events().only(Event.LeaderChange.class).toList()) {
+        for (Event.LeaderChange change : branch.state().elections().toList()) {
             Run last = lastRuns.get(change.at().epoch());
             if (last != null) {
                 Run next = byBaseOffset.get(last.endOffset());

@@ -36,7 +36,7 @@ public final class EmptiedVoters {
         int epoch = holder.held().epochAt(fork).orElseThrow();
         long begun = holder.epochs().stream().filter(span -> span.epoch() == epoch).mapToLong(EpochSpan::firstTimestamp).min()
             .orElse(0);
-        Optional<Event.LeaderChange> election = state.events().only(Event.LeaderChange.class)
+        Optional<Event.LeaderChange> election = state.elections()
             .filter(next -> next.at().epoch() > holder.held().lastEpoch().getAsInt()).findFirst();
         Optional<VoterSet> voters = holder.state().voters().at(fork).value();
         if (since(begun, voters, election, copies).isEmpty()) {

@@ -3,7 +3,6 @@ package kraftaudit.replay.traces;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
@@ -44,7 +43,7 @@ public final class StaleVoters {
         if (otherCheckpoint) {
             return Optional.of(checkpoint + "another checkpoint has different ones");
         }
-        boolean otherElection = state.events().only(Event.LeaderChange.class)
+        boolean otherElection = state.elections()
             .filter(election -> election.at().offset() > step.offset() && election.at().offset() < end)
             .anyMatch(election -> !election.voters().stream().map(VoterKey::id).collect(Collectors.toSet()).equals(voters.ids()));
         return otherElection ? Optional.of(checkpoint + "an election lists different ones") : Optional.empty();

@@ -51,7 +51,7 @@ public record DiscardedWrites(List<Discard> all) {
         List<Discard> all() {
             List<Discard> found = new ArrayList<>();
             Map<Integer, RaftLine> logged = loggedEnds();
-            for (RecordAt election : main.state().events().only(Event.LeaderChange.class).map(Event::at).toList()) {
+            for (RecordAt election : main.state().elections().map(Event::at).toList()) {
                 int epoch = main.held().epochAt(election.offset() - 1).orElse(election.epoch());
                 try {
                     if (epoch < election.epoch() && main.isProven(election.offset())) {

@@ -117,7 +117,6 @@ public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int o
     }
 
     private static boolean showsLastStart(Analysis analysis, int broker) {
-        return analysis.textLogs().ofNode(broker).stream().flatMap(log -> log.current().stream())
-            .anyMatch(KafkaProcess::startSeen);
+        return analysis.textLogs().lastProcesses(broker).anyMatch(KafkaProcess::startSeen);
     }
 }

@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.batch.Sorted;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.cluster.Ending;
@@ -162,7 +161,7 @@ public final class Histories {
     private List<Integer> votersAt(Origin record) {
         LogState state = analysis.cluster().main().orElseThrow().state();
         return state.voters().at(record.offset()).value().map(voters -> List.copyOf(voters.ids()))
-            .orElseGet(() -> state.events().only(Event.LeaderChange.class).filter(change -> change.at().epoch() == record.epoch())
+            .orElseGet(() -> state.elections().filter(change -> change.at().epoch() == record.epoch())
                 .limit(1).flatMap(change -> change.voters().stream()).map(VoterKey::id).toList());
     }
 

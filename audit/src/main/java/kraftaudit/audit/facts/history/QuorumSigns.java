@@ -11,7 +11,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
@@ -107,7 +106,7 @@ public final class QuorumSigns {
         Set<Integer> listed = states.values().stream().flatMap(state -> state.currentVoters().stream())
             .collect(Collectors.toSet());
         if (listed.isEmpty() || !isStatic(analysis.cluster())
-            || analysis.cluster().main().orElseThrow().state().events().only(Event.LeaderChange.class).findAny().isPresent()) {
+            || analysis.cluster().main().orElseThrow().state().elections().findAny().isPresent()) {
             return Optional.empty();
         }
         return states.values().stream().filter(state -> state.leaderEpoch() == analysis.last().epoch())

@@ -3,7 +3,6 @@ package kraftaudit.audit.facts.nodes;
 import java.util.List;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.QuorumAtEnd;
@@ -51,8 +50,8 @@ public enum QuorumEnd {
         if (terms.size() < IDLE_TERMS) {
             return false;
         }
-        int level = analysis.cluster().main().map(main -> main.state().features().get(LogState.METADATA_VERSION))
-            .flatMap(levels -> levels.at(analysis.last().offset()).value()).orElse(0);
+        int level = analysis.cluster().main().flatMap(main -> main.state().metadataVersion().at(analysis.last().offset()).value())
+                .orElse(0);
         return level >= FIRST_LEVEL_WITH_NO_OPS && terms.subList(terms.size() - IDLE_TERMS, terms.size()).stream()
             .allMatch(term -> term.last() - term.elected() < NO_OP_MS && !term.wasHandedOver());
     }

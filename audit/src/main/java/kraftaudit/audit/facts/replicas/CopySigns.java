@@ -188,8 +188,8 @@ final class CopySigns {
 
     private static boolean servedThroughout(TextLogs logs, NodeCopy node, long collected) {
         long until = Math.max(node.lastTime() + LOGS_EVERY_MS, collected - LOGS_EVERY_MS);
-        return lastStart(logs, node.id()) < node.lastTime() && logs.ofNode(node.id()).stream()
-            .flatMap(log -> log.current().stream()).filter(process -> process.ending().isEmpty())
+        return lastStart(logs, node.id()) < node.lastTime() && logs.lastProcesses(node.id()).filter(process -> process.ending()
+                .isEmpty())
             .filter(process -> process.ready().filter(ready -> ready.millis() < node.lastTime()).isPresent())
             .anyMatch(process -> process.last().utc().orElse(-1) > until);
     }
@@ -197,14 +197,14 @@ final class CopySigns {
     private static boolean complainsSince(long fenced, TextLogs logs, NodeCopy node, CaptureHistory cluster) {
         long end = cluster.copies().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max().orElse(fenced);
         long until = Math.max(fenced + SHUTDOWN_MS, end - LOGS_EVERY_MS);
-        return logs.ofNode(node.id()).stream().flatMap(log -> log.current().stream())
+        return logs.lastProcesses(node.id())
             .filter(process -> process.ending().isEmpty() && process.ready().filter(ready -> ready.millis() < fenced).isPresent())
             .flatMap(process -> process.reported().stream()).filter(event -> Meaning.isComplaint(event) && !event.mayBeForged())
             .anyMatch(event -> event.count() > 1 && event.last().utc().orElse(-1) > until);
     }
 
     private static long lastStart(TextLogs logs, int node) {
-        return logs.ofNode(node).stream().flatMap(log -> log.processes().stream()).filter(KafkaProcess::startSeen)
+        return logs.processes(node).filter(KafkaProcess::startSeen)
             .flatMapToLong(process -> process.first().utc().stream()).max().orElse(-1);
     }
 

@@ -79,7 +79,7 @@ public record Split(long offset, Side main, Side other) {
     }
 
     private static Stream<Event.LeaderChange> elections(Branch branch) {
-        return branch.state().events().only(Event.LeaderChange.class);
+        return branch.state().elections();
     }
 
     private static Stream<Integer> votersEver(Branch branch) {

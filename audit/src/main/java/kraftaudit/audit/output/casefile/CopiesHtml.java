@@ -44,8 +44,7 @@ final class CopiesHtml {
     }
 
     private static Stream<Endpoint> endpoints(LogState log, int node) {
-        Stream<Endpoint> asVoter = log.voters().steps().stream().flatMap(step -> step.value().stream())
-            .flatMap(set -> set.voters().stream()).filter(voter -> voter.id() == node)
+        Stream<Endpoint> asVoter = log.voters().values().flatMap(set -> set.voters().stream()).filter(voter -> voter.id() == node)
             .flatMap(voter -> voter.endpoints().stream());
         Stream<Endpoint> asController = log.events().only(Event.RegisterController.class)
             .filter(one -> one.controllerId() == node).flatMap(one -> one.endpoints().stream());

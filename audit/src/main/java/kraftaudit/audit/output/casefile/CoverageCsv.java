@@ -15,7 +15,6 @@ import kraftaudit.audit.views.changes.ChangeRow;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
 
@@ -85,7 +84,7 @@ final class CoverageCsv {
         Branch main = account.analysis().cluster().main().orElseThrow();
         long from = stretch.fromOffset().orElseThrow();
         long to = stretch.untilOffset().orElseThrow();
-        List<Integer> levels = values(main.state().features().get(LogState.METADATA_VERSION), from, to);
+        List<Integer> levels = values(main.state().metadataVersion(), from, to);
         ClusterIdRequirement requirement = ClusterIdRequirement.of(account.analysis().profile(), account.analysis().cluster());
         return new InForce(main.spans().stream().filter(span -> span.to() >= Math.max(1, from) && span.from() <= to)
                 .filter(span -> span.status().orElse(Status.PROVEN) == Status.PROVEN).flatMap(span -> span.voters().stream())

@@ -317,8 +317,7 @@ public final class Planner {
     }
 
     private OptionalInt metadataVersion(long end) {
-        return states().flatMap(state -> Stream.ofNullable(state.features().get(LogState.METADATA_VERSION)))
-            .map(steps -> steps.at(end - 1))
+        return states().map(state -> state.metadataVersion().at(end - 1))
             .filter(Step::known).findFirst().flatMap(Step::value).map(OptionalInt::of).orElse(OptionalInt.empty());
     }
 

@@ -67,7 +67,7 @@ public final class LastLines {
 
     /** When a node's last process had finished starting, or else when it began; negative if its text log does not say. */
     long started(int node) {
-        return analysis.textLogs().ofNode(node).stream().flatMap(log -> log.current().stream())
+        return analysis.textLogs().lastProcesses(node)
             .flatMapToLong(process -> process.ready().orElse(process.first()).utc().stream()).max().orElse(-1);
     }
 
@@ -98,8 +98,8 @@ public final class LastLines {
 
     /** Whether a node's process has not ended, and has logged since a given time or just before. */
     boolean goesOnAfter(int node, long time) {
-        return logsUntilTheEnd(node) && lastLine(node) > time - Addresses.SETTLES_MS && analysis.textLogs().ofNode(node).stream()
-            .flatMap(log -> log.current().stream()).allMatch(process -> process.ending().isEmpty());
+        return logsUntilTheEnd(node) && lastLine(node) > time - Addresses.SETTLES_MS && analysis.textLogs().lastProcesses(node)
+                .allMatch(process -> process.ending().isEmpty());
     }
 
     boolean logsUntilTheEnd(int node) {
@@ -113,7 +113,7 @@ public final class LastLines {
     }
 
     private long last(int node, String kind) {
-        return analysis.textLogs().ofNode(node).stream().flatMap(log -> log.events().stream()).filter(event -> event.is(kind))
+        return analysis.textLogs().events(node).filter(event -> event.is(kind))
             .flatMapToLong(event -> event.last().utc().stream()).max().orElse(-1);
     }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
@@ -37,7 +36,7 @@ record UnsavedRecords(long offset, List<Integer> emptied, boolean isShown) {
         if (holder.bootstraps().isEmpty()) {
             return List.of();
         }
-        List<Integer> electors = analysis.cluster().main().orElseThrow().state().events().only(Event.LeaderChange.class)
+        List<Integer> electors = analysis.cluster().main().orElseThrow().state().elections()
             .filter(next -> next.at().epoch() > holder.held().lastEpoch().orElseThrow()).limit(1)
             .flatMap(next -> next.grantingVoters().stream()).map(VoterKey::id).toList();
         // Kafka may delete that file once the node has written a checkpoint of its own.

@@ -80,7 +80,7 @@ public final class Traces {
         // A dynamic quorum gets new voters, and a static one only producer ids that belong to no broker.
         boolean written = Stream.concat(copy.state().events().only(Event.Voters.class), ownRecords(copy))
             .anyMatch(record -> record.at().epoch() == epoch);
-        boolean hadLeader = copy.state().events().only(Event.LeaderChange.class).anyMatch(led -> led.at().epoch() == epoch);
+        boolean hadLeader = copy.state().elections().anyMatch(led -> led.at().epoch() == epoch);
         return leaps && written && !hadLeader
             && cluster.copies().stream().allMatch(any -> any.held().lastEpoch().orElse(-1) <= epoch);
     }

@@ -134,8 +134,7 @@ final class CheckpointPairRules {
                 .forEach(b -> zeros.add(new Zero(copy, b)));
         }
         // The others are compared with those that the committed log confirms.
-        Optional<VoterSet> first = cluster.main().stream().flatMap(main -> main.state().voters().steps().stream())
-            .flatMap(step -> step.value().stream()).findFirst();
+        Optional<VoterSet> first = cluster.main().stream().flatMap(main -> main.state().voters().values()).findFirst();
         zeros.sort(Comparator.comparing(zero -> first.filter(set -> set.voters().stream()
             .allMatch(voter -> zero.voters().voters().stream().anyMatch(voter::sameVoter))).isEmpty()));
         return zeros;

@@ -328,9 +328,7 @@ final class CheckpointRules {
     private static void bootstrapLevel(ClusterInput input, Verdict verdict) {
         int highest = -1;
         for (CopyHistory copy : input.cluster().copies()) {
-            Steps<Integer> levels = VersionRules.steps(copy.state());
-            Optional<Integer> inLog = levels == null ? Optional.empty()
-                : levels.steps().stream().flatMap(s -> s.value().stream()).reduce((a, b) -> b);
+            Optional<Integer> inLog = copy.state().metadataVersion().values().reduce((a, b) -> b);
             for (CheckpointFacts bootstrap : copy.bootstraps()) {
                 Integer level = bootstrap.features().get(LogState.METADATA_VERSION);
                 if (level == null) {
@@ -358,8 +356,7 @@ final class CheckpointRules {
 
     /** A node's release supports the levels of its cluster's log, so only a higher one can prevent its start. */
     private static boolean isAheadOfLog(int level, CaptureHistory cluster) {
-        return cluster.main().map(main -> VersionRules.steps(main.state())).stream().flatMap(levels -> levels.steps().stream())
-            .flatMap(step -> step.value().stream()).anyMatch(inLog -> level > inLog);
+        return cluster.main().stream().flatMap(main -> main.state().metadataVersion().values()).anyMatch(inLog -> level > inLog);
     }
 
     private static void bootstrapsAgree(ClusterInput input, Verdict verdict) {

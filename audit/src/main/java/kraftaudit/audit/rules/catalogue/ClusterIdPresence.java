@@ -73,11 +73,7 @@ final class ClusterIdPresence {
     }
 
     private static void unknownLevels(ClusterInput.Own own, Verdict verdict) {
-        Steps<Integer> levels = VersionRules.steps(own.branch().state());
-        if (levels == null) {
-            return;
-        }
-        List<Step<Integer>> steps = levels.steps();
+        List<Step<Integer>> steps = own.branch().state().metadataVersion().steps();
         for (int i = 0; i < steps.size(); i++) {
             long to = i + 1 < steps.size() ? steps.get(i + 1).offset() : own.branch().held().endOffset();
             long from = Math.max(own.branch().held().startOffset(), steps.get(i).offset());
@@ -94,8 +90,7 @@ final class ClusterIdPresence {
     private static String belowFirstLevel(ClusterInput input) {
         String profile = "the first level of profile " + input.profile().name()
             + (input.profile().provisional() ? "; no released level supports the record" : "");
-        return input.lineages().stream().map(own -> VersionRules.steps(own.branch().state())).filter(java.util.Objects::nonNull)
-            .flatMap(steps -> steps.steps().stream()).flatMap(step -> step.value().stream()).max(Integer::compare)
+        return input.lineages().stream().flatMap(own -> own.branch().state().metadataVersion().values()).max(Integer::compare)
             .map(highest -> "metadata.version " + highest + " is below " + input.profile().firstLevel() + ", " + profile)
             .orElse("no metadata.version is recorded; " + input.profile().firstLevel() + " is " + profile);
     }

@@ -34,9 +34,9 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
-import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.quorum.clusterid.ClusterIdSpans;
+import kraftaudit.replay.quorum.clusterid.ClusterIdWrites;
 import kraftaudit.replay.quorum.clusterid.UnnamedVoters;
 
 /**
@@ -76,7 +76,7 @@ final class ClusterIdRules {
     private static List<Recorded> recorded(ClusterInput input) {
         List<Recorded> all = new ArrayList<>();
         for (ClusterInput.Own own : input.lineages()) {
-            for (LogState.Sourced sourced : ClusterIdRecords.of(own.branch().state()).applied()) {
+            for (LogState.Sourced sourced : new ClusterIdWrites(own.branch().state()).applied()) {
                 if (own.has(sourced.event().at().offset())) {
                     all.add(new Recorded(((Event.ClusterId) sourced.event()).clusterId(), Where.event(sourced),
                         "offset " + sourced.event().at().offset()));
@@ -204,8 +204,7 @@ final class ClusterIdRules {
                 boolean logLacksIt = replayed.known() && replayed.value().isEmpty();
                 supporting(input, checkpoint, verdict, VIOLATION, logLacksIt, "M10 reports that the log holds none there");
             }
-            Steps<Integer> levels = VersionRules.steps(copy.state());
-            boolean logHasLevel = levels != null && levels.steps().stream().anyMatch(s -> s.value().isPresent());
+            boolean logHasLevel = copy.state().metadataVersion().values().findAny().isPresent();
             for (CheckpointFacts bootstrap : copy.bootstraps()) {
                 // The drafts differ on whether a controller that starts from this file adds the record itself or refuses.
                 supporting(input, bootstrap, verdict, NOTE, logHasLevel, "the log shows what became of the bootstrap records");
@@ -242,8 +241,7 @@ final class ClusterIdRules {
 
     /** Whether any copy reaches a level that supports the record. If none does, a checkpoint does not need one. */
     private static boolean supported(ClusterInput input) {
-        return input.cluster().copies().stream().map(r -> VersionRules.steps(r.state())).filter(java.util.Objects::nonNull)
-            .flatMap(s -> s.steps().stream()).flatMap(s -> s.value().stream())
+        return input.cluster().copies().stream().flatMap(copy -> copy.state().metadataVersion().values())
             .anyMatch(level -> level >= input.profile().firstLevel());
     }
 

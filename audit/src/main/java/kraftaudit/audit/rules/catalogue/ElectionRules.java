@@ -107,13 +107,13 @@ final class ElectionRules {
     // ---- E10 ----
 
     private static Origin lastElection(ClusterInput input, Incident storm) {
-        return input.cluster().main().orElseThrow().state().events().only(Event.LeaderChange.class).map(Event.LeaderChange::at)
+        return input.cluster().main().orElseThrow().state().elections().map(Event.LeaderChange::at)
             .filter(at -> at.offset() <= storm.until().offset()).reduce((earlier, later) -> later)
             .map(at -> new Origin(at.offset(), at.epoch(), at.timestamp(), false)).orElseThrow();
     }
 
     static void churn(ClusterInput input, Verdict verdict) {
-        verdict.examined(input.cluster().main().orElseThrow().state().events().only(Event.LeaderChange.class).count());
+        verdict.examined(input.cluster().main().orElseThrow().state().elections().count());
         for (Incident storm : input.analysis().unplanned()) {
             if (storm.type() == Incident.Type.ELECTION_STORM) {
                 Origin last = lastElection(input, storm);

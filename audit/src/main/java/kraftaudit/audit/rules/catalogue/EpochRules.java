@@ -165,7 +165,7 @@ final class EpochRules {
         Set<Integer> byHand = VotersByHand.epochs(input.cluster());
         List<Long> takeovers = VotersByHand.takeovers(input.cluster()).stream().map(RecordAt::offset).toList();
         for (CopyHistory copy : input.cluster().copies()) {
-            Map<Integer, List<Event.LeaderChange>> changes = copy.state().events().only(Event.LeaderChange.class)
+            Map<Integer, List<Event.LeaderChange>> changes = copy.state().elections()
                 .filter(change -> !takeovers.contains(change.at().offset()) || beginsEpoch(change, copy))
                 .collect(Collectors.groupingBy(change -> change.at().epoch()));
             for (int i = 0; i < copy.epochs().size(); i++) {

@@ -69,7 +69,7 @@ final class LevelRules {
     }
 
     private static Step<Integer> levelAtEnd(Branch branch) {
-        return VersionRules.steps(branch.state()).at(Math.max(branch.held().endOffset(), branch.knownEnd()));
+        return branch.state().metadataVersion().at(Math.max(branch.held().endOffset(), branch.knownEnd()));
     }
 
     // ---- M04 ----

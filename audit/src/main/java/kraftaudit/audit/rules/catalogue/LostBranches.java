@@ -96,8 +96,7 @@ final class LostBranches {
 
     /** A sentence if both branches begin with an election of the same controller. */
     private static List<String> beganTwice(Branch main, Branch other) {
-        List<Event.LeaderChange> first = Stream.of(main, other).flatMap(side -> side.state().events()
-                .only(Event.LeaderChange.class))
+        List<Event.LeaderChange> first = Stream.of(main, other).flatMap(side -> side.state().elections())
             .filter(election -> election.at().offset() == other.forkOffset().orElseThrow()).toList();
         return first.size() < 2 || first.get(0).leaderId() != first.get(1).leaderId() ? List.of()
             : List.of("Controller " + first.get(0).leaderId() + " began epoch " + first.get(0).at().epoch()

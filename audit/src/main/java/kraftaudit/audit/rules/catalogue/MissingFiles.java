@@ -33,7 +33,6 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.collect.Inventory;
 import kraftaudit.reader.directory.DirectoryScan;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.IdentityFiles;
@@ -195,8 +194,7 @@ public final class MissingFiles {
     /** By the voters at the election or, before there were any in the log, by the first ones. */
     private static boolean isDirectoryOf(Leader leader, CopyHistory copy, Branch main) {
         Steps<VoterSet> sets = main.state().voters();
-        return sets.at(leader.offset().getAsLong()).value()
-            .or(() -> sets.steps().stream().flatMap(step -> step.value().stream()).findFirst()).stream()
+        return sets.at(leader.offset().getAsLong()).value().or(() -> sets.values().findFirst()).stream()
             .flatMap(set -> set.voters().stream()).allMatch(voter -> voter.id() != leader.id()
                 || voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId())));
     }
@@ -249,8 +247,7 @@ public final class MissingFiles {
     /** A broker that has run, and a voter that has voted, must have a metadata log in one of its log directories. */
     private static void neverCopied(ClusterInput input, Verdict verdict) {
         Set<Integer> reported = new HashSet<>();
-        Set<Integer> voted = input.cluster().branches().stream()
-            .flatMap(branch -> branch.state().events().only(Event.LeaderChange.class))
+        Set<Integer> voted = input.cluster().branches().stream().flatMap(branch -> branch.state().elections())
             .flatMap(change -> change.grantingVoters().stream()).map(VoterKey::id).collect(Collectors.toSet());
         for (CaptureHistory.OtherDirectory other : input.cluster().others()) {
             int id = other.id().nodeId().orElse(-1);

@@ -55,8 +55,7 @@ final class RegistrationRules {
         }
 
         Optional<Integer> level() {
-            Steps<Integer> levels = VersionRules.steps(branch.state());
-            return levels == null ? Optional.empty() : levels.at(branch.held().endOffset()).value();
+            return branch.state().metadataVersion().at(branch.held().endOffset()).value();
         }
     }
 

@@ -164,7 +164,7 @@ final class UnfinishedNodes {
         }
         Assessment shown = stuck.saying(stuck.summary() + " The quorum has had " + Names.count(storm.get().amount(), "election")
             + " since " + Times.second(storm.get().began().time()) + ", and they are still going on.");
-        boolean campaigns = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.events().stream())
+        boolean campaigns = analysis.textLogs().events(node)
             .anyMatch(event -> event.is("ELECTION") && analysis.last().timestamp() - event.last().millis() <= Absences.SLACK_MS);
         List<Integer> others = ClusterEnd.of(analysis).voters().stream()
             .filter(voter -> voter.state() == NodeEnd.State.UP && !voter.isLostVote() && voter.id() != node).map(NodeEnd::id)

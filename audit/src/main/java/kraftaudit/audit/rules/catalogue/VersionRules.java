@@ -14,12 +14,10 @@ import kraftaudit.audit.rules.Rule;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Verdict;
 import kraftaudit.reader.settings.MetadataVersions;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
-import kraftaudit.replay.copy.Steps;
 
 /** M: metadata versions. {@link ClusterIdRules} has the rules for KIP-1262. */
-public final class VersionRules {
+final class VersionRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.M01, "Every metadata.version is a level that a release knows", VIOLATION, Set.of(Need.LOG),
             VersionRules::known),
@@ -28,18 +26,9 @@ public final class VersionRules {
     private VersionRules() {
     }
 
-    /** The steps of metadata.version in a log; null if no record sets it. */
-    public static Steps<Integer> steps(LogState state) {
-        return state.features().get(LogState.METADATA_VERSION);
-    }
-
     private static void known(ClusterInput input, Verdict verdict) {
         for (ClusterInput.Own own : input.lineages()) {
-            Steps<Integer> steps = steps(own.branch().state());
-            if (steps == null) {
-                continue;
-            }
-            for (Step<Integer> step : steps.steps()) {
+            for (Step<Integer> step : own.branch().state().metadataVersion().steps()) {
                 if (step.value().isEmpty() || !own.has(step.offset())) {
                     continue;
                 }
@@ -58,12 +47,8 @@ public final class VersionRules {
 
     private static void rises(ClusterInput input, Verdict verdict) {
         for (ClusterInput.Own own : input.lineages()) {
-            Steps<Integer> steps = steps(own.branch().state());
-            if (steps == null) {
-                continue;
-            }
             Step<Integer> last = null;
-            for (Step<Integer> step : steps.steps()) {
+            for (Step<Integer> step : own.branch().state().metadataVersion().steps()) {
                 boolean here = step.known() && step.value().isPresent();
                 if (here && last != null && own.has(step.offset())) {
                     verdict.examined();

@@ -51,7 +51,7 @@ final class VotersByHand {
     /** The elections with which the survivor of an edit took over the epoch of the edit, because it had voted for itself. */
     static List<RecordAt> takeovers(CaptureHistory cluster) {
         return cluster.copies().stream().flatMap(copy -> ForcedVoters.in(copy, cluster.copies()).stream()
-            .flatMap(edit -> copy.state().events().only(Event.LeaderChange.class).map(Event.LeaderChange::at)
+            .flatMap(edit -> copy.state().elections().map(Event.LeaderChange::at)
                 .filter(election -> election.offset() == edit.endOffset() && election.epoch() == edit.first().epoch())))
             .toList();
     }
@@ -108,8 +108,7 @@ final class VotersByHand {
     }
 
     private static boolean hasLeader(ClusterInput.Own own, int epoch) {
-        return own.branch().state().events().only(Event.LeaderChange.class)
-            .anyMatch(change -> change.at().epoch() == epoch);
+        return own.branch().state().elections().anyMatch(change -> change.at().epoch() == epoch);
     }
 
     static void none(ClusterInput input, Verdict verdict) {

@@ -87,7 +87,7 @@ public final class LostRecords {
     private void findTails(Map<Integer, List<Reconfiguration>> lostByEpoch) {
         Branch main = cluster.main().orElseThrow();
         try {
-            for (Event.LeaderChange election : main.state().events().only(Event.LeaderChange.class).toList()) {
+            for (Event.LeaderChange election : main.state().elections().toList()) {
                 OptionalInt epoch = main.held().epochAt(election.at().offset() - 1);
                 if (epoch.isPresent() && epoch.getAsInt() < election.at().epoch()) {
                     findTail(epoch.getAsInt(), election, lostByEpoch.getOrDefault(epoch.getAsInt(), List.of()));

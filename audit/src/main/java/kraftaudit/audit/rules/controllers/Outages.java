@@ -54,7 +54,7 @@ final class Outages {
         this.analysis = analysis;
         this.node = node;
         this.alive = alive;
-        processes = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.processes().stream())
+        processes = analysis.textLogs().processes(node)
             .filter(process -> process.first().utc().isPresent() && process.last().utc().isPresent())
             .sorted(Comparator.comparing(KafkaProcess::first)).toList();
         faults = Histories.of(analysis).chronicle().faults().stream().filter(fault -> fault.node() == node).toList();

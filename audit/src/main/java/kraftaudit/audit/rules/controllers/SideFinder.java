@@ -54,7 +54,7 @@ final class SideFinder {
         for (Branch branch : cluster.branches()) {
             leaders.put(branch, Leadership.of(analysis, branch));
             leaders.get(branch).forEach(term -> led(term, term.until()));
-            branch.state().events().only(Event.LeaderChange.class).forEach(election -> election.grantingVoters()
+            branch.state().elections().forEach(election -> election.grantingVoters()
                 .forEach(voter -> alive(voter.id()).add(election.at().timestamp())));
             branch.state().events().only(Event.RegisterController.class).forEach(registration -> {
                 controllers.add(registration.controllerId());
@@ -209,8 +209,7 @@ final class SideFinder {
     /** The first time at which a controller is known to have existed. */
     private long appeared(int node, NavigableMap<Long, Role> roles) {
         LongStream voting = roles.entrySet().stream().filter(role -> role.getValue() == Role.VOTER).mapToLong(Map.Entry::getKey);
-        LongStream started = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.processes().stream())
-            .flatMapToLong(process -> process.first().utc().stream());
+        LongStream started = analysis.textLogs().processes(node).flatMapToLong(process -> process.first().utc().stream());
         return LongStream.concat(voting, started).reduce(alive(node).isEmpty() ? Long.MAX_VALUE : alive(node).first(), Math::min);
     }
 

@@ -8,7 +8,6 @@ import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.facts.settings.Releases;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.reader.settings.MetadataVersions;
-import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
@@ -26,8 +25,8 @@ final class DowngradeCheck {
 
     /** A start that fails does not print its release, so the level in its error has to stand for that. */
     static Optional<Integer> levelInError(Analysis analysis, BrokerCopy node, String error) {
-        return analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
-            .flatMap(process -> process.ending().flatMap(Ending::cause).stream()).filter(event -> event.is(error))
+        return analysis.textLogs().lastEndings(node.id()).flatMap(ending -> ending.cause().stream())
+                .filter(event -> event.is(error))
             .flatMap(event -> event.field(Field.NUMBER).stream()).filter(number -> number.matches("[0-9]{1,4}"))
             .map(Integer::valueOf).findFirst();
     }
@@ -49,7 +48,7 @@ final class DowngradeCheck {
     private static Optional<Problem> lowered(Analysis analysis, BrokerCopy node) {
         Optional<Integer> highest = levelInError(analysis, node, "LEVEL_TOO_HIGH");
         Optional<CopyHistory> copy = BrokerCopy.history(node.node(), analysis.cluster());
-        Optional<Steps<Integer>> levels = copy.map(log -> log.state().features().get(LogState.METADATA_VERSION));
+        Optional<Steps<Integer>> levels = copy.map(log -> log.state().metadataVersion());
         if (highest.isEmpty() || levels.flatMap(steps -> steps.at(Long.MAX_VALUE).value())
             .orElse(Integer.MAX_VALUE) > highest.get()) {
             return Optional.empty();

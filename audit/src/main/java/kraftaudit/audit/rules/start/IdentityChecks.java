@@ -134,12 +134,12 @@ final class IdentityChecks {
             found.add(Problem.of(RuleId.N01, Effect.REFUSES, node, what, MemberAdvice.REFERRAL).ofMembers());
             return;
         }
-        boolean wasRefused = analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
+        boolean wasRefused = analysis.textLogs().lastProcesses(node.id())
             .filter(process -> process.ending().isEmpty()).flatMap(process -> process.reported().stream())
             .anyMatch(event -> event.is("CLUSTER_ID_REJECTED")) && !analysis.cluster().options().wasStopped(node.id());
         boolean isWholeNode = members.otherIds().nodes().contains(node.id());
-        boolean hasEnded = analysis.replicas().liveness(node.id()).isKnownDown() || analysis.textLogs().ofNode(node.id()).stream()
-            .flatMap(log -> log.current().stream()).anyMatch(process -> process.ending().isPresent());
+        boolean hasEnded = analysis.replicas().liveness(node.id()).isKnownDown() || analysis.textLogs().lastEndings(node.id())
+                .findAny().isPresent();
         boolean mayRun = wasRefused || isWholeNode && !hasEnded;
         Action fix = takeId(disk);
         Problem problem = mayRun ? Problem.of(RuleId.N01, Effect.REFUSES, node, what, Action.of(Type.SHUT_DOWN, ""), fix,

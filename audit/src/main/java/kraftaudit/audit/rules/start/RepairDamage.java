@@ -86,7 +86,7 @@ final class RepairDamage {
     private boolean isSpliced(BrokerCopy node, BrokerCopy other) {
         RecordAt repair = lastRepair(node).orElseThrow().at();
         HeldOffsets theirs = log(other).held();
-        boolean ledFirst = log(other).state().events().only(Event.LeaderChange.class)
+        boolean ledFirst = log(other).state().elections()
             .anyMatch(change -> change.at().offset() == repair.offset() + 1 && change.leaderId() == other.id());
         return ledFirst && theirs.epochAt(repair.offset()).equals(OptionalInt.of(repair.epoch()))
             && log(node).held().divergence(theirs).orElse(Long.MAX_VALUE) < repair.offset();

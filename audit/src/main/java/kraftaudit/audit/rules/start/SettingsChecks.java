@@ -68,8 +68,7 @@ final class SettingsChecks {
 
     static boolean seemsToRun(Analysis analysis, BrokerCopy node) {
         Liveness liveness = analysis.replicas().liveness(node.id());
-        boolean ended = analysis.textLogs().ofNode(node.id()).stream()
-            .flatMap(log -> log.current().stream()).anyMatch(process -> process.ending().isPresent());
+        boolean ended = analysis.textLogs().lastEndings(node.id()).findAny().isPresent();
         return liveness == Liveness.RUNNING || liveness == Liveness.UNKNOWN && node.phase() == Broker.Phase.ONLINE && !ended;
     }
 

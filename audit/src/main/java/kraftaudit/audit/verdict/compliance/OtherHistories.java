@@ -96,8 +96,7 @@ final class OtherHistories {
     /** The history of a retired node has no end, so its text log has to show it. */
     private Optional<Ending> lastShutdown(int id) {
         if (analysis.absences().isRetired(id)) {
-            return analysis.textLogs().ofNode(id).stream().flatMap(log -> log.current().stream())
-                .flatMap(process -> process.ending().stream()).filter(ending -> ending.kind() == Ending.Kind.STOPPED).findFirst();
+            return analysis.textLogs().lastEndings(id).filter(ending -> ending.kind() == Ending.Kind.STOPPED).findFirst();
         }
         NodeHistory node = Histories.of(analysis).node(id);
         return node.isLeftStopped() ? node.last().flatMap(Absence::ending) : Optional.empty();

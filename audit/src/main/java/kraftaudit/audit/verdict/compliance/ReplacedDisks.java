@@ -11,7 +11,6 @@ import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.verdict.compliance.NextStep.Way;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.CaptureHistory;
@@ -77,7 +76,7 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
     /** The last high watermark at which a voter was copied, added, or voted, which it only does with its listed disk. */
     private long lastSeen(Voter voter) {
         LogState state = end.main().state();
-        LongStream voted = state.events().only(Event.LeaderChange.class)
+        LongStream voted = state.elections()
             .filter(election -> election.grantingVoters().stream().anyMatch(key -> key.id() == voter.id()))
             .mapToLong(election -> election.at().offset());
         LongStream added = Reconfigurations.of(end.analysis()).all().stream()

@@ -40,7 +40,7 @@ final class StaticTail {
 
     /** Whether it was never committed, and no node that had it can commit it now. */
     boolean wasNeverCommitted() {
-        Optional<Event.LeaderChange> next = main.state().events().only(Event.LeaderChange.class)
+        Optional<Event.LeaderChange> next = main.state().elections()
             .filter(election -> election.at().offset() == fork).findFirst();
         boolean isStatic = tail.state().voters().at(tail.held().endOffset() - 1).value().isEmpty();
         if (next.isEmpty() || !isStatic || cluster.conflict() || !wasReplaced() || mayBeForgotten()) {

@@ -24,8 +24,7 @@ record Grounds(Analysis analysis, List<Integer> nodes) {
                 places.add(copy.settingsFile().get().file().name());
             } else {
                 places.add(endOfLog(copy));
-                analysis.textLogs().ofNode(copy.id()).stream().flatMap(log -> log.current().stream())
-                    .forEach(process -> places.add(process.line().file()));
+                analysis.textLogs().lastProcesses(copy.id()).forEach(process -> places.add(process.line().file()));
             }
         }
         return places.stream().distinct().toList();

@@ -16,7 +16,6 @@ import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.capture.FileKind;
-import kraftaudit.reader.event.Event;
 import kraftaudit.replay.copy.CopyHistory;
 
 /** The nodes that have to do with a finding, and the steps that many diagnoses share. */
@@ -66,7 +65,7 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
 
     /** The leader of the finding's epoch. */
     String leaderName() {
-        return copy().stream().flatMap(copy -> copy.state().events().only(Event.LeaderChange.class))
+        return copy().stream().flatMap(copy -> copy.state().elections())
             .filter(election -> finding.where().epoch().equals(OptionalInt.of(election.at().epoch()))).findFirst()
             .map(election -> "controller " + election.leaderId()).orElse("a controller");
     }

@@ -55,8 +55,7 @@ final class StartsUnderWay {
         return Nodes.of(analysis).brokers().stream().filter(id -> analysis.replicas().liveness(id).isKnownDown())
             .filter(id -> analysis.replicas().states().signs(id).filter(signs -> signs.phase() == Broker.Phase.FENCED
                 && !signs.has(NodeSigns.Sign.SAID_STOPPED) && !signs.has(NodeSigns.Sign.SOME_DISK_CLOSED)).isPresent())
-            .filter(id -> analysis.textLogs().ofNode(id).stream().flatMap(log -> log.current().stream())
-                .anyMatch(process -> process.ending().isEmpty())).toList();
+            .filter(id -> analysis.textLogs().lastProcesses(id).anyMatch(process -> process.ending().isEmpty())).toList();
     }
 
     /** No other step starts such a broker, because it may be running. But a changed setting needs a new process. */

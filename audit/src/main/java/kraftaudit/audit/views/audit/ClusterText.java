@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
-import kraftaudit.audit.rules.catalogue.ClusterIdRecords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.Branch;
@@ -22,6 +21,7 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
+import kraftaudit.replay.quorum.clusterid.ClusterIdWrites;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 
@@ -83,7 +83,7 @@ public final class ClusterText {
     private static void facts(List<List<String>> facts, CaptureHistory cluster, Branch branch) {
         LogState state = branch.state();
         facts.add(List.of("ClusterIdRecord", recorded(state)));
-        facts.add(List.of("metadata.version", levels(state.features().get(LogState.METADATA_VERSION), true)));
+        facts.add(List.of("metadata.version", levels(state.metadataVersion(), true)));
         String formatted = formatted(cluster);
         if (!formatted.isEmpty()) {
             facts.add(List.of("formatted at", formatted));
@@ -97,7 +97,7 @@ public final class ClusterText {
     }
 
     private static String recorded(LogState state) {
-        ClusterIdRecords all = ClusterIdRecords.of(state);
+        ClusterIdWrites all = new ClusterIdWrites(state);
         List<LogState.Sourced> records = all.applied();
         if (records.isEmpty()) {
             return "none";

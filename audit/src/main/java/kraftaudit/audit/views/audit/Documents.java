@@ -23,7 +23,6 @@ import kraftaudit.audit.rules.Rule;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.RuleOutcome;
 import kraftaudit.audit.rules.Strain;
-import kraftaudit.audit.rules.catalogue.ClusterIdRecords;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.StoppedAnswer;
@@ -49,6 +48,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.clusterid.ClusterIdWrites;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 
 /** The JSON documents of the commands. A component that can be unknown is optional and becomes {@code null}. */
@@ -252,7 +252,7 @@ public final class Documents {
             Reconfigurations.of(report.analysis()).records().stream().map(ChangeDocuments::change).toList(),
             Strain.of(cluster, report.findings()).stream().map(ChangeDocuments::strain).toList(),
             StoppedAnswer.of(cluster).map(ChangeDocuments::stopped),
-            cluster.main().map(branch -> clusterIds(ClusterIdRecords.of(branch.state()))).orElse(List.of()),
+            cluster.main().map(branch -> clusterIds(new ClusterIdWrites(branch.state()))).orElse(List.of()),
             report.outcomes().stream().map(Documents::outcome).toList());
     }
 
@@ -321,11 +321,11 @@ public final class Documents {
         return new PlaceDocument(place.file(), place.position(), place.length());
     }
 
-    private static List<ClusterIdDocument> clusterIds(ClusterIdRecords records) {
+    private static List<ClusterIdDocument> clusterIds(ClusterIdWrites records) {
         return records.applied().stream().map(sourced -> clusterId(records, sourced)).toList();
     }
 
-    private static ClusterIdDocument clusterId(ClusterIdRecords records, LogState.Sourced sourced) {
+    private static ClusterIdDocument clusterId(ClusterIdWrites records, LogState.Sourced sourced) {
         RecordAt at = sourced.event().at();
         return new ClusterIdDocument(((Event.ClusterId) sourced.event()).clusterId(), at.offset(), at.epoch(),
             Times.iso(at.timestamp()), records.writer(at), sourced.copy(), place(at.place()));

@@ -25,7 +25,7 @@ public final class LevelLanes {
             add(lanes, history, branch, clocks, Subject.Type.KRAFT_VERSION, "kraft.version",
                 withDefault(state.kraftVersion(), 0), LevelLanes::kraftVersion);
             add(lanes, history, branch, clocks, Subject.Type.METADATA_VERSION, LogState.METADATA_VERSION,
-                state.features().get(LogState.METADATA_VERSION), level -> words(LogState.METADATA_VERSION, level));
+                state.metadataVersion(), level -> words(LogState.METADATA_VERSION, level));
             add(lanes, history, branch, clocks, Subject.Type.CLUSTER_ID, "cluster id", state.clusterId(), Function.identity());
             state.features().forEach((name, steps) -> {
                 if (!name.equals(LogState.METADATA_VERSION)) {

@@ -27,6 +27,7 @@ import kraftaudit.audit.rules.Outcome;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.quorum.clusterid.ClusterIdWrites;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.Control;
@@ -93,7 +94,7 @@ class ClusterIdCasesTest {
         assertEquals("key 29: looks like a ClusterIdRecord " + ID + "; kip-1262 has ClusterIdRecord at 30, kip-1262-draft at 29",
             message(finding(b, "M18")));
         assertEquals(60, finding(b, "M18").where().offset().orElseThrow());
-        assertTrue(ClusterIdRecords.of(state(b)).applied().isEmpty());
+        assertTrue(new ClusterIdWrites(state(b)).applied().isEmpty());
         assertEquals(1, state(b).events().stream().filter(s -> s.event() instanceof Event.Undecodable).count());
 
         AuditReport c = audit(folder.resolve("c"), DEFAULT, log(data(60, FITS_BOTH)));
@@ -157,7 +158,7 @@ class ClusterIdCasesTest {
         byte[] upgrade = data(60, mv(p.firstLevel()), cid(p, ID));
         AuditReport same = audit(folder.resolve("same"), p, log(upgrade, data(62, cid(p, ID))));
         assertNothing(same);
-        assertEquals(List.of(61L, 62L), ClusterIdRecords.of(state(same)).applied().stream().map(s -> s.event().at().offset())
+        assertEquals(List.of(61L, 62L), new ClusterIdWrites(state(same)).applied().stream().map(s -> s.event().at().offset())
             .toList());
         assertEquals("held", word(same, "M10"));
         assertEquals("held", word(same, "M12"));
@@ -254,7 +255,7 @@ class ClusterIdCasesTest {
     private static void assertNotApplied(AuditReport report, String why, long end) {
         assertEquals(end, endOffset(report));
         assertEquals(Optional.of(21), level(report, end));
-        assertTrue(ClusterIdRecords.of(state(report)).applied().isEmpty());
+        assertTrue(new ClusterIdWrites(state(report)).applied().isEmpty());
         assertEquals("not applicable", word(report, "M10"));
         assertEquals(List.of("T02"), report.findings().stream().map(Finding::ruleId).toList(),
             () -> report.findings().toString());
@@ -279,7 +280,7 @@ class ClusterIdCasesTest {
         assertNothing(held);
         assertEquals("held", word(held, "M10"));
         assertEquals("not applicable", word(held, "M17"));
-        assertEquals(61, ClusterIdRecords.of(state(held)).applied().get(0).event().at().offset());
+        assertEquals(61, new ClusterIdWrites(state(held)).applied().get(0).event().at().offset());
 
         NodeDirectory with = log(batches).checkpoint(63, 6,
             Checkpoints.fixed(6, Auditing.TIME, Auditing.TIME, mv(p.firstLevel() - 1), cid(p, ID)));

@@ -69,7 +69,7 @@ final class LoggedChanges {
         this.breaks = breaks;
         this.cluster = cluster;
         main = cluster.main().orElseThrow();
-        main.state().events().only(Event.LeaderChange.class).forEach(election -> elections.put(election.at().offset(), election));
+        main.state().elections().forEach(election -> elections.put(election.at().offset(), election));
         // Older lines are of a history that was formatted away.
         long created = elections.containsKey(0L) ? elections.get(0L).at().timestamp() - SKEW_MS : 0;
         clock = new LogClock(cluster, main);

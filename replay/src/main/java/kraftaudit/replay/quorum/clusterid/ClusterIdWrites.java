@@ -79,7 +79,7 @@ public final class ClusterIdWrites {
     }
 
     public Steps<Integer> level() {
-        return state.features().get(LogState.METADATA_VERSION);
+        return state.metadataVersion();
     }
 
     /** Whether a ClusterIdRecord that takes effect was appended together with a level: in the same transaction or batch. */

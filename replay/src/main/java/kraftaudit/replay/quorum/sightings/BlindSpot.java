@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.reader.event.Event;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.LogState;
@@ -45,7 +44,7 @@ public record BlindSpot(int node, Reason reason, Interval time) {
     /** A leader logs its election. If that line is missing, so is a part of its log, however short. */
     private static Stream<BlindSpot> unloggedElections(LogState state, int node, List<RaftLine> lines) {
         Set<RaftMessage> logged = lines.stream().map(RaftLine::message).collect(Collectors.toSet());
-        return state.events().only(Event.LeaderChange.class).filter(election -> election.leaderId() == node
+        return state.elections().filter(election -> election.leaderId() == node
                 && !logged.contains(new RaftMessage.Entered(election.at().epoch(), true)))
             .map(election -> new BlindSpot(node, Reason.MISSING_LINES, Interval.at(election.at().timestamp())));
     }

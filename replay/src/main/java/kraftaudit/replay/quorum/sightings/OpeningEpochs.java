@@ -26,7 +26,7 @@ final class OpeningEpochs {
     OpeningEpochs(OptionalInt node, Branch main) {
         this.node = node;
         this.main = main;
-        elections = main.state().events().only(Event.LeaderChange.class).toList();
+        elections = main.state().elections().toList();
     }
 
     List<RaftLine> addedTo(List<RaftLine> lines) {

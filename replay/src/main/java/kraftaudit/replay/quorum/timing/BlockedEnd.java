@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
@@ -56,7 +55,7 @@ record BlockedEnd(Bounds.AtMost bound, long since, List<Integer> stopped) {
     static boolean hasStopped(QuorumEvidence quorum, Branch main, int node) {
         long lastRecord = quorum.cluster().series().of(node).stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream())
             .max().orElse(Long.MAX_VALUE);
-        return quorum.textLogs().ofNode(node).stream().flatMap(log -> log.current().flatMap(KafkaProcess::ending).stream())
+        return quorum.textLogs().lastEndings(node)
             .anyMatch(ending -> ending.at().utc().orElse(-1) >= lastRecord - Bounds.HIDDEN_SKEW_MS)
             || main.lastVoters().stream().flatMap(set -> set.voters().stream())
             .anyMatch(voter -> voter.id() == node && quorum.cluster().lacksFrom(voter).isPresent());

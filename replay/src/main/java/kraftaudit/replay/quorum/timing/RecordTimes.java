@@ -21,7 +21,7 @@ final class RecordTimes {
     RecordTimes(Branch branch, LogClock clock) {
         this.branch = branch;
         this.clock = clock;
-        branch.state().events().only(Event.LeaderChange.class).map(Event::at)
+        branch.state().elections().map(Event::at)
             .forEach(election -> elections.putIfAbsent(election.epoch(), election.timestamp()));
     }
 

@@ -17,7 +17,6 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Bounds;
@@ -161,8 +160,7 @@ final class Terms {
     }
 
     private int levelAt(long offset) {
-        return Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION))
-            .flatMap(steps -> steps.at(offset).value()).orElse(0);
+        return branch.state().metadataVersion().at(offset).value().orElse(0);
     }
 
     private boolean ran(Release least, OptionalInt leader, long offset) {

@@ -28,7 +28,7 @@ public record Handover(long oldEnd, long offset, int oldEpoch, int newEpoch, lon
     /** Those that the copies show from both sides, and the gaps within one epoch. The oldest comes first. */
     static List<Handover> all(CaptureHistory cluster, Branch main) {
         Map<Long, Event.LeaderChange> elections = new HashMap<>();
-        main.state().events().only(Event.LeaderChange.class).forEach(election -> elections.put(election.at().offset(), election));
+        main.state().elections().forEach(election -> elections.put(election.at().offset(), election));
         List<Run> log = LogPieces.of(cluster, main).stream().map(LogPieces.Piece::run).toList();
         List<Handover> all = new ArrayList<>();
         for (int i = 1; i < log.size(); i++) {
