@@ -28,6 +28,11 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
     public static final String COLLECT = PROGRAM + " collect LOG_DIRECTORY... server.properties > NODE.tar";
     /** Ends the text of a step that stops a voter which the majority needs. */
     public static final String OUTAGE = " The quorum has no leader meanwhile.";
+    public static final Action HOLD_ALL = of(Type.HOLD,
+            "Do not start any node that is down, and keep all the files that you copied.");
+
+    public static final Action COMPARE_SIDES = of(Type.CHECK, "See what each side has committed.").tool("compare", "");
+
     /** The step before the start of voters that have forgotten what they acknowledged. */
     public static final Action WAIT_FOR_LEADER = of(Type.WAIT, "Wait until the quorum has a leader.");
     /** A missing copy does not show that a disk is lost, so the recovery is left to the page of the rule. */
@@ -224,6 +229,11 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
     /** With a command of this program on the audited PATHs, such as {@code tool("recover", "--voters 1 --plan")}. */
     public Action tool(String name, String options) {
         return run((PROGRAM + " " + name + " " + COPIES + " " + options).strip());
+    }
+
+    /** With the command that plans the way to these voters. */
+    public Action planningVoters(List<Integer> voters) {
+        return tool("plan", "--voters " + new Purpose.Recovery(voters).ids());
     }
 
     public Action with(Task task) {

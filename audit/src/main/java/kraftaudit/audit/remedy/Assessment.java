@@ -123,6 +123,10 @@ public record Assessment(Urgency urgency, List<RootCause> rootCauses, Role role,
         return because(List.of(sentence));
     }
 
+    public Assessment because(Optional<String> sentence) {
+        return because(sentence.stream().toList());
+    }
+
     /** @param timestamp negative if it is unknown */
     public Assessment at(long timestamp) {
         OptionalLong known = timestamp < 0 ? OptionalLong.empty() : OptionalLong.of(timestamp);
@@ -154,6 +158,10 @@ public record Assessment(Urgency urgency, List<RootCause> rootCauses, Role role,
 
     public Assessment needs(Action action) {
         return needs(List.of(action));
+    }
+
+    public Assessment needs(Optional<Action> action) {
+        return needs(action.stream().toList());
     }
 
     private static <T> List<T> concat(List<T> first, List<T> second) {

@@ -72,6 +72,11 @@ public final class Verdict {
         add(finding(severity, where, subject, expected, found, assessments, List.of()), Optional.empty());
     }
 
+    /** A finding that has no place in the files. */
+    public void broken(Severity severity, String found, Assessment assessment) {
+        broken(severity, Where.nowhere(), "", "", found, List.of(assessment));
+    }
+
     /** A finding about a fault that was present for some time. */
     public void brokenDuring(Interval time, Severity severity, Where where, String found, List<Assessment> assessments) {
         add(finding(severity, where, "", "", found, assessments, List.of()), Optional.of(time));

@@ -57,8 +57,7 @@ public record ReplacedCluster(Members members, Analysis old) {
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover cluster " + id(old) + ". This command changes nothing, and "
                 + "prints the plan.").about(recovery()).tool("recover", recovery().options() + " --plan"))
             .needs(Action.of(Action.Type.FOLLOW_UP, "Only if you want to give up " + Names.theTopics(Rivals.topics(old))
-                + ", follow this command's plan instead of the recovery.")
-                .tool("plan", "--voters " + new Purpose.Recovery(voters).ids()));
+                + ", follow this command's plan instead of the recovery.").planningVoters(voters));
     }
 
     /** The recovery that gives the old cluster the voters of the new one. */

@@ -303,7 +303,7 @@ public final class RouteSteps {
             + ". If it is gone for good, stop here, and run this command for the next steps. To add a replacement, "
             + "append ID=HOST:PORT.");
         List<Integer> rest = Ids.minus(route.target().voters(), move.nodes());
-        return check.tool("plan", "--voters " + new Purpose.Recovery(rest).ids());
+        return check.planningVoters(rest);
     }
 
     private Action bringBack(Move move) {

@@ -82,8 +82,7 @@ public final class BreakFindings {
             return assessment.as(Assessment.Role.CAUSE_OF_ALL)
                 .because("The files do not show which of the two logs is in use now, or whether both are.").because(evidence)
                 .needs(Action.of(Action.Type.CHECK, "Do not stop or start any node because of these files. Copy all controllers "
-                    + "of the cluster that you mean again, and audit those copies by themselves."))
-                .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""));
+                    + "of the cluster that you mean again, and audit those copies by themselves.")).needs(Action.COMPARE_SIDES);
         }
         List<String> why = new ArrayList<>(UndoneChanges.sentences(event, analysis));
         if (!event.holders().isEmpty()) {
@@ -91,8 +90,7 @@ public final class BreakFindings {
         }
         assessment = assessment.because(why).because(evidence);
         if (event.doubt() == Break.Doubt.NOT_STARTED) {
-            return assessment.as(Assessment.Role.CAUSE_OF_ALL)
-                .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied."))
+            return assessment.as(Assessment.Role.CAUSE_OF_ALL).needs(Action.HOLD_ALL)
                 .needs(Action.of(Action.Type.CHECK, "If you ran `collect` on an old copy or a backup, repeat the audit without "
                     + "that archive. Otherwise, choose the log to go on with. This command compares the copies, and "
                     + "`kraft-audit recover --from=COPY --plan` shows the steps and the loss for each.").tool("compare", ""));
@@ -117,9 +115,7 @@ public final class BreakFindings {
                 assessment = assessment.needs(Action.of(Action.Type.CHECK, "Copy the log directories of all nodes, and repeat "
                     + "the audit with them. A collected folder does not show what is on a disk now."));
             }
-            return assessment.needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that "
-                    + "you copied."))
-                .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""));
+            return assessment.needs(Action.HOLD_ALL).needs(Action.COMPARE_SIDES);
         }
         if (event.basis() == Break.Basis.TEXT_LOG && Generations.lostTail(event, analysis.cluster()).isEmpty()) {
             Nodes nodes = Nodes.of(analysis);

@@ -22,7 +22,6 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.KafkaCommand;
-import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.RootCause.Shared;
 import kraftaudit.audit.remedy.tools.KafkaTools;
@@ -72,7 +71,7 @@ final class EndRules {
                 .about(List.of(broker)).affecting(partitions).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of(broker)))
                 .at(removal.map(Origin::timestamp).orElse(-1L))
                 .because(removal.map(at -> "The broker was unregistered at " + Times.second(at.timestamp())
-                    + " (metadata offset " + at.offset() + ").").stream().toList())
+                    + " (metadata offset " + at.offset() + ")."))
                 .because("Kafka does not move replicas by itself, so " + which + " will stay under-replicated.")
                 .needs(Action.of(Action.Type.ADMINISTER, "Move the replicas of broker " + broker + " to other brokers with "
                     + "kafka-reassign-partitions.sh, or add a broker with that id."));
@@ -92,13 +91,13 @@ final class EndRules {
             + Names.count(throttled.rate(), "byte") + " a second";
         List<RootCause> stuck = analysis.unplanned().stream()
             .filter(incident -> incident.type() == Incident.Type.STUCK_REASSIGNMENT).map(RootCause::of).toList();
-        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
+        verdict.broken(Severity.IRREGULAR, found,
             Assessment.of(Urgency.AT_RISK, EndRules.class, IncidentWords.sentence(found)).joining(stuck).as(Assessment.Role.CAUSE)
                 .affecting(throttled.partitions()).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of()))
                 .needs(Action.of(Action.Type.ADMINISTER, "Raise the throttle.")
                     .run(new KafkaTools(analysis).viaBroker("kafka-reassign-partitions.sh").then("--execute --additional")
                         .with("--reassignment-json-file", KafkaCommand.Variable.REASSIGNMENT)
-                        .with("--throttle", KafkaCommand.Variable.RATE)))));
+                        .with("--throttle", KafkaCommand.Variable.RATE))));
     }
 
     static void nodesAnswer(ClusterInput input, Verdict verdict) {
@@ -172,13 +171,13 @@ final class EndRules {
     private static void reportUnnoticed(Nodes nodes, NodeHistory node, Verdict verdict) {
         List<Integer> ids = List.of(node.id());
         String found = nodes.name(ids) + " is down while other nodes are running";
-        verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
+        verdict.broken(Severity.NOTE, found,
             Assessment.of(Urgency.AT_RISK, RootCause.own(EndRules.class, node.disk()), IncidentWords.sentence(found))
                 .about(ids).blaming(node.blame()).because(AbsenceWords.disk(node, nodes::name)
                     .orElse("Its process was gone when it was copied, and the files do not show why."))
                 .needs(Action.of(Action.Type.CHECK, ids, "Unless you stopped Kafka yourself, read the end of server.log and the "
                     + "system logs to learn why it stopped."))
-                .needs(node.disk().isShown() ? List.of() : List.of(Action.start(ids)))));
+                .needs(node.disk().isShown() ? List.of() : List.of(Action.start(ids))));
     }
 
     /** A broker that was unregistered is meant to stay down. */
@@ -196,12 +195,11 @@ final class EndRules {
             .orElse(", and is still down while other nodes are running");
         Action next = node.starting().map(process -> Action.of(Action.Type.CHECK, ids, "Wait for the start to finish. If it does "
             + "not, read the lines after " + process.line() + ".")).orElse(Action.start(ids));
-        verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
+        verdict.broken(Severity.NOTE, found,
             Assessment.of(Urgency.AT_RISK, RootCause.own(EndRules.class, node.blame().kind()), IncidentWords.sentence(found))
-            .about(ids).blaming(node.blame()).at(time)
-                .because(AbsenceWords.disk(node, nodes::name).stream().toList())
-                .because(AbsenceWords.grantedShutdown(node.last().orElseThrow(), nodes.name(ids)).stream().toList())
-                .needs(ifGoneForGood(nodes, node)).needs(next)));
+            .about(ids).blaming(node.blame()).at(time).because(AbsenceWords.disk(node, nodes::name))
+                .because(AbsenceWords.grantedShutdown(node.last().orElseThrow(), nodes.name(ids)))
+                .needs(ifGoneForGood(nodes, node)).needs(next));
     }
 
     /** A voter whose shutdown only the controller has logged may have been taken away on purpose. */
@@ -214,7 +212,7 @@ final class EndRules {
         }
         return List.of(Action.of(Action.Type.CHECK, IncidentWords.sentence(nodes.name(ids) + " still counts as one of "
             + voters.size() + " voters") + " If it is gone for good, follow this command's plan instead.")
-            .tool("plan", "--voters " + new Purpose.Recovery(Ids.minus(voters, ids)).ids()));
+                    .planningVoters(Ids.minus(voters, ids)));
     }
 
     /** Whether the metadata log, {@code collect} or the user says that a node did not end together with all others. */
@@ -239,10 +237,10 @@ final class EndRules {
             : List.of(start, AbsenceSteps.afterwards(absence));
         Absence fault = Histories.of(analysis).chronicle().lasting(node.id()).orElse(absence);
         List<RootCause> roots = List.of(RootCause.own(EndRules.class, absence.cause()), new RootCause.OfFault(fault));
-        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
+        verdict.broken(Severity.IRREGULAR, found,
             Assessment.of(Urgency.DOWN, roots, IncidentWords.sentence(found)).about(ids)
                 .joining(Histories.of(analysis).stormsOf(absence).stream().map(RootCause::of).toList()).blaming(node.blame())
-                .at(absence.from()).because(AbsenceWords.evidence(absence, nodes::name).stream().toList()).needs(next)));
+                .at(absence.from()).because(AbsenceWords.evidence(absence, nodes::name)).needs(next));
     }
 
     /** The failed calls decide what a copy that ends early leaves open. Other rules report every other absence. */
@@ -259,9 +257,9 @@ final class EndRules {
         String found = story.headline() + ": " + story.details().get(0);
         Assessment assessment = Assessment.of(Urgency.DOWN, RootCause.own(EndRules.class, silence), story.summary()).about(ids)
             .joining(early.stream().map(RootCause::of).toList()).blaming(node.blame()).at(silence.missed())
-            .because(story.rest().orElseThrow()).because(AbsenceWords.disk(node, nodes::name).stream().toList())
+            .because(story.rest().orElseThrow()).because(AbsenceWords.disk(node, nodes::name))
             .shownBy(List.of(silence.line().toString())).because("See " + silence.line() + ".")
             .needs(AbsenceSteps.askWhetherRunning(ids));
-        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found + " (" + silence.line() + ")", List.of(assessment));
+        verdict.broken(Severity.IRREGULAR, found + " (" + silence.line() + ")", assessment);
     }
 }

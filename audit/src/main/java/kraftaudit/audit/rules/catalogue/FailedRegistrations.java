@@ -36,7 +36,7 @@ final class FailedRegistrations {
         Optional<LogEvent> timeout = analysis.textLogs().ofNode(voter).stream().flatMap(log -> lastTimeout(log).stream())
             .findFirst();
         return Assessment.worthALook(FailedRegistrations.class, 0, voter, "Controller " + voter + " has not registered" + EFFECT)
-            .because(timeout.stream().map(line -> "Its attempt to register timed out (" + line.line() + ").").toList())
+            .because(timeout.map(line -> "Its attempt to register timed out (" + line.line() + ")."))
             .because("A controller registers when it starts, and may not try again if that fails.")
             .needs(timeout.map(any -> Action.restart(List.of(voter))).orElse(Action.of(Action.Type.CHECK, List.of(voter),
                 "If Kafka has been running for more than a minute, restart it so that it registers.")));
@@ -86,10 +86,9 @@ final class FailedRegistrations {
                 + " has never registered" + EFFECT)
             .as(Assessment.Role.CAUSE).about(List.of(voter)).at(timeout.last().millis())
             .because("Its attempt to register timed out (" + timeout.line() + "), and it has not tried again.")
-            .because(failedCalls.stream()
-                .map(calls -> "Until then it logged: " + LogWords.complaint(calls) + " (" + calls.line() + ").").toList())
-            .needs(failedCalls.stream().map(any -> Action.of(Action.Type.CHECK, List.of(voter),
-                "Check that the node can now connect to the address that the leader advertises.")).toList())
+            .because(failedCalls.map(calls -> "Until then it logged: " + LogWords.complaint(calls) + " (" + calls.line() + ")."))
+            .needs(failedCalls.map(any -> Action.of(Action.Type.CHECK, List.of(voter),
+                "Check that the node can now connect to the address that the leader advertises.")))
             .needs(Action.restart(List.of(voter)));
     }
 }

@@ -85,11 +85,11 @@ final class LeaderAtEnd {
         Term last = terms.get(terms.size() - 1);
         List<Integer> leader = List.of(last.leader());
         String found = "the quorum may not be working: its last elections were followed by no other record";
-        verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
+        verdict.broken(Severity.NOTE, found,
             Assessment.of(Urgency.UNCERTAIN, Shared.FAILED_ELECTIONS, IncidentWords.sentence(found)).about(leader)
                 .because("A leader writes twice a second, unless metadata.max.idle.interval.ms turns that off.")
                 .needs(Action.of(Action.Type.CHECK, leader,
-                    "Check server.log around " + Times.second(last.elected()) + "."))));
+                    "Check server.log around " + Times.second(last.elected()) + ".")));
     }
 
     private static boolean isNeverElected(QuorumAtEnd quorum) {
@@ -220,7 +220,7 @@ final class LeaderAtEnd {
         return Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS,
                 "The quorum has no leader: " + nodes.name(voter) + " has a slow link, and keeps starting new elections.")
             .as(Assessment.Role.CAUSE).about(voter).blaming(slowLink.blame())
-            .because(AbsenceWords.evidence(slowLink, nodes::name).stream().toList())
+            .because(AbsenceWords.evidence(slowLink, nodes::name))
             .because("A voter that cannot fetch from the leader starts an election, which can force that leader to step down.")
             .because(IncidentWords.sentence(epochs(nodes.quorum())))
             .needs(AbsenceSteps.whileAway(slowLink, analysis));

@@ -291,7 +291,7 @@ final class LoggedTrouble {
                 .distinct().toList()).because(cause(trouble).known().orElseThrow().advice());
         }
         if (trouble.ended().equals(Optional.of(Remedy.CREDENTIAL_STORED))) {
-            assessment = assessment.because(removal(trouble.began()).stream().toList());
+            assessment = assessment.because(removal(trouble.began()));
         }
         if (outdated) {
             boolean known = nodes.all().containsAll(assessment.nodes());

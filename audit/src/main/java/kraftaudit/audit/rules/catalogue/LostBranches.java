@@ -104,8 +104,7 @@ final class LostBranches {
     }
 
     private static Assessment hold(Assessment told) {
-        return told.as(Assessment.Role.CAUSE_OF_ALL)
-            .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied."));
+        return told.as(Assessment.Role.CAUSE_OF_ALL).needs(Action.HOLD_ALL);
     }
 
     /**
@@ -203,10 +202,8 @@ final class LostBranches {
             assessment = assessment.needs(Action.of(Action.Type.STOP, toStop, "Stop Kafka now. If the two sides "
                 + "reconnect, one of them discards its records or crashes."));
         }
-        assessment = assessment.needs(Action.of(Action.Type.HOLD,
-                "Do not start any node that is down, and keep all the files that you copied."))
-            .needs(Action.of(Action.Type.CHECK, controllers, COPY_AGAIN))
-            .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""));
+        assessment = assessment.needs(Action.HOLD_ALL).needs(Action.of(Action.Type.CHECK, controllers, COPY_AGAIN))
+            .needs(Action.COMPARE_SIDES);
         return choose(assessment, analysis, branch, "Choose one side. To keep the metadata of " + split.main().name()
             + ", use the first command. To keep the metadata of " + split.other().name() + ", use the second.");
     }
@@ -240,7 +237,7 @@ final class LostBranches {
             told = told.needs(Action.of(Action.Type.STOP, split.main().controllers(), "Stop Kafka now. Once this quorum reaches "
                 + "the epoch of the earlier log, a node that has that log discards its records or crashes."));
         }
-        return choose(hold(told.needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))),
+        return choose(hold(told.needs(Action.COMPARE_SIDES)),
             analysis, earlier, "Choose the history to keep. The first command goes on with the later log, and the second "
                 + "goes back to the earlier one.");
     }

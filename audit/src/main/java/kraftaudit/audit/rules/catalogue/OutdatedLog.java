@@ -4,7 +4,6 @@ import java.util.List;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
@@ -27,11 +26,11 @@ final class OutdatedLog {
         if (present.provisos().contains(Proviso.Plain.LATER_CHANGE_IS_LOGGED)) {
             String found = "the text logs show a voter change after the end of every copied metadata log";
             List<Integer> voters = present.candidates().get(0);
-            verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(Assessment.of(Urgency.UNCERTAIN,
+            verdict.broken(Severity.NOTE, found, Assessment.of(Urgency.UNCERTAIN,
                     OutdatedLog.class, IncidentWords.sentence(found)).about(voters).at(analysis.last().timestamp())
                 .because("Either the log directories were copied before the text logs, or the disks were restored from a backup.")
                 .needs(Action.of(Action.Type.CHECK, voters, "Copy the controllers again with kraft-audit collect, and audit "
-                    + "those archives before you start any of them.").about(Purpose.Simple.PLAIN))));
+                    + "those archives before you start any of them.").about(Purpose.Simple.PLAIN)));
         }
     }
 }

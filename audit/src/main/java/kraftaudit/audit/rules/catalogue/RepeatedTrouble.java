@@ -178,7 +178,7 @@ final class RepeatedTrouble {
             assessment = assessment.because((times == 1 ? "The" : "Each time, the") + " other voters stopped hearing from the "
                 + "leader, and elected another one.");
         }
-        assessment = assessment.because(AbsenceWords.evidence(absences.get(0), nodes::name).stream().toList());
+        assessment = assessment.because(AbsenceWords.evidence(absences.get(0), nodes::name));
         if (urgency == Urgency.OVER) {
             boolean isNamedByOutage = times == 1 && absences.stream().allMatch(Histories.of(analysis)::stoppedQuorum);
             return isNamedByOutage ? assessment.as(Assessment.Role.DETAIL) : assessment;

@@ -5,7 +5,6 @@ import java.util.List;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -47,7 +46,7 @@ final class SilentMajority {
             .because("An election needs " + Quorum.majorityOf(quorum.voters()) + " of the " + quorum.voters().size()
                 + " voters. The last metadata record is from " + Times.second(analysis.last().timestamp()) + ".")
             .needs(steps(analysis, asking, unexplained, down(quorum)));
-        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(assessment));
+        verdict.broken(Severity.IRREGULAR, found, assessment);
     }
 
     private static List<Integer> down(Quorum quorum) {

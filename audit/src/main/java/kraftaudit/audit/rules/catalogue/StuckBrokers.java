@@ -5,7 +5,6 @@ import java.util.Optional;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.nodes.Lag;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.trouble.LogTrouble;
@@ -37,18 +36,18 @@ final class StuckBrokers {
                 .map(trouble -> trouble.events().get(0)).findFirst();
             if (complaint.isPresent()) {
                 String line = complaint.get().line().toString();
-                verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(Assessment.of(Urgency.AT_RISK,
+                verdict.broken(Severity.IRREGULAR, found, Assessment.of(Urgency.AT_RISK,
                         StuckBrokers.class, IncidentWords.sentence(nodes.name(ids) + " is online, but has not fetched the "
                             + "metadata log since " + Times.second(lag.since()))).about(ids).at(lag.since())
                     .because("It is " + lag.amount() + " behind, so it does not know a new partition that it should lead. "
                         + "Another broker keeps failing to fetch from it (" + line + ").").shownBy(List.of(line))
-                    .needs(listAllControllers(ids, analysis)).needs(Action.restart(ids))));
+                    .needs(listAllControllers(ids, analysis)).needs(Action.restart(ids)));
             } else if (lag.hasNewerFiles()) {
-                verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(Assessment.worthALook(StuckBrokers.class,
+                verdict.broken(Severity.NOTE, found, Assessment.worthALook(StuckBrokers.class,
                         Lag.class, lag.node(), IncidentWords.sentence(found)).at(lag.since())
                     .because("Its other files are newer than that log. Either it has stopped fetching, or copying it took long.")
                     .needs(Action.of(Action.Type.CHECK, ids, "Check its lag with kafka-metadata-quorum.sh describe "
-                        + "--replication. If the lag keeps growing, restart Kafka.").about(Purpose.Simple.PLAIN))));
+                        + "--replication. If the lag keeps growing, restart Kafka.").about(Purpose.Simple.PLAIN)));
             }
         }
     }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.nodes.Nodes;
@@ -76,7 +75,7 @@ final class UnfinishedNodes {
             .as(Assessment.Role.CAUSE).about(ids).blaming(cut.blame(node)).at(cut.since().utc().orElse(-1))
             .because(story.rest().orElseThrow()).shownBy(List.of(cut.latest().ending().orElseThrow().line().toString()))
             .needs(Action.of(Action.Type.CHECK, ids, AbsenceWords.GIVE_TIME)).needs(Action.start(ids));
-        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", story.headline(), List.of(assessment));
+        verdict.broken(Severity.IRREGULAR, story.headline(), assessment);
     }
 
     private void reportLoading(NodeEnd node) {
@@ -90,7 +89,7 @@ final class UnfinishedNodes {
         if (startup.recovers()) {
             assessment = assessment.because("Its last stop was not clean, so Kafka has to check the end of every log.");
         }
-        verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(assessment));
+        verdict.broken(Severity.NOTE, found, assessment);
     }
 
     static void checkFetches(ClusterInput input, Verdict verdict) {
@@ -121,7 +120,7 @@ final class UnfinishedNodes {
             .joining(effects).as(Assessment.Role.CAUSE).about(ids).blaming(new Blame(CauseKind.NOT_SHOWN, ids));
         if (slowLink.isPresent()) {
             assessment = assessment.blaming(slowLink.get().blame()).at(slowLink.get().from())
-                .because(AbsenceWords.evidence(slowLink.get(), nodes::name).stream().toList())
+                .because(AbsenceWords.evidence(slowLink.get(), nodes::name))
                 .because("A voter that hears no leader stands for election, which can unseat the leader.")
                 .needs(AbsenceSteps.whileAway(slowLink.get(), analysis));
         } else if (timeouts.isPresent()) {
@@ -137,8 +136,7 @@ final class UnfinishedNodes {
         List<String> restart = Histories.of(analysis).chronicle().lasting(node).filter(fault -> fault.ending().isPresent())
             .map(fault -> IncidentWords.sentence("before its last start, "
                 + AbsenceWords.clauses(List.of(fault), nodes::name).get(0))).stream().toList();
-        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found,
-            List.of(withElections(assessment.because(restart), node)));
+        verdict.broken(Severity.IRREGULAR, found, withElections(assessment.because(restart), node));
     }
 
     private static boolean isEffect(Incident incident, int node) {
@@ -151,7 +149,7 @@ final class UnfinishedNodes {
 
     private Assessment withComplaint(Assessment stuck, LogEvent complaint) {
         return stuck.because("It keeps logging: " + LogWords.complaint(complaint) + " (" + complaint.line() + ").")
-            .because(LogWords.meaning(complaint).stream().toList()).shownBy(List.of(complaint.line().toString()))
+            .because(LogWords.meaning(complaint)).shownBy(List.of(complaint.line().toString()))
             .needs(LoggedTrouble.advice(analysis, complaint, Urgency.DOWN, stuck.nodes()));
     }
 

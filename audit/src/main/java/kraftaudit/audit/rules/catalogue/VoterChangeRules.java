@@ -23,7 +23,6 @@ import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
-import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Verdict;
@@ -338,6 +337,6 @@ final class VoterChangeRules {
             .because("With controller.quorum.auto.join.enable, a removed controller adds itself whenever it runs. The files do "
                 + "not show whether that was intended.")
             .needs(Action.of(Action.Type.CHECK, "If controller " + id + " should not vote, get the steps to remove it for good.")
-                .tool("plan", "--voters " + new Purpose.Recovery(Ids.minus(voters, List.of(id))).ids())));
+                    .planningVoters(Ids.minus(voters, List.of(id)))));
     }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -36,7 +35,6 @@ final class BegunRecovery {
             .needs(Action.of(Action.Type.CHECK, "Finish the recovery: follow PLAN.md in the folder that was written for it, from "
                 + "its first step and with the same OLD. The script skips what is done. If that folder is lost, run this "
                 + "command with the voters that you want, and follow its plan instead.").tool("recover", "--voters IDS --plan"));
-        return Optional.of(new Problem(CrashChecks.RULE, Problem.Effect.ENDANGERS, placed.get(0), Where.nowhere(), what,
-            List.of(), Optional.of(assessment)));
+        return Optional.of(Problem.diagnosed(CrashChecks.RULE, Problem.Effect.ENDANGERS, placed.get(0), what, assessment));
     }
 }

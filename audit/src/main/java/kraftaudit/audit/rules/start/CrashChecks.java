@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -257,9 +256,9 @@ final class CrashChecks {
                 + "partition leaders") + " To compare the replicas, the audit needs to know where the partition logs end on "
                 + nodes.name(unseen) + ".")
             .as(stakes.avoidable().isEmpty() ? Role.CAUSE : Role.DETAIL);
-        return Optional.of(new Problem(RULE, Effect.ENDANGERS, leaders.get(0), Where.nowhere(),
+        return Optional.of(Problem.diagnosed(RULE, Effect.ENDANGERS, leaders.get(0),
             "it can become the leader of " + Names.partitions(partitions(losses).stream()) + ", and the copies do not show "
-                + "where the logs end on " + nodes.name(unseen), List.of(), Optional.of(assessment)));
+                + "where the logs end on " + nodes.name(unseen), assessment));
     }
 
     /** A crash can erase its own signs, and the files then look like those of running nodes. */

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -105,8 +104,7 @@ final class EarlierRepairs {
         }
         // Each repair asks for the same step, so the plan has it once.
         Set<Integer> epochs = marks.stream().map(any -> any.at().epoch()).collect(Collectors.toSet());
-        return new Problem(CrashChecks.RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(),
-            Optional.of(assessment.needs(RepairActions.restoreSetting(overridden(epochs)).stream().toList())));
+        return Problem.note(CrashChecks.RULE, what, assessment.needs(RepairActions.restoreSetting(overridden(epochs))));
     }
 
     private Assessment beforeStart() {
@@ -128,9 +126,9 @@ final class EarlierRepairs {
             return Optional.empty();
         }
         String what = "a recovery has turned unclean leader election off for some topics";
-        return RepairActions.restoreSetting(overridden(epochs)).map(restore -> new Problem(CrashChecks.RULE, Effect.NOTE, -1,
-            Where.nowhere(), what, List.of(), Optional.of(Assessment.of(Urgency.OVER,
-                RootCause.own(EarlierRepairs.class, epochs), IncidentWords.sentence(what)).needs(restore))));
+        return RepairActions.restoreSetting(overridden(epochs)).map(restore -> Problem.note(CrashChecks.RULE, what,
+                Assessment.of(Urgency.OVER,
+                RootCause.own(EarlierRepairs.class, epochs), IncidentWords.sentence(what)).needs(restore)));
     }
 
     /** The topics that still have the setting from one of these epochs, and may have allowed unclean election before it. */
@@ -167,7 +165,6 @@ final class EarlierRepairs {
                 + (marks.isEmpty() ? ""
                     : " The repair of an earlier release of kraft-audit can cause that on Kafka 4.0 and 4.1.0."))
             .because("An unclean election could choose a replica that lacks messages. The repair elects the most complete one.");
-        return Optional.of(new Problem(CrashChecks.RULE, Effect.BROKEN, -1, Where.nowhere(), what, List.of(),
-            Optional.of(assessment)));
+        return Optional.of(Problem.diagnosed(CrashChecks.RULE, Effect.BROKEN, -1, what, assessment));
     }
 }

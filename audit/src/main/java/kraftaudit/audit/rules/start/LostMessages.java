@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.replicas.Outlook;
 import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -149,8 +148,7 @@ record LostMessages(Analysis analysis) {
         if (losses.stream().anyMatch(Loss::held)) {
             assessment = assessment.needs(KEEP_EARLIER);
         }
-        return Optional.of(new Problem(RULE, Problem.Effect.LOST, -1, Where.nowhere(),
-            what + ": " + String.join("; ", ranges), List.of(), Optional.of(assessment)));
+        return Optional.of(Problem.diagnosed(RULE, Problem.Effect.LOST, -1, what + ": " + String.join("; ", ranges), assessment));
     }
 
     private static String range(Loss loss) {

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
@@ -99,15 +98,14 @@ public final class MemberAdvice {
         Members members = Members.of(input.analysis());
         members.quorum().ifPresent(quorum -> verdict.examined(quorum.ids(Member::isController).size()));
         verdict.otherwise("the voters are unknown");
-        DuplicateControllers.of(members).ifPresent(duplicates -> verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "",
-            "several machines register as " + Names.nodes("controller", duplicates.nodes()), List.of(duplicates)));
-        of(members).ifPresent(assessment -> verdict.broken(severity(members), Where.nowhere(), "", "", members.concerns().stream()
+        DuplicateControllers.of(members).ifPresent(duplicates -> verdict.broken(Severity.IRREGULAR,
+            "several machines register as " + Names.nodes("controller", duplicates.nodes()), duplicates));
+        of(members).ifPresent(assessment -> verdict.broken(severity(members), members.concerns().stream()
             .map(new ConcernWords(members)::of).map(ConcernWords.Told::what).collect(Collectors.joining("; ")),
-            List.of(assessment)));
+            assessment));
         if (members.concerns().isEmpty()) {
             members.quorum().flatMap(quorum -> withoutBootstrapServer(members, quorum)).ifPresent(latent -> verdict.broken(
-                Severity.NOTE, Where.nowhere(), "", "", members.name(latent.nodes()) + " cannot find the next leader",
-                List.of(latent)));
+                Severity.NOTE, members.name(latent.nodes()) + " cannot find the next leader", latent));
         }
     }
 
@@ -192,8 +190,7 @@ public final class MemberAdvice {
     public static Action repeat(Analysis analysis, List<Integer> added, List<Integer> removed) {
         List<Integer> voters = Ids.union(Ids.minus(QuorumSigns.atEnd(analysis).voters(), removed), added);
         return Action.of(Action.Type.ADMINISTER, "If you still want that voter change, run this command. It plans a quorum of "
-            + Names.nodes("controller", voters) + ".").about(new Purpose.Repetition(voters))
-            .tool("plan", "--voters " + new Purpose.Recovery(voters).ids());
+            + Names.nodes("controller", voters) + ".").about(new Purpose.Repetition(voters)).planningVoters(voters);
     }
 
     /** Whether voters are away, and nothing else is wrong. Why they are away is then the diagnosis, if the files show it. */
@@ -263,8 +260,9 @@ public final class MemberAdvice {
         if (!wanted.equals(quorum.voters()) && !wanted.equals(quorum.committed())) {
             RouteSummary summary = new RouteSummary(members, route);
             String cost = summary.restartsAny() ? " " + summary.restarts() + " " + summary.outages() : "";
-            return Optional.of(offer("Decide which voters you want. For " + English.and(wanted) + ", go to the next step." + cost
-                + " To keep " + English.and(quorum.voters()) + ", follow this command's plan instead.", quorum.voters()));
+            return Optional.of(note("Decide which voters you want. For " + English.and(wanted) + ", go to the next step." + cost
+                + " To keep " + English.and(quorum.voters()) + ", follow this command's plan instead.")
+                    .planningVoters(quorum.voters()));
         }
         List<Integer> away = quorum.voters(voter -> voter.isAway() && quorum.phase() == Phase.LED);
         List<Integer> spares = Ids.minus(quorum.spares(), wanted).stream().limit(away.size()).toList();
@@ -272,13 +270,9 @@ public final class MemberAdvice {
             return Optional.empty();
         }
         List<Integer> replaced = away.subList(0, spares.size());
-        return Optional.of(offer("Decide which voters you want. To bring " + members.name(replaced) + " back, go to the next "
-            + "step. To let " + members.name(spares) + " take over, follow this command's plan instead.",
-            Ids.union(Ids.minus(wanted, replaced), spares)));
-    }
-
-    private static Action offer(String text, List<Integer> voters) {
-        return note(text).tool("plan", "--voters " + new Purpose.Recovery(voters).ids());
+        return Optional.of(note("Decide which voters you want. To bring " + members.name(replaced) + " back, go to the next "
+            + "step. To let " + members.name(spares) + " take over, follow this command's plan instead.")
+                .planningVoters(Ids.union(Ids.minus(wanted, replaced), spares)));
     }
 
     private static Action note(String text) {

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.Elections;
@@ -258,8 +257,8 @@ final class MissingMessages {
         if (losses == committed && Traces.marks(analysis.cluster()).findAny().isPresent()) {
             assessment = assessment.because("An earlier repair may have saved some of them: look in its backup folder (OLD).");
         }
-        return Optional.of(new Problem(LostMessages.RULE, urgency == Urgency.LOST ? Problem.Effect.LOST : Problem.Effect.NOTE, -1,
-            Where.nowhere(), what + ": " + offsets, List.of(), Optional.of(assessment)));
+        return Optional.of(Problem.diagnosed(LostMessages.RULE, urgency == Urgency.LOST ? Problem.Effect.LOST
+                : Problem.Effect.NOTE, -1, what + ": " + offsets, assessment));
     }
 
     /** With what happened to the disks that should have the messages. */
@@ -285,7 +284,6 @@ final class MissingMessages {
             .because("If the coordinator has lost the commit too, Kafka aborts the transaction, and consumers with "
                 + "read_committed skip its messages. Otherwise it hangs, and they get nothing more from the partition.")
             .needs(new KafkaTools(analysis).findHanging());
-        return Optional.of(new Problem(LostMessages.RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what + ": " + offsets,
-            List.of(), Optional.of(assessment)));
+        return Optional.of(Problem.note(LostMessages.RULE, what + ": " + offsets, assessment));
     }
 }

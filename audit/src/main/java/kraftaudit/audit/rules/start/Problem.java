@@ -34,12 +34,6 @@ public record Problem(RuleId rule, Effect effect, int node, Where where, String 
         fix = List.copyOf(fix);
     }
 
-    /** A problem whose words have no pronoun for the node. */
-    public Problem(RuleId rule, Effect effect, int node, Where where, String what, List<Step> fix,
-        Optional<Assessment> assessment) {
-        this(rule, effect, node, where, what, fix, assessment, Clause.onNode(what));
-    }
-
     /** The worst comes first. */
     public enum Effect {
         /** The start takes committed messages from a partition. */
@@ -157,6 +151,11 @@ public record Problem(RuleId rule, Effect effect, int node, Where where, String 
 
     /** Something to know about the whole cluster, which keeps no node from starting. */
     static Problem note(RuleId rule, String what, Assessment assessment) {
-        return new Problem(rule, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment));
+        return diagnosed(rule, Effect.NOTE, -1, what, assessment);
+    }
+
+    /** A problem that has no place in the files, and whose steps are all in its assessment. */
+    static Problem diagnosed(RuleId rule, Effect effect, int node, String what, Assessment assessment) {
+        return new Problem(rule, effect, node, Where.nowhere(), what, List.of(), Optional.of(assessment), Clause.onNode(what));
     }
 }

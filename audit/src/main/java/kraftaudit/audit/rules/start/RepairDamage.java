@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -130,6 +129,6 @@ final class RepairDamage {
             // Without its metadata log, a broker's files no longer show that it is down.
             .needs(Action.REFETCH.on(spliced).tool("plan", "--stopped=" + spliced.stream().map(String::valueOf)
                 .collect(Collectors.joining(","))));
-        return new Problem(CrashChecks.RULE, Effect.BROKEN, -1, Where.nowhere(), what, List.of(), Optional.of(assessment));
+        return Problem.diagnosed(CrashChecks.RULE, Effect.BROKEN, -1, what, assessment);
     }
 }

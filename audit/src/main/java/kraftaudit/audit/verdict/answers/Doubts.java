@@ -186,7 +186,7 @@ final class Doubts {
         }
         return Optional.of(Assessment.of(Urgency.UNCERTAIN, RootCause.Shared.PERIOD_NOT_EXAMINED,
             "This period was not examined, because the copies contain no metadata records from it.")
-            .because(Overview.period(all).map(times -> "Their first and last records span " + times + ".").stream().toList()));
+            .because(Overview.period(all).map(times -> "Their first and last records span " + times + ".")));
     }
 
     private static List<Integer> ranWithoutCopiedLog(Analysis analysis) {
@@ -234,8 +234,7 @@ final class Doubts {
         }
         return Assessment.of(Urgency.AT_RISK, MAJORITY, "The audit has no controller's files, so it cannot tell whether the "
             + "quorum still works.").as(Assessment.Role.CAUSE).about(missing)
-            .because(unseen)
-            .needs(holdStoppedBrokers(analysis).stream().toList()).needs(copyRest);
+            .because(unseen).needs(holdStoppedBrokers(analysis)).needs(copyRest);
     }
 
     /** The metadata of a broker ends when it stops, so it cannot show an unclean election that came later. */

@@ -113,7 +113,7 @@ final class QuorumFaults {
             case E02 -> new Fault("The quorum may have split: " + scene.concernedName()
                 + " were both leader of the same epoch.",
                 "That is only possible if a voter voted twice.",
-                scene.holdAll(), scene.compare(Type.CHECK)).as(Urgency.ACT_NOW);
+                Action.HOLD_ALL, scene.compare(Type.CHECK)).as(Urgency.ACT_NOW);
             case E03 -> new Fault("The metadata log of " + scene.nodeName() + " does not record an election properly.",
                 "Every leader begins its epoch with exactly one LeaderChange record.", scene.compare(Type.FOLLOW_UP),
                 scene.dump());
@@ -135,7 +135,7 @@ final class QuorumFaults {
                     + "of them."), scene.compare(Type.FOLLOW_UP));
             case E12 -> new Fault("The quorum can split: " + scene.leaderName() + " became leader without a majority of the "
                 + "votes.", SharedWords.MISSED_VOTERS,
-                scene.onConcerned(Type.STOP, "Stop Kafka now, before the other voters come back."), scene.holdAll(),
+                scene.onConcerned(Type.STOP, "Stop Kafka now, before the other voters come back."), Action.HOLD_ALL,
                 Action.of(Type.CHECK, scene.voters(), "Copy the log directory and repeat the audit, to see whether the other "
                     + "voters have elected a leader of their own."),
                 Action.of(Type.FOLLOW_UP, "If there is no second leader, plan a recovery. It gives all voters the same log and "
@@ -337,9 +337,9 @@ final class QuorumFaults {
                     + "to the audit. Otherwise leave the old disk out of the audit.").tool("voters", "--details"));
             case R05 -> new Fault("The metadata log of " + scene.nodeName() + " has other records than another copy, in the "
                 + "same epoch.", "",
-                scene.holdAll(), scene.compare(Type.CHECK)).as(Urgency.ACT_NOW);
+                Action.HOLD_ALL, scene.compare(Type.CHECK)).as(Urgency.ACT_NOW);
             case R06 -> new Fault("Committed metadata was lost: a later leader went on without it, and " + scene.nodeName()
-                + " followed.", "", scene.holdAll(),
+                + " followed.", "", Action.HOLD_ALL,
                 Action.of(Type.CHECK, "See which records " + scene.nodeName() + " lacks. Then either recover from the copy that "
                     + "has them, or make those changes again.").tool("compare", "")).as(Urgency.LOST);
             case R07 -> new Fault("The controllers have lost metadata that " + scene.nodeName() + " still has.", "",
@@ -347,7 +347,7 @@ final class QuorumFaults {
                     + "it is proven.").tool("compare", "")).as(Urgency.ACT_NOW);
             case R08 -> new Fault("Committed records are missing from the controllers' files.",
                 "These voters could elect a leader that lacks the records.",
-                scene.holdAll(), Action.of(Type.CHECK, scene.voters(), "Look for a disk or a backup whose metadata log goes "
+                Action.HOLD_ALL, Action.of(Type.CHECK, scene.voters(), "Look for a disk or a backup whose metadata log goes "
                     + "further, and repeat the audit with it.")).as(Urgency.ACT_NOW);
             default -> null;
         };

@@ -110,10 +110,6 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
             : List.of(hold(words), compare(Type.CHECK));
     }
 
-    Action holdAll() {
-        return Action.of(Type.HOLD, "Do not start any node that is down, and keep all the files that you copied.");
-    }
-
     Action compare(Type type) {
         boolean isOnlyCopy = cluster.filter(report -> report.cluster().copies().size() == 1).isPresent();
         String words = isOnlyCopy ? "Add a copy of another node, and compare it with that of " + nodeName()

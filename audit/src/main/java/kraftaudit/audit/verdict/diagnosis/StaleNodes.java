@@ -3,7 +3,6 @@ package kraftaudit.audit.verdict.diagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.BreakIncidents;
@@ -105,7 +104,7 @@ public final class StaleNodes {
             return Optional.of(hold);
         }
         return Optional.of(hold.saying(hold.text() + " If the disk is gone for good, run this command for the next steps.")
-            .tool("plan", "--voters " + others.stream().map(String::valueOf).collect(Collectors.joining(","))));
+            .planningVoters(others));
     }
 
     private String request(List<Integer> stale) {
