@@ -194,9 +194,9 @@ final class BrokerProofs {
     /** Before 3.6 a leader counts from the last committed offset, which can be the one before its own first record. */
     private long settledAt(long brokerEpoch) {
         Step<Integer> kraftVersion = branch.state().kraftVersion().at(brokerEpoch - 1);
-        Optional<Step<Integer>> level = Optional.ofNullable(branch.state().metadataVersion()).map(l -> l.at(brokerEpoch - 1));
+        Step<Integer> level = branch.state().metadataVersion().at(brokerEpoch - 1);
         boolean since36 = kraftVersion.known() && kraftVersion.value().orElse(0) > 0
-            || level.filter(l -> l.known() && l.value().orElse(0) >= LogProofs.KAFKA_3_6_LEVEL).isPresent();
+            || level.known() && level.value().orElse(0) >= LogProofs.KAFKA_3_6_LEVEL;
         return since36 ? brokerEpoch : brokerEpoch + 1;
     }
 

@@ -97,7 +97,8 @@ public final class LogClock {
         return low;
     }
 
-    private static boolean isTime(long timestamp) {
+    /** Timestamps before 2000 and after 2199 are missing or damaged. */
+    public static boolean isTime(long timestamp) {
         return timestamp >= FIRST && timestamp <= LAST;
     }
 

@@ -10,7 +10,6 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.facts.replicas.Import;
-import kraftaudit.audit.facts.replicas.Migration;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.MigrationWords;
 import kraftaudit.audit.print.Page;
@@ -132,7 +131,7 @@ final class ChangesCommand extends CaptureCommand {
             ClusterChanges.Outages found = changes.outages(text);
             if (found.partitions()) {
                 text.write(found, page);
-            } else if (analysis.migration().filter(Migration::isBeforeImport).isEmpty()) {
+            } else if (!analysis.precedesImport()) {
                 page.line(0, 2, wanted.wanted().isAll() ? "There were no partitions." : "No partition matches these options.");
             }
             out.print(page);
@@ -153,7 +152,7 @@ final class ChangesCommand extends CaptureCommand {
             changes.groups(folded);
             folded.finish().ifPresent(sentence -> out.print(new Page(output().style()).line(0, 2, sentence)));
         }
-        if (text.groups() == 0 && analysis.migration().filter(Migration::isBeforeImport).isPresent()) {
+        if (text.groups() == 0 && analysis.precedesImport()) {
             out.print(new Page(output().style()).line(0, 2, MigrationWords.STILL_IN_ZOOKEEPER));
         } else if (text.groups() == 0 && analysis.coverage().within(part.from(), part.to()).holes().stream()
             .anyMatch(hole -> hole.reason() == Coverage.Reason.GAP)) {

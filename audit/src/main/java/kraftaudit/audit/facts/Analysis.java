@@ -280,6 +280,11 @@ public final class Analysis {
         return end().flatMap(end -> Migration.of(end, nodes()));
     }
 
+    /** Whether the cluster's metadata is still in ZooKeeper only. */
+    public boolean precedesImport() {
+        return migration().filter(Migration::isBeforeImport).isPresent();
+    }
+
     /** The partition folders, held against the state at the end. */
     public Replicas replicas() {
         return derived(Replicas.class, self -> new Replicas(cluster, nodes, topics(), self.journal().changes(), elections,
@@ -288,7 +293,7 @@ public final class Analysis {
 
     /** The state at the end, if it has the cluster's topics. */
     private Optional<ClusterState> topics() {
-        return end().filter(end -> last().offset() >= 0 && migration().filter(Migration::isBeforeImport).isEmpty());
+        return end().filter(end -> last().offset() >= 0 && !precedesImport());
     }
 
     /** What the other answers cover. */

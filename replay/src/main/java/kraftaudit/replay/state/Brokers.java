@@ -9,6 +9,7 @@ public final class Brokers {
     /** New for each process, also of a controller. */
     public static final String INCARNATION = "incarnationId";
     public static final String LOG_DIRS = "logDirs";
+    public static final String ENDPOINTS = "endPoints";
     public static final Value TRUE = new Value.Text("true");
     public static final Value FALSE = new Value.Text("false");
 

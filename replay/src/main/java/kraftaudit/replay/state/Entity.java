@@ -1,5 +1,6 @@
 package kraftaudit.replay.state;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -130,6 +131,11 @@ public abstract sealed class Entity permits NamedEntity, PartitionEntity {
     /** The value of an attribute: {@link Value#NONE} where it is not there, {@link Value#UNKNOWN} where nobody knows. */
     public Value value(String attribute) {
         return values().get(attribute);
+    }
+
+    /** The value of an attribute that is a list of names; none if it is not given. */
+    public List<String> names(String attribute) {
+        return value(attribute) instanceof Value.Names list ? list.names() : List.of();
     }
 
     /** The record that set the value of an attribute; empty if it has none. */

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.replicas.Migration;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.state.ClusterState;
@@ -65,7 +64,7 @@ public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int o
         }
         // Brokers that still run with ZooKeeper need not be registered, and a recovery lets them register again.
         boolean knowsBrokers = !end.isPartial() && analysis.recovery().isEmpty()
-            && analysis.migration().filter(Migration::isBeforeImport).isEmpty();
+            && !analysis.precedesImport();
         List<Integer> unchecked = brokers.stream().filter(id -> hasStoredSettings(end, id) && !showsLastStart(analysis, id))
             .sorted().toList();
         return new EndState(Optional.of(orphans).filter(any -> knowsBrokers), outOfSync, unchecked,

@@ -126,7 +126,7 @@ final class CopySigns {
         if (registration.isEmpty() || node.disks().stream().noneMatch(Disk::servedBroker)) {
             return false;
         }
-        List<String> registered = registration.get().value("logDirs") instanceof Value.Names ids ? ids.names() : List.of();
+        List<String> registered = registration.get().names(Brokers.LOG_DIRS);
         return node.disks().stream()
             .filter(disk -> disk.meta().isPresent() && !disk.servedBroker() && !disk.hasMetadataLog())
             .filter(disk -> !node.isOutsideLogDirs(disk) && !isUnused(disk, node))

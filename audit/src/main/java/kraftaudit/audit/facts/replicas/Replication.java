@@ -49,8 +49,7 @@ final class Replication {
     }
 
     private List<Integer> possibleLeaders() {
-        boolean known = state.leader() != PartitionState.NOT_KNOWN && state.isrCount() >= 0 && state.replicaCount() > 0;
-        return !known ? Outlook.candidates(state)
+        return model.isEmpty() ? Outlook.candidates(state)
             : all.possibleLeaders(partition, Set.of()).stream().filter(id -> id != Leadership.NONE).toList();
     }
 

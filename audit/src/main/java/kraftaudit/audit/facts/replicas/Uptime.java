@@ -12,7 +12,6 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
-import kraftaudit.replay.state.Value;
 
 /**
  * Whether {@code collect} saw that a broker's machine has stayed up. The operating system then still has all that the process
@@ -21,7 +20,6 @@ import kraftaudit.replay.state.Value;
 final class Uptime {
     /** The clocks of the broker and the controller can differ. */
     private static final Duration CLOCK_MARGIN = Duration.ofSeconds(10);
-    private static final String ENDPOINTS = "endPoints";
 
     private Uptime() {
     }
@@ -40,10 +38,8 @@ final class Uptime {
     /** The uptime of a rescue machine or a repair pod says nothing. */
     private static boolean isOnOwnHost(Disk disk, Entity registration) {
         String host = disk.notes().map(CopyNotes::host).orElse("");
-        if (host.isEmpty() || host.startsWith("localhost") || !(registration.value(ENDPOINTS) instanceof Value.Names listeners)) {
-            return false;
-        }
-        return listeners.names().stream().anyMatch(listener -> listener.matches(".*://" + Pattern.quote(host) + "[.:].*"));
+        return !host.isEmpty() && !host.startsWith("localhost") && registration.names(Brokers.ENDPOINTS).stream()
+                .anyMatch(listener -> listener.matches(".*://" + Pattern.quote(host) + "[.:].*"));
     }
 
     private static boolean wasUpAt(Disk disk, Instant time) {

@@ -25,8 +25,7 @@ public record ControllerPorts(List<String> asked, List<String> right) {
     /** The addresses at which the controllers listen, by their registrations and their settings. */
     private record Listening(List<String> addresses) {
         static Listening of(Analysis analysis) {
-            Stream<Endpoint> registered = analysis.cluster().main().stream()
-                .flatMap(any -> Registrations.of(analysis.quorum()).current().stream())
+            Stream<Endpoint> registered = Registrations.of(analysis.quorum()).current().stream()
                 .filter(Registrations.Registration::controller).flatMap(controller -> controller.endpoints().stream());
             Stream<String> bound = analysis.settings().values().stream().filter(ServerSettings::isController)
                 .flatMap(one -> one.list(Addresses.BOUND).stream()

@@ -63,8 +63,7 @@ public final class DuplicateControllers {
     /** Empty if the model of the members has found them, because it then has the steps. */
     public static Optional<Assessment> of(Members members) {
         Analysis analysis = members.analysis();
-        if (members.quorum().isEmpty() || analysis.cluster().main().isEmpty() || !members.concerned(Concern.Type.TWIN)
-            .isEmpty()) {
+        if (members.quorum().isEmpty() || !members.concerned(Concern.Type.TWIN).isEmpty()) {
             return Optional.empty();
         }
         return byNode(analysis, analysis.last().timestamp() - WINDOW_MS).stream()

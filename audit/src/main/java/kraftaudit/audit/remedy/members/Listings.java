@@ -16,8 +16,6 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.replay.Branch;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.quorum.evidence.Registrations;
@@ -37,10 +35,10 @@ public final class Listings {
 
     Listings(Analysis analysis) {
         this.analysis = analysis;
-        Optional<LogState> state = analysis.cluster().main().map(Branch::state);
-        sets = state.stream().flatMap(log -> log.voters().steps().stream()).filter(step -> step.value().isPresent()).toList();
-        elections = state.stream().flatMap(log -> log.events().only(Event.LeaderChange.class)).toList();
-        registrations = state.stream().flatMap(any -> Registrations.of(analysis.quorum()).all().stream())
+        sets = analysis.cluster().main().stream().flatMap(main -> main.state().voters().steps().stream())
+                .filter(step -> step.value().isPresent()).toList();
+        elections = analysis.cluster().events(Event.LeaderChange.class).toList();
+        registrations = Registrations.of(analysis.quorum()).all().stream()
             .filter(Registrations.Registration::controller).toList();
         allVoters().forEach(voter -> note(voter.id(), voter.endpoints()));
         registrations.forEach(registration -> note(registration.node(), registration.endpoints()));

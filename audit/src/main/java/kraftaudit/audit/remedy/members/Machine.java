@@ -68,7 +68,7 @@ record Machine(NodeCopy copy, Analysis history) {
     }
 
     Optional<QuorumState> quorumState() {
-        return log().flatMap(log -> log.scan().quorumState()).flatMap(FileReading::value);
+        return log().flatMap(CopyHistory::quorumState);
     }
 
     /** The voters that it was formatted with. */

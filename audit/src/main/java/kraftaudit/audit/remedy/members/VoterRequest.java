@@ -166,8 +166,7 @@ public final class VoterRequest {
 
     private void mustBeFree(int id, List<Integer> wanted) throws Refused {
         String address = KafkaTools.hostAndPort(given.get(id));
-        Optional<Integer> broker = members.analysis().cluster().main().stream()
-            .flatMap(any -> Registrations.of(members.analysis().quorum()).current().stream())
+        Optional<Integer> broker = Registrations.of(members.analysis().quorum()).current().stream()
             .filter(one -> !one.controller())
             .filter(one -> one.endpoints().stream().map(KafkaTools::hostAndPort).anyMatch(address::equalsIgnoreCase))
             .map(Registrations.Registration::node).findFirst();

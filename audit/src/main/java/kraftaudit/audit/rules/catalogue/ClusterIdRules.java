@@ -183,18 +183,14 @@ final class ClusterIdRules {
                 verdict.examined();
                 Integer level = checkpoint.features().get(LogState.METADATA_VERSION);
                 if (level == null || level < firstLevel) {
-                    verdict.broken(idRecord(checkpoint), "ClusterIdRecord " + checkpoint.clusterIds().get(0), "metadata.version "
+                    verdict.broken(VoterSets.record(checkpoint, Event.ClusterId.class), "ClusterIdRecord "
+                            + checkpoint.clusterIds().get(0), "metadata.version "
                         + firstLevel + " or above", level == null ? "no metadata.version in this file"
                             : "was written at metadata.version " + MetadataVersions.shown(level) + " in this file");
                 }
             }
         }
         verdict.otherwise("no cluster id is recorded");
-    }
-
-    private static Where idRecord(CheckpointFacts checkpoint) {
-        return checkpoint.scan().stream().flatMap(s -> s.events().stream()).filter(Event.ClusterId.class::isInstance).findFirst()
-            .map(e -> Where.inCheckpoint(checkpoint.copy(), e.at())).orElse(Where.file(checkpoint.copy(), checkpoint.file()));
     }
 
     private static void checkpoints(ClusterInput input, Verdict verdict) {
@@ -234,7 +230,8 @@ final class ClusterIdRules {
             verdict.broken(severity, Where.file(checkpoint.copy(), checkpoint.file()),
                 "metadata.version " + MetadataVersions.shown(level), "one ClusterIdRecord", "has no cluster id in this file");
         } else if (count > 1) {
-            verdict.broken(Severity.IRREGULAR, idRecord(checkpoint), "metadata.version " + MetadataVersions.shown(level),
+            verdict.broken(Severity.IRREGULAR, VoterSets.record(checkpoint, Event.ClusterId.class), "metadata.version "
+                    + MetadataVersions.shown(level),
                 "one ClusterIdRecord", count + " in this file");
         }
     }

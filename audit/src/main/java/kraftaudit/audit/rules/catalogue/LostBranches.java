@@ -213,7 +213,7 @@ final class LostBranches {
         long began = analysis.lineage().breaks().stream().filter(event -> !event.during().hasEnd()).mapToLong(Break::time).min()
             .orElse(-1);
         return side.controllers().stream().noneMatch(node -> isSeenAfter(began, node, analysis))
-            && side.branch().holders().stream().flatMap(name -> analysis.cluster().copy(name).stream())
+            && analysis.cluster().named(side.branch().holders())
                 .allMatch(copy -> CopyDates.lastWritten(copy).orElse(began) < began);
     }
 

@@ -21,7 +21,6 @@ import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.history.QuorumSigns;
-import kraftaudit.audit.facts.replicas.Migration;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
@@ -260,7 +259,7 @@ public final class MissingFiles {
                     && other.id().nodeId().equals(OptionalInt.of(node.id())));
             if (voter && !elsewhere && reported.add(other.id().nodeId().getAsInt())) {
                 voterWithoutLog(input, verdict, id, other.id().name());
-            } else if (ran.isPresent() && input.analysis().migration().filter(Migration::isBeforeImport).isEmpty()
+            } else if (ran.isPresent() && !input.analysis().precedesImport()
                 && other.id().nodeId().isPresent() && !elsewhere
                 && reported.add(other.id().nodeId().getAsInt())) {
                 verdict.examined();

@@ -1,10 +1,8 @@
 package kraftaudit.audit.rules.catalogue;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.CaptureInput;
@@ -33,8 +31,6 @@ public final class Rules {
         StartRules.ROWS, StartRules.OF_DISKS)
         .flatMap(List::stream)
         .toList();
-
-    private static final Map<String, Integer> PLACES = places();
 
     private Rules() {
     }
@@ -98,14 +94,6 @@ public final class Rules {
 
     /** The rule with an id, in upper or lower case. */
     public static Optional<Rule> find(String id) {
-        return Optional.ofNullable(PLACES.get(id.toUpperCase(Locale.ROOT))).map(ALL::get);
-    }
-
-    private static Map<String, Integer> places() {
-        Map<String, Integer> places = new HashMap<>();
-        for (int i = 0; i < ALL.size(); i++) {
-            places.put(ALL.get(i).id(), i);
-        }
-        return places;
+        return ALL.stream().filter(rule -> rule.id().equals(id.toUpperCase(Locale.ROOT))).findFirst();
     }
 }

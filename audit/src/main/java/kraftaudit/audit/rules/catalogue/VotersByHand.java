@@ -139,8 +139,7 @@ final class VotersByHand {
     private static void forced(ClusterInput.Own own, CaptureHistory cluster, Verdict verdict) {
         Steps<VoterSet> voters = own.branch().state().voters();
         Set<Long> reported = new HashSet<>();
-        for (ForcedVoters edit : ForcedVoters.in(own.branch().copies().stream().flatMap(name -> cluster.copy(name).stream())
-            .toList())) {
+        for (ForcedVoters edit : ForcedVoters.in(cluster.named(own.branch().copies()).toList())) {
             long offset = edit.first().offset();
             if (own.has(offset) && reported.add(offset)) {
                 String result = voters.at(edit.endOffset() - 1).value().map(VoterSets::ids).orElse("other voters");

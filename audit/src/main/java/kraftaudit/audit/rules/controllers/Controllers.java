@@ -43,9 +43,4 @@ public record Controllers(List<Side> sides) {
                 || outage.type() == Outage.Type.UNREACHABLE && outage.cause() == CauseKind.FROZEN)
             .sorted(Comparator.comparingLong(Outage::from)).toList();
     }
-
-    /** Timestamps before 2000 and after 2199 are missing or damaged. */
-    public static boolean isTime(long timestamp) {
-        return timestamp >= 946_684_800_000L && timestamp <= 7_258_118_400_000L;
-    }
 }

@@ -41,7 +41,7 @@ public record Leadership(long from, long until, OptionalInt leader, int epoch, b
         for (EpochRange range : branch.held().ranges()) {
             long from = clock.timeAt(range.baseOffset());
             long until = clock.timeAt(range.endOffset() - 1);
-            if (!Controllers.isTime(from) || !Controllers.isTime(until) || until < from) {
+            if (!LogClock.isTime(from) || !LogClock.isTime(until) || until < from) {
                 continue;
             }
             if (!all.isEmpty()) {

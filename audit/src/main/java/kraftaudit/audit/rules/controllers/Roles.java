@@ -111,7 +111,7 @@ final class Roles {
         Optional<DirectoryId> old = Optional.ofNullable(spans.floorEntry(formatted))
             .flatMap(span -> listedDisk(span.getValue(), node));
         boolean isReplaced = old.isPresent() && copy.id().directoryId().filter(own -> !own.equals(old.get())).isPresent();
-        if (isReplaced && Controllers.isTime(formatted)) {
+        if (isReplaced && LogClock.isTime(formatted)) {
             roles.put(formatted, Role.OBSERVER);
             spans.tailMap(formatted).entrySet().stream().takeWhile(span -> listedDisk(span.getValue(), node).equals(old))
                 .forEach(span -> roles.put(span.getKey(), Role.OBSERVER));

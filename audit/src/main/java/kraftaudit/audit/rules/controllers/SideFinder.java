@@ -31,6 +31,7 @@ import kraftaudit.audit.rules.start.MemberRows;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Interval;
@@ -165,12 +166,12 @@ final class SideFinder {
             return recorded.getMax();
         }
         return analysis.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent())
-            .flatMapToLong(log -> log.last().utc().stream()).filter(Controllers::isTime).reduce(recorded.getMax(), Math::max);
+            .flatMapToLong(log -> log.last().utc().stream()).filter(LogClock::isTime).reduce(recorded.getMax(), Math::max);
     }
 
     private List<ControllerState> states(int node, NavigableMap<Long, Role> roles, long end) {
         Optional<NodeSigns> copy = analysis.replicas().states().signs(node);
-        copy.map(NodeSigns::lastRecord).filter(Controllers::isTime).ifPresent(alive(node)::add);
+        copy.map(NodeSigns::lastRecord).filter(LogClock::isTime).ifPresent(alive(node)::add);
         List<Outage> outages = new ArrayList<>(new Outages(analysis, node, alive(node)).until(end));
         long first = Math.max(start(outages), appeared(node, roles));
         // Text logs can reach back further than the metadata log, which alone gives the roles.
@@ -203,7 +204,7 @@ final class SideFinder {
     private long start(List<Outage> outages) {
         return LongStream.concat(outages.stream().filter(outage -> outage.line().isPresent()).mapToLong(Outage::from),
                 Reconfigurations.of(analysis).all().stream().flatMapToLong(change -> change.timestamp().stream()))
-            .filter(Controllers::isTime).reduce(recorded.getMin(), Math::min);
+            .filter(LogClock::isTime).reduce(recorded.getMin(), Math::min);
     }
 
     /** The first time at which a controller is known to have existed. */

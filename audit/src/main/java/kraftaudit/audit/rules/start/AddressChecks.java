@@ -25,14 +25,12 @@ import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionState;
-import kraftaudit.replay.state.Value;
 
 /** N09: addresses at which brokers cannot reach each other. No name is looked up. */
 final class AddressChecks {
     static final String OWN_ADDRESS = "Give each broker its own address in advertised.listeners, one that the other brokers can "
         + "reach.";
 
-    private static final String ENDPOINTS = "endPoints";
     private static final Pattern LOOPBACK = Pattern.compile("(?i).*://(localhost|127\\.[0-9.]+|\\[?::1]?):[0-9]+");
     private static final Action FIX = Action.of(Type.CHANGE_SETTING,
         OWN_ADDRESS + " Elect no unclean leader: only the leaders have the messages.");
@@ -42,7 +40,7 @@ final class AddressChecks {
 
     /** The registered ones, written as in the settings. */
     static List<String> listeners(Entity node) {
-        return node.value(ENDPOINTS) instanceof Value.Names names ? names.names() : List.of();
+        return node.names(Brokers.ENDPOINTS);
     }
 
     /** The step that gives a broker the addresses that it had; empty if it never registered. */
@@ -82,7 +80,7 @@ final class AddressChecks {
     }
 
     private static Origin since(Entity broker) {
-        return broker.origin(ENDPOINTS).orElseThrow();
+        return broker.origin(Brokers.ENDPOINTS).orElseThrow();
     }
 
     private static long until(Entity broker) {

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.QuorumSigns;
-import kraftaudit.audit.facts.replicas.Migration;
 import kraftaudit.audit.facts.settings.ClusterSettings;
 import kraftaudit.audit.facts.settings.Logins;
 import kraftaudit.audit.facts.settings.NodeSettings;
@@ -288,7 +287,7 @@ final class ConnectionChecks {
     }
 
     private Optional<ClusterState> wholeState() {
-        boolean inZooKeeper = analysis.migration().filter(Migration::isBeforeImport).isPresent();
+        boolean inZooKeeper = analysis.precedesImport();
         return analysis.end().filter(end -> !end.isPartial() && analysis.last().offset() >= 0 && !inZooKeeper);
     }
 

@@ -46,8 +46,7 @@ final class MetadataChecks {
     static Optional<Problem> of(Analysis analysis, BrokerRows rows) {
         BrokerCopy node = rows.node();
         List<Replica> held = rows.where(WipedMetadata::hasMessages);
-        if (held.isEmpty() || Migration.hasZooKeeper(node.node()) || analysis.migration().filter(Migration::isBeforeImport)
-            .isPresent()) {
+        if (held.isEmpty() || Migration.hasZooKeeper(node.node()) || analysis.precedesImport()) {
             return Optional.empty();
         } else if (analysis.last().offset() < 0) {
             return gone(analysis, node, held);

@@ -38,7 +38,7 @@ final class MisdirectedListeners {
         this.analysis = analysis;
         nodes = Nodes.of(analysis);
         settings = ClusterSettings.of(analysis).byId();
-        registered = analysis.cluster().main().map(any -> Registrations.of(analysis.quorum()).current()).orElse(List.of());
+        registered = Registrations.of(analysis.quorum()).current();
     }
 
     static List<Problem> of(Analysis analysis) {

@@ -328,9 +328,6 @@ public final class UpgradeChecks {
 
     /** Unless a release is asked about, a registration only counts once all voters run a newer release. */
     private void formerControllers() {
-        if (analysis.cluster().main().isEmpty()) {
-            return;
-        }
         List<Integer> voters = Members.of(analysis).quorum().map(Quorum::voters).orElse(List.of());
         List<Registrations.Registration> controllers = registrations().filter(Registrations.Registration::controller).toList();
         int level = asked ? target() : controllers.stream().filter(node -> voters.contains(node.node()))

@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.QuorumSigns;
-import kraftaudit.audit.facts.replicas.Migration;
 import kraftaudit.audit.facts.settings.ClusterSettings;
 import kraftaudit.audit.facts.settings.NodeSettings;
 import kraftaudit.audit.facts.trouble.LogTrouble;
@@ -111,7 +110,7 @@ final class WorkChecks {
     /** Before the first start, a capture with all controllers is taken to have all brokers too. */
     private boolean knowsBrokers() {
         if (analysis.last().offset() >= 0) {
-            return analysis.migration().filter(Migration::isBeforeImport).isEmpty()
+            return !analysis.precedesImport()
                 && analysis.end().filter(end -> !end.isPartial() && end.count(Kind.BROKER) > 0).isPresent();
         }
         List<Integer> voters = QuorumSigns.atEnd(analysis).voters();

@@ -101,8 +101,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
 
     private static List<String> obstacles(Analysis analysis, int first) {
         List<String> obstacles = new ArrayList<>();
-        List<Registrations.Registration> nodes = analysis.cluster().main().isEmpty() ? List.of()
-            : Registrations.of(analysis.quorum()).current();
+        List<Registrations.Registration> nodes = Registrations.of(analysis.quorum()).current();
         List<Registrations.Registration> behind = nodes.stream().filter(node -> {
             VersionRange range = node.features().get(LogState.METADATA_VERSION);
             return range != null && range.max() < first;

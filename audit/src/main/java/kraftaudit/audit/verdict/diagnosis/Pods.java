@@ -16,9 +16,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.remedy.Script;
-import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.Kind;
-import kraftaudit.replay.state.Value;
 
 /**
  * The pods of a cluster on Kubernetes. Strimzi, Bitnami's chart and Confluent for Kubernetes all advertise the address
@@ -35,16 +34,13 @@ record Pods(String namespace, Map<Integer, String> names) {
         Map<Integer, String> names = new HashMap<>();
         Set<String> namespaces = new HashSet<>();
         analysis.end().stream().flatMap(end -> Stream.concat(end.entities(Kind.BROKER), end.entities(Kind.CONTROLLER)))
-            .forEach(node -> addresses(node).map(ADDRESS::matcher).filter(Matcher::matches).findFirst().ifPresent(address -> {
+            .forEach(node -> node.names(Brokers.ENDPOINTS).stream().map(ADDRESS::matcher).filter(Matcher::matches)
+                        .findFirst().ifPresent(address -> {
                 names.put(node.nodeId(), address.group(1));
                 namespaces.add(address.group(2));
             }));
         boolean complete = namespaces.size() == 1 && names.keySet().containsAll(Nodes.of(analysis).all());
         return complete ? Optional.of(new Pods(namespaces.iterator().next(), names)) : Optional.empty();
-    }
-
-    private static Stream<String> addresses(Entity node) {
-        return node.value("endPoints") instanceof Value.Names endpoints ? endpoints.names().stream() : Stream.empty();
     }
 
     /** A call of {@code pods.sh} for some nodes. Pods with consecutive numbers are written as {@code kafka-0..59}. */

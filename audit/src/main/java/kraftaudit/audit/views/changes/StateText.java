@@ -81,7 +81,7 @@ public record StateText(CaptureHistory cluster, Consumer<String> out, Style styl
 
     /** The features for which a node has registered a level above 0. */
     private static List<String> supportedFeatures(Entity node) {
-        List<String> ranges = node.value("features") instanceof Value.Names features ? features.names() : List.of();
+        List<String> ranges = node.names("features");
         return ranges.stream().map(RANGE_ABOVE_ZERO::matcher).filter(Matcher::matches).map(range -> range.group(1)).toList();
     }
 

@@ -1,8 +1,8 @@
 package kraftaudit.audit.views.timeline;
 
 import java.util.Arrays;
-import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.reader.batch.Sorted;
+import kraftaudit.replay.LogClock;
 
 /**
  * Maps the log offsets of one branch to times, by the timestamps of its records. The clocks of leaders may run backwards, but
@@ -84,7 +84,7 @@ public final class Clock {
         private int count;
 
         void add(long offset, long timestamp) {
-            if (offset < 0 || !Controllers.isTime(timestamp)) {
+            if (offset < 0 || !LogClock.isTime(timestamp)) {
                 return;
             }
             if (count == offsets.length) {

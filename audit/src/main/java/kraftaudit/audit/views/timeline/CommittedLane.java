@@ -11,11 +11,11 @@ import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.audit.verdict.table.QuorumLines;
 import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumRow.Place;
 import kraftaudit.audit.verdict.table.QuorumTable;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Interval;
@@ -39,7 +39,7 @@ final class CommittedLane {
 
     /** The other side of a split can begin while a change of their common past is still taking effect. */
     private static Item afterChange(Item bar, Lane main) {
-        double from = Controllers.isTime(bar.timestampFrom()) ? bar.timestampFrom() : Double.NEGATIVE_INFINITY;
+        double from = LogClock.isTime(bar.timestampFrom()) ? bar.timestampFrom() : Double.NEGATIVE_INFINITY;
         return main.items().stream().filter(change -> change.fact() instanceof Fact.Changing changing
                 && bar.fact() instanceof Fact.Voters voters && voters.ids().equals(changing.to())
                 && change.offsetFrom() < bar.offsetFrom() && from < change.timestampTo()
@@ -90,7 +90,7 @@ final class CommittedLane {
     private static boolean hidesVoters(Break event, Analysis analysis) {
         long last = event.during().last() - 1;
         return event.kind() == Break.Kind.INTERLUDE || event.kind().isSuccession()
-                && Controllers.isTime(event.undoneTime().first())
+                && LogClock.isTime(event.undoneTime().first())
             && (analysis.quorum().isUndone(last) || Generations.isOfEarlierLog(analysis, last));
     }
 
@@ -102,7 +102,7 @@ final class CommittedLane {
             Interval undone = isRestore ? event.undoneTime() : event.during();
             long from = Math.max(rest.timestampFrom(), undone.first());
             long until = Math.min(rest.timestampTo(), undone.last());
-            if (from < until && Controllers.isTime(rest.timestampFrom())) {
+            if (from < until && LogClock.isTime(rest.timestampFrom())) {
                 long kept = isRestore ? event.undoneFrom() : (long) clock.offsetAt(from) + 1;
                 long cut = Math.max(rest.offsetFrom(), Math.min(rest.offsetTo(), kept));
                 parts.add(during(rest, cut, rest.timestampFrom(), from));

@@ -16,7 +16,7 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.rules.ClusterReport;
-import kraftaudit.audit.rules.controllers.Controllers;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.nodes.Interval;
@@ -148,7 +148,7 @@ public record EarlierLogs(Timeline present, Timeline earlier, Interval time, lon
 
     private Lane withoutTheTime(Lane lane) {
         return lane.replacing(bar -> {
-            if (bar.kind().isMark() || bar.kind() == Kind.BREAK || !Controllers.isTime(bar.timestampFrom())
+            if (bar.kind().isMark() || bar.kind() == Kind.BREAK || !LogClock.isTime(bar.timestampFrom())
                     || bar.timestampTo() <= time.first()
                 || bar.timestampFrom() >= time.last()) {
                 return Stream.of(bar);

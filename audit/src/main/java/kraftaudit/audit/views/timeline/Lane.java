@@ -11,9 +11,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.audit.rules.controllers.Shortfall;
 import kraftaudit.reader.batch.Sorted;
+import kraftaudit.replay.LogClock;
 
 /**
  * One line of the picture: items of the same sort, by offset. They may overlap. Finding the items in a range, or the one with
@@ -217,13 +217,13 @@ public final class Lane {
     /** Where an item begins on an axis. */
     public double from(Item item, Axis axis) {
         return axis == Axis.OFFSET ? drawnAt(item, item.offsetFrom())
-            : Controllers.isTime(item.timestampFrom()) ? item.timestampFrom() : clock.timeAt(item.offsetFrom());
+            : LogClock.isTime(item.timestampFrom()) ? item.timestampFrom() : clock.timeAt(item.offsetFrom());
     }
 
     /** Where an item ends on an axis; never before it begins. */
     public double to(Item item, Axis axis) {
         double to = axis == Axis.OFFSET ? drawnAt(item, item.offsetTo())
-            : Controllers.isTime(item.timestampTo()) ? item.timestampTo() : clock.timeAt(item.offsetTo());
+            : LogClock.isTime(item.timestampTo()) ? item.timestampTo() : clock.timeAt(item.offsetTo());
         return Math.max(to, from(item, axis));
     }
 

@@ -15,13 +15,13 @@ import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.audit.rules.controllers.LostRecords;
 import kraftaudit.audit.rules.controllers.LostTail;
 import kraftaudit.audit.rules.controllers.Shortfall;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.lineage.Break;
@@ -115,7 +115,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
         sides.addAll(truncated(analysis));
         List<Drop> drops = new ArrayList<>();
         for (Break event : Generations.breaksOf(analysis)) {
-            if (event.kind().isSuccession() && Controllers.isTime(event.time())) {
+            if (event.kind().isSuccession() && LogClock.isTime(event.time())) {
                 Optional<Side> undone = undone(event, analysis);
                 undone.ifPresent(sides::add);
                 drops.add(drop(event, undone));
@@ -238,7 +238,7 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
 
     private static Drop drop(Break event, Optional<Side> undone) {
         long fork = event.fork().map(Break.Fork::offset).orElse(0L);
-        long keptTime = event.fork().map(Break.Fork::keptTime).filter(Controllers::isTime).orElse(event.time());
+        long keptTime = event.fork().map(Break.Fork::keptTime).filter(LogClock::isTime).orElse(event.time());
         long copiedEnd = undone.map(side -> (long) side.log().until().offset()).orElse(0L);
         return new Drop(new Place(event.time(), fork), keptTime, event.reached() > fork ? event.reached() : copiedEnd);
     }

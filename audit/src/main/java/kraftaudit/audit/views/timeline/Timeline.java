@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.rules.ClusterReport;
-import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
@@ -64,8 +64,8 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
                 if (item.isPlaced()) {
                     from = Math.min(from, item.offsetFrom());
                     to = Math.max(to, item.offsetTo());
-                    timeFrom = Controllers.isTime(item.timestampFrom()) ? Math.min(timeFrom, item.timestampFrom()) : timeFrom;
-                    timeTo = Controllers.isTime(item.timestampTo()) ? Math.max(timeTo, item.timestampTo()) : timeTo;
+                    timeFrom = LogClock.isTime(item.timestampFrom()) ? Math.min(timeFrom, item.timestampFrom()) : timeFrom;
+                    timeTo = LogClock.isTime(item.timestampTo()) ? Math.max(timeTo, item.timestampTo()) : timeTo;
                 }
             }
         }

@@ -12,9 +12,9 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.rules.ClusterReport;
-import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /** Builds every lane of a timeline once, on the finest clock that is known. */
@@ -59,7 +59,7 @@ final class TimelineBuilder {
         List<Lane> figures = FigureLanes.of(report.analysis(), table, clocks);
         // The axis covers the metadata log, and the time without a leader after it. Figures can begin earlier, by the text logs.
         long end = figures.stream().filter(lane -> lane.shows(LeaderFigure.class)).flatMap(lane -> lane.items().stream())
-            .mapToLong(Item::timestampTo).filter(Controllers::isTime).max().orElse(0);
+            .mapToLong(Item::timestampTo).filter(LogClock::isTime).max().orElse(0);
         Timeline axis = timeline(joined(findings(findings), ofLog, ofCluster)).until(end);
 
         List<Reconfiguration> changes = Reconfigurations.of(report.analysis()).all();

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import kraftaudit.audit.facts.Locator;
-import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.reader.collect.RedactedCopy;
+import kraftaudit.replay.LogClock;
 
 /**
  * Draws timelines as one SVG document. It needs no script, font or other file, and the same timeline always gives the same
@@ -71,8 +71,8 @@ public final class TimelineSvg {
         }
         // Text logs can show earlier voter changes and later outages. Their earlier restarts would squeeze the picture.
         long from = top.stream().filter(lane -> lane.shows(ChangeFigure.class)).flatMap(lane -> lane.items().stream())
-            .mapToLong(Item::timestampFrom).filter(Controllers::isTime).reduce(all.timeFrom(), Math::min);
-        long to = top.stream().flatMap(lane -> lane.items().stream()).mapToLong(Item::timestampTo).filter(Controllers::isTime)
+            .mapToLong(Item::timestampFrom).filter(LogClock::isTime).reduce(all.timeFrom(), Math::min);
+        long to = top.stream().flatMap(lane -> lane.items().stream()).mapToLong(Item::timestampTo).filter(LogClock::isTime)
             .reduce(all.timeTo(), Math::max);
         return new Timeline(all.clusterId(), lanes, all.offsetFrom(), all.offsetTo(), from, to, all.clock());
     }

@@ -18,6 +18,8 @@ import kraftaudit.replay.CaptureHistory;
  * @param isComplete whether the state is known up to the end of the log
  */
 public record Registrations(List<Registration> all, List<Registration> current, boolean isComplete) {
+    private static final Registrations UNKNOWN = new Registrations(List.of(), List.of(), false);
+
     /** Until the end of the log. */
     static final long OPEN = Long.MAX_VALUE;
 
@@ -53,14 +55,15 @@ public record Registrations(List<Registration> all, List<Registration> current, 
     public static Registrations of(CaptureHistory cluster, Branch branch) {
         Registry registry = Registry.of(cluster, branch).advance(Long.MAX_VALUE);
         if (!registry.isComplete()) {
-            return new Registrations(List.of(), List.of(), false);
+            return UNKNOWN;
         }
         List<Registration> all = registry.registrations();
         return new Registrations(all, all.stream().filter(Registration::current).toList(), true);
     }
 
-    /** The registrations on the main branch, which the cluster must have. They are found once. */
+    /** Those of the main branch; none without a log. They are found once. */
     public static Registrations of(QuorumEvidence quorum) {
-        return quorum.derived(Registrations.class, self -> of(self.cluster(), self.cluster().main().orElseThrow()));
+        return quorum.derived(Registrations.class,
+                self -> self.cluster().main().map(main -> of(self.cluster(), main)).orElse(UNKNOWN));
     }
 }
