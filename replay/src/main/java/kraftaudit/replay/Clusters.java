@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.Batches;
-import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.directory.DirectoryScan;
@@ -254,11 +253,9 @@ final class Clusters {
         }
         Map<Long, Batch> batches = new TreeMap<>();
         for (Scan segment : log.segments()) {
-            for (Region region : segment.regions()) {
-                if (region instanceof Run run) {
-                    batches.putIfAbsent(run.baseOffset(), batch(run.firstBatch(), records));
-                    run.firstData().ifPresent(data -> batches.putIfAbsent(data.offset(), batch(data, records)));
-                }
+            for (Run run : segment.runs()) {
+                batches.putIfAbsent(run.baseOffset(), batch(run.firstBatch(), records));
+                run.firstData().ifPresent(data -> batches.putIfAbsent(data.offset(), batch(data, records)));
             }
             segment.events().forEach(event -> batches.putIfAbsent(event.at().baseOffset(),
                 new Batch(event.at().epoch(), event.at().timestamp(), -1,

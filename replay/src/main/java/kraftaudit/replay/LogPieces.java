@@ -3,7 +3,6 @@ package kraftaudit.replay;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.batch.Sorted;
@@ -57,8 +56,8 @@ public final class LogPieces {
     private static void held(CopyHistory copy, List<Piece> into) {
         long from = StrayElection.isIn(copy) ? 1 : 0;
         for (Scan segment : copy.scan().segments()) {
-            for (Region region : segment.regions()) {
-                if (region instanceof Run run && run.endOffset() > from) {
+            for (Run run : segment.runs()) {
+                if (run.endOffset() > from) {
                     held(copy.held(), segment, run, Math.max(from, run.baseOffset()), into);
                 }
             }

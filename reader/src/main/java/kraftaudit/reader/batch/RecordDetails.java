@@ -49,8 +49,8 @@ public final class RecordDetails {
      */
     public Optional<RecordDetail> atOffset(List<Scan> segments, long offset) throws IOException {
         for (Scan segment : segments) {
-            for (Region region : segment.regions()) {
-                if (region instanceof Run run && offset >= run.baseOffset() && offset < run.endOffset()) {
+            for (Run run : segment.runs()) {
+                if (offset >= run.baseOffset() && offset < run.endOffset()) {
                     Batches batches = Batches.open(segment.file());
                     batches.seek(List.of(run), offset, offset + 1);
                     if (!batches.nextBatch()) {

@@ -51,6 +51,11 @@ public record Scan(CapturedFile file, long length, List<Region> regions, List<Ev
         return file.hashCode();
     }
 
+    /** The regions that have sound batches. */
+    public List<Run> runs() {
+        return regions.stream().filter(Run.class::isInstance).map(Run.class::cast).toList();
+    }
+
     /** The place of a region in this file. */
     public Place place(Region region) {
         return new Place(file.name(), region.position(), region.length());

@@ -81,8 +81,7 @@ public record NodeCopy(List<Disk> disks, Optional<FileReading<ServerSettings>> s
 
     /** The timestamp of the last record in its metadata log, or -1. */
     public long lastTime() {
-        return disks.get(0).scan().stream().flatMap(scan -> scan.segments().stream())
-            .flatMap(segment -> segment.regions().stream()).filter(Run.class::isInstance)
-            .mapToLong(run -> ((Run) run).lastTimestamp()).reduce(-1, (earlier, later) -> later);
+        return disks.get(0).scan().stream().flatMap(scan -> scan.segments().stream()).flatMap(segment -> segment.runs().stream())
+                .mapToLong(Run::lastTimestamp).reduce(-1, (earlier, later) -> later);
     }
 }

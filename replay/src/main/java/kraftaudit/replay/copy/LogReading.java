@@ -29,10 +29,8 @@ public final class LogReading {
     static List<Run> believable(List<Scan> segments) {
         List<Run> kept = new ArrayList<>();
         for (Scan segment : segments) {
-            for (Region region : segment.regions()) {
-                if (region instanceof Run run) {
-                    keep(kept, run);
-                }
+            for (Run run : segment.runs()) {
+                keep(kept, run);
             }
         }
         return kept;
@@ -64,8 +62,8 @@ public final class LogReading {
         List<EpochRange> ranges = new ArrayList<>();
         kept.forEach(run -> ranges.add(new EpochRange(run.baseOffset(), run.endOffset(), run.epoch())));
         for (Scan segment : segments) {
-            for (Region region : segment.regions()) {
-                if (region instanceof Run run && !keptRuns.contains(run)) {
+            for (Run run : segment.runs()) {
+                if (!keptRuns.contains(run)) {
                     cutOut(ranges, run);
                 }
             }

@@ -280,9 +280,8 @@ public final class QuorumHealth {
     }
 
     private static Optional<Run> lastRun(CopyHistory copy) {
-        return copy.scan().segments().stream().flatMap(segment -> segment.regions().stream())
-            .filter(region -> region instanceof Run run && run.endOffset() == copy.held().endOffset() && run.lastTimestamp() > 0)
-            .map(Run.class::cast).findFirst();
+        return copy.scan().segments().stream().flatMap(segment -> segment.runs().stream())
+            .filter(run -> run.endOffset() == copy.held().endOffset() && run.lastTimestamp() > 0).findFirst();
     }
 
     /** @param ends the last record of each voter's copy */

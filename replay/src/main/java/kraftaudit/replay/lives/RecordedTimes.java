@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import kraftaudit.reader.batch.Batches;
-import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
@@ -30,11 +29,9 @@ public final class RecordedTimes {
         participations = scans.stream().flatMap(scan -> Participation.in(scan).stream()).distinct().toList();
         for (Scan segment : scans.stream().flatMap(scan -> scan.segments().stream()).toList()) {
             segment.events().forEach(this::add);
-            for (Region region : segment.regions()) {
-                if (region instanceof kraftaudit.reader.batch.Run run) {
-                    piecesByEpoch.computeIfAbsent(run.epoch(), first -> new ArrayList<>())
-                        .add(new Piece(segment, run.baseOffset(), run.endOffset()));
-                }
+            for (kraftaudit.reader.batch.Run run : segment.runs()) {
+                piecesByEpoch.computeIfAbsent(run.epoch(), first -> new ArrayList<>())
+                    .add(new Piece(segment, run.baseOffset(), run.endOffset()));
             }
         }
     }

@@ -81,7 +81,7 @@ public final class EmptiedVoters {
     }
 
     public static long formatted(DirectoryScan directory) {
-        return directory.bootstraps().stream().flatMap(scan -> scan.regions().stream())
-            .filter(Run.class::isInstance).mapToLong(run -> ((Run) run).lastTimestamp()).max().orElse(-1);
+        return directory.bootstraps().stream().flatMap(scan -> scan.runs().stream()).mapToLong(Run::lastTimestamp).max()
+                .orElse(-1);
     }
 }

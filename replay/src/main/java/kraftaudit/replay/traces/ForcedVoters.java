@@ -105,8 +105,7 @@ public record ForcedVoters(RecordAt first, long endOffset, long leaderEnd) {
         if (before.orElse(-1) < 0 || copy.scan().segments().stream().noneMatch(Silences::hasNoOps)) {
             return OptionalLong.empty();
         }
-        List<Run> runs = copy.scan().segments().stream().flatMap(segment -> segment.regions().stream())
-            .filter(Run.class::isInstance).map(Run.class::cast).toList();
+        List<Run> runs = copy.scan().segments().stream().flatMap(segment -> segment.runs().stream()).toList();
         return record.timestamp() - before.getAsLong() >= Silences.shortest(runs) ? before : OptionalLong.empty();
     }
 

@@ -20,7 +20,6 @@ import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Verdict;
 import kraftaudit.audit.rules.start.StartRules;
 import kraftaudit.reader.batch.Damage;
-import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.capture.FileKind;
@@ -126,13 +125,11 @@ final class CheckpointRules {
     /** The first run whose offsets do not follow the previous ones. */
     private static Optional<Run> behindGap(Scan scan) {
         long next = 0;
-        for (Region region : scan.regions()) {
-            if (region instanceof Run run) {
-                if (run.baseOffset() != next) {
-                    return Optional.of(run);
-                }
-                next = run.endOffset();
+        for (Run run : scan.runs()) {
+            if (run.baseOffset() != next) {
+                return Optional.of(run);
             }
+            next = run.endOffset();
         }
         return Optional.empty();
     }
@@ -148,19 +145,17 @@ final class CheckpointRules {
     private static void oddForm(Verdict verdict, CopyHistory copy, Scan scan) {
         long next = 0;
         OptionalInt epoch = OptionalInt.empty();
-        for (Region region : scan.regions()) {
-            if (region instanceof Run run) {
-                Where where = at(copy, scan, run);
-                if (run.baseOffset() != next) {
-                    verdict.broken(where, "offset inside the checkpoint", Long.toString(next), Long.toString(run.baseOffset()));
-                }
-                if (epoch.isPresent() && epoch.getAsInt() != run.epoch()) {
-                    verdict.broken(where, "epoch inside the checkpoint", epoch.getAsInt() + ", as in the batches before",
-                        Integer.toString(run.epoch()));
-                }
-                next = run.endOffset();
-                epoch = OptionalInt.of(run.epoch());
+        for (Run run : scan.runs()) {
+            Where where = at(copy, scan, run);
+            if (run.baseOffset() != next) {
+                verdict.broken(where, "offset inside the checkpoint", Long.toString(next), Long.toString(run.baseOffset()));
             }
+            if (epoch.isPresent() && epoch.getAsInt() != run.epoch()) {
+                verdict.broken(where, "epoch inside the checkpoint", epoch.getAsInt() + ", as in the batches before",
+                    Integer.toString(run.epoch()));
+            }
+            next = run.endOffset();
+            epoch = OptionalInt.of(run.epoch());
         }
         for (Event event : scan.events()) {
             int version = event instanceof Event.SnapshotHeader header ? header.version()
@@ -293,8 +288,7 @@ final class CheckpointRules {
                     continue;
                 }
                 OptionalInt inLog = copy.held().epochAt(checkpoint.id().endOffset() - 1);
-                OptionalInt inside = checkpoint.scan().get().regions().stream().filter(Run.class::isInstance)
-                    .mapToInt(r -> ((Run) r).epoch()).findFirst();
+                OptionalInt inside = checkpoint.scan().get().runs().stream().mapToInt(Run::epoch).findFirst();
                 OptionalInt epoch = inLog.isPresent() ? inLog : inside;
                 if (epoch.isPresent()) {
                     verdict.examined();

@@ -25,7 +25,6 @@ import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Verdict;
-import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Event;
@@ -76,16 +75,14 @@ final class EpochRules {
             Placed beforeLast = null;
             Placed last = null;
             for (Scan segment : copy.scan().segments()) {
-                for (Region region : segment.regions()) {
-                    if (region instanceof Run run) {
-                        Placed here = new Placed(run, segment);
-                        verdict.examined(run.batches());
-                        if (last != null && run.epoch() < last.run().epoch()) {
-                            goesBack(verdict, copy, beforeLast, last, here);
-                        }
-                        beforeLast = last;
-                        last = here;
+                for (Run run : segment.runs()) {
+                    Placed here = new Placed(run, segment);
+                    verdict.examined(run.batches());
+                    if (last != null && run.epoch() < last.run().epoch()) {
+                        goesBack(verdict, copy, beforeLast, last, here);
                     }
+                    beforeLast = last;
+                    last = here;
                 }
             }
         }

@@ -245,7 +245,7 @@ final class FileRules {
     /** Number of records in sound batches, in the segments only or in all files. */
     static long records(ClusterInput input, boolean everywhere) {
         return input.cluster().copies().stream().flatMap(r -> (everywhere ? r.scan().scans() : r.scan().segments()).stream())
-            .flatMap(s -> s.regions().stream()).mapToLong(r -> r instanceof Run run ? run.records() : 0).sum();
+            .flatMap(s -> s.runs().stream()).mapToLong(Run::records).sum();
     }
 
     private static void names(ClusterInput input, Verdict verdict) {

@@ -11,7 +11,6 @@ import kraftaudit.audit.facts.trouble.LogWords;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
-import kraftaudit.reader.batch.Run;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -49,8 +48,7 @@ final class SecondProcess {
         long epoch = election.field(Field.EPOCH).map(Long::parseLong).orElse(0L);
         long time = election.first().utc().orElse(Long.MAX_VALUE);
         return analysis.cluster().series().current().stream().flatMap(copy -> copy.scan().segments().stream())
-            .flatMap(segment -> segment.regions().stream())
-            .anyMatch(region -> region instanceof Run run && run.epoch() < epoch && run.lastTimestamp() > time);
+            .flatMap(segment -> segment.runs().stream()).anyMatch(run ->  run.epoch() < epoch && run.lastTimestamp() > time);
     }
 
     private static Assessment assess(String name, List<Integer> node, KafkaProcess second, LogEvent portInUse) {

@@ -4,7 +4,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.replay.Branch;
@@ -27,8 +26,8 @@ final class Clocks {
             for (CopyHistory copy : history.copies()) {
                 boolean whole = branch.copies().contains(copy.id().name());
                 for (Scan segment : copy.scan().segments()) {
-                    for (Region region : segment.regions()) {
-                        if (region instanceof Run run && (whole || holds(branch, run))) {
+                    for (Run run : segment.runs()) {
+                        if (whole || holds(branch, run)) {
                             clock.add(run.baseOffset(), run.firstBatch().timestamp());
                             clock.add(run.endOffset() - 1, run.lastTimestamp());
                         }
