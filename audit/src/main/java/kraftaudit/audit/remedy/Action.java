@@ -28,8 +28,9 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
     public static final String COLLECT = PROGRAM + " collect LOG_DIRECTORY... server.properties > NODE.tar";
     /** Ends the text of a step that stops a voter which the majority needs. */
     public static final String OUTAGE = " The quorum has no leader meanwhile.";
+
     public static final Action HOLD_ALL = of(Type.HOLD,
-            "Do not start any node that is down, and keep all the files that you copied.");
+        "Do not start any node that is down, and keep all the files that you copied.");
 
     public static final Action COMPARE_SIDES = of(Type.CHECK, "See what each side has committed.").tool("compare", "");
 

@@ -188,8 +188,8 @@ final class CopySigns {
 
     private static boolean servedThroughout(TextLogs logs, NodeCopy node, long collected) {
         long until = Math.max(node.lastTime() + LOGS_EVERY_MS, collected - LOGS_EVERY_MS);
-        return lastStart(logs, node.id()) < node.lastTime() && logs.lastProcesses(node.id()).filter(process -> process.ending()
-                .isEmpty())
+        return lastStart(logs, node.id()) < node.lastTime() && logs.lastProcesses(node.id())
+            .filter(process -> process.ending().isEmpty())
             .filter(process -> process.ready().filter(ready -> ready.millis() < node.lastTime()).isPresent())
             .anyMatch(process -> process.last().utc().orElse(-1) > until);
     }

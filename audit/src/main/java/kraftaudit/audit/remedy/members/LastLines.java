@@ -98,8 +98,8 @@ public final class LastLines {
 
     /** Whether a node's process has not ended, and has logged since a given time or just before. */
     boolean goesOnAfter(int node, long time) {
-        return logsUntilTheEnd(node) && lastLine(node) > time - Addresses.SETTLES_MS && analysis.textLogs().lastProcesses(node)
-                .allMatch(process -> process.ending().isEmpty());
+        return logsUntilTheEnd(node) && lastLine(node) > time - Addresses.SETTLES_MS
+            && analysis.textLogs().lastProcesses(node).allMatch(process -> process.ending().isEmpty());
     }
 
     boolean logsUntilTheEnd(int node) {

@@ -183,9 +183,9 @@ final class ClusterIdRules {
                 verdict.examined();
                 Integer level = checkpoint.features().get(LogState.METADATA_VERSION);
                 if (level == null || level < firstLevel) {
-                    verdict.broken(VoterSets.record(checkpoint, Event.ClusterId.class), "ClusterIdRecord "
-                            + checkpoint.clusterIds().get(0), "metadata.version "
-                        + firstLevel + " or above", level == null ? "no metadata.version in this file"
+                    verdict.broken(VoterSets.record(checkpoint, Event.ClusterId.class),
+                        "ClusterIdRecord " + checkpoint.clusterIds().get(0), "metadata.version " + firstLevel + " or above",
+                        level == null ? "no metadata.version in this file"
                             : "was written at metadata.version " + MetadataVersions.shown(level) + " in this file");
                 }
             }
@@ -230,9 +230,8 @@ final class ClusterIdRules {
             verdict.broken(severity, Where.file(checkpoint.copy(), checkpoint.file()),
                 "metadata.version " + MetadataVersions.shown(level), "one ClusterIdRecord", "has no cluster id in this file");
         } else if (count > 1) {
-            verdict.broken(Severity.IRREGULAR, VoterSets.record(checkpoint, Event.ClusterId.class), "metadata.version "
-                    + MetadataVersions.shown(level),
-                "one ClusterIdRecord", count + " in this file");
+            verdict.broken(Severity.IRREGULAR, VoterSets.record(checkpoint, Event.ClusterId.class),
+                "metadata.version " + MetadataVersions.shown(level), "one ClusterIdRecord", count + " in this file");
         }
     }
 

@@ -48,7 +48,7 @@ final class SecondProcess {
         long epoch = election.field(Field.EPOCH).map(Long::parseLong).orElse(0L);
         long time = election.first().utc().orElse(Long.MAX_VALUE);
         return analysis.cluster().series().current().stream().flatMap(copy -> copy.scan().segments().stream())
-            .flatMap(segment -> segment.runs().stream()).anyMatch(run ->  run.epoch() < epoch && run.lastTimestamp() > time);
+            .flatMap(segment -> segment.runs().stream()).anyMatch(run -> run.epoch() < epoch && run.lastTimestamp() > time);
     }
 
     private static Assessment assess(String name, List<Integer> node, KafkaProcess second, LogEvent portInUse) {

@@ -287,8 +287,7 @@ final class ConnectionChecks {
     }
 
     private Optional<ClusterState> wholeState() {
-        boolean inZooKeeper = analysis.precedesImport();
-        return analysis.end().filter(end -> !end.isPartial() && analysis.last().offset() >= 0 && !inZooKeeper);
+        return analysis.end().filter(end -> !end.isPartial() && analysis.last().offset() >= 0 && !analysis.precedesImport());
     }
 
     /** Before the first start, the users are those that the controllers were formatted with. */

@@ -127,8 +127,8 @@ final class EarlierRepairs {
         }
         String what = "a recovery has turned unclean leader election off for some topics";
         return RepairActions.restoreSetting(overridden(epochs)).map(restore -> Problem.note(CrashChecks.RULE, what,
-                Assessment.of(Urgency.OVER,
-                RootCause.own(EarlierRepairs.class, epochs), IncidentWords.sentence(what)).needs(restore)));
+            Assessment.of(Urgency.OVER, RootCause.own(EarlierRepairs.class, epochs), IncidentWords.sentence(what))
+                .needs(restore)));
     }
 
     /** The topics that still have the setting from one of these epochs, and may have allowed unclean election before it. */

@@ -138,8 +138,8 @@ final class IdentityChecks {
             .filter(process -> process.ending().isEmpty()).flatMap(process -> process.reported().stream())
             .anyMatch(event -> event.is("CLUSTER_ID_REJECTED")) && !analysis.cluster().options().wasStopped(node.id());
         boolean isWholeNode = members.otherIds().nodes().contains(node.id());
-        boolean hasEnded = analysis.replicas().liveness(node.id()).isKnownDown() || analysis.textLogs().lastEndings(node.id())
-                .findAny().isPresent();
+        boolean hasEnded = analysis.replicas().liveness(node.id()).isKnownDown()
+            || analysis.textLogs().lastEndings(node.id()).findAny().isPresent();
         boolean mayRun = wasRefused || isWholeNode && !hasEnded;
         Action fix = takeId(disk);
         Problem problem = mayRun ? Problem.of(RuleId.N01, Effect.REFUSES, node, what, Action.of(Type.SHUT_DOWN, ""), fix,

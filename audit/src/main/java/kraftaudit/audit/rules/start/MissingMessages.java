@@ -257,8 +257,8 @@ final class MissingMessages {
         if (losses == committed && Traces.marks(analysis.cluster()).findAny().isPresent()) {
             assessment = assessment.because("An earlier repair may have saved some of them: look in its backup folder (OLD).");
         }
-        return Optional.of(Problem.diagnosed(LostMessages.RULE, urgency == Urgency.LOST ? Problem.Effect.LOST
-                : Problem.Effect.NOTE, -1, what + ": " + offsets, assessment));
+        Problem.Effect effect = urgency == Urgency.LOST ? Problem.Effect.LOST : Problem.Effect.NOTE;
+        return Optional.of(Problem.diagnosed(LostMessages.RULE, effect, -1, what + ": " + offsets, assessment));
     }
 
     /** With what happened to the disks that should have the messages. */

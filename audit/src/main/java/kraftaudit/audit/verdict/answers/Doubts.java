@@ -191,8 +191,8 @@ final class Doubts {
 
     private static List<Integer> ranWithoutCopiedLog(Analysis analysis) {
         return analysis.nodes().stream().filter(node -> !node.disks().get(0).hasMetadataLog() && !node.hasFolders()
-                && node.disks().get(0).notes().isEmpty()).map(NodeCopy::id).filter(id -> analysis.textLogs().lastProcesses(id)
-                .anyMatch(process -> process.ready().isPresent())).toList();
+                && node.disks().get(0).notes().isEmpty()).map(NodeCopy::id)
+            .filter(id -> analysis.textLogs().lastProcesses(id).anyMatch(process -> process.ready().isPresent())).toList();
     }
 
     private static String withoutRecords(Analysis analysis) {

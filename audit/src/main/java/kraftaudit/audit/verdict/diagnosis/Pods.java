@@ -34,11 +34,11 @@ record Pods(String namespace, Map<Integer, String> names) {
         Map<Integer, String> names = new HashMap<>();
         Set<String> namespaces = new HashSet<>();
         analysis.end().stream().flatMap(end -> Stream.concat(end.entities(Kind.BROKER), end.entities(Kind.CONTROLLER)))
-            .forEach(node -> node.names(Brokers.ENDPOINTS).stream().map(ADDRESS::matcher).filter(Matcher::matches)
-                        .findFirst().ifPresent(address -> {
-                names.put(node.nodeId(), address.group(1));
-                namespaces.add(address.group(2));
-            }));
+            .forEach(node -> node.names(Brokers.ENDPOINTS).stream().map(ADDRESS::matcher).filter(Matcher::matches).findFirst()
+                .ifPresent(address -> {
+                    names.put(node.nodeId(), address.group(1));
+                    namespaces.add(address.group(2));
+                }));
         boolean complete = namespaces.size() == 1 && names.keySet().containsAll(Nodes.of(analysis).all());
         return complete ? Optional.of(new Pods(namespaces.iterator().next(), names)) : Optional.empty();
     }
