@@ -155,7 +155,9 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
     /** The same break, with what a certain one from a text log adds to the copies. */
     Break confirmedBy(Break logged) {
         Interval dated = fork.isEmpty() || !kind.isSuccession() ? logged.during : during;
-        Interval both = new Interval(Math.min(during.last(), dated.first()), Math.min(during.last(), dated.last()));
+        // While current copies are on both sides, a split has not ended, even if they use the same epochs and offsets.
+        long last = !kind.isSuccession() && basis == Basis.CURRENT_COPIES ? during.last() : dated.last();
+        Interval both = new Interval(Math.min(during.last(), dated.first()), Math.min(during.last(), last));
         return new Break(kind, Doubt.NONE, basis, both, fork, Math.max(reached, logged.reached), nodes, holders, sources);
     }
 }

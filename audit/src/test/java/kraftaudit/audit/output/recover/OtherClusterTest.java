@@ -83,6 +83,13 @@ class OtherClusterTest {
         }
     }
 
+    /** The restored controller used its epoch again, so its text log seems to continue each of the three logs. */
+    @Test
+    void aSplitThatCurrentCopiesShowIsOneIncidentWithoutAnEnd() {
+        String report = Ran.run("incidents", PackedCaptures.ofScreens("restore-truncates-topic").toString()).flat();
+        Audits.assertInOrder(report, "4 incidents > 1 The quorum split > Ongoing", "led a second metadata log");
+    }
+
     /** Only an observer has kept the old log, which is still ahead in its epoch. */
     @ParameterizedTest
     @CsvSource({"topic old1; topic old2, topic new1, node5", "topic old1, topic new1; topic new2, node1"})
