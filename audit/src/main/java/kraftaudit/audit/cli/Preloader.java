@@ -5,10 +5,11 @@ import java.util.List;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.reader.text.KnownWords;
 
 /**
  * Most of a short run is spent setting up, on one processor. While the arguments are parsed, this thread prepares the record
- * layouts and the rules. It changes no result.
+ * layouts, the known words and the rules. It changes no result.
  */
 final class Preloader extends Thread {
     /** The keys of the records that nearly every log has. */
@@ -32,6 +33,7 @@ final class Preloader extends Thread {
         for (int key : USUAL_RECORDS) {
             Schemas.builtIn().layouts(key, 0);
         }
+        KnownWords.ofKafka();
         Rules.find(RuleId.F01.name());
         new HashSet<>(List.of(new Key("", 0, 0, false), new Key("", 0, 0, false))).clear();
     }
