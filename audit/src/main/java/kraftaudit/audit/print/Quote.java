@@ -2,6 +2,7 @@ package kraftaudit.audit.print;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Quotes text for the language that it is written into. Every result is one line that a terminal only displays. */
@@ -9,6 +10,7 @@ public final class Quote {
     /** A leading {@code =} names a command in zsh. */
     private static final Pattern PLAIN_WORD = Pattern.compile("(?!=)[A-Za-z0-9_./:@=+,-]+");
     /** An underscore within a word has no meaning in Markdown. */
+    private static final Pattern CODE_OR_TEXT = Pattern.compile("(`[\\w .=/-]+`)|[^`]+|`");
     private static final Pattern MARKUP = Pattern.compile("[\\\\`*\\[\\]<>&|~#$]|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])");
 
     private Quote() {
@@ -69,5 +71,11 @@ public final class Quote {
         int type = Character.getType(c);
         return type == Character.CONTROL || type == Character.FORMAT || type == Character.LINE_SEPARATOR
             || type == Character.PARAGRAPH_SEPARATOR || type == Character.UNASSIGNED;
+    }
+
+    /** The same for our own words, which can hold names from the capture. Only plain code spans stay markup. */
+    public static String markdownWithCode(String words) {
+        return CODE_OR_TEXT.matcher(words)
+            .replaceAll(piece -> Matcher.quoteReplacement(piece.group(1) != null ? piece.group() : markdown(piece.group())));
     }
 }

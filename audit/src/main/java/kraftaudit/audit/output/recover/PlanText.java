@@ -5,8 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.print.Quote;
 
@@ -18,7 +16,6 @@ public final class PlanText {
     private static final int WIDTH = 120;
     /** How many lost changes are listed. The plan as JSON has more. */
     private static final int SHOWN = 20;
-    private static final Pattern CODE_OR_TEXT = Pattern.compile("(`[\\w .=/-]+`)|[^`]+|`");
 
     private final StringBuilder text = new StringBuilder();
 
@@ -86,7 +83,7 @@ public final class PlanText {
                 continue;
             }
             if (part.kind() == Guide.Kind.WORDS) {
-                wrap(number, escaped(part.text()));
+                wrap(number, Quote.markdownWithCode(part.text()));
             } else if (part.kind() == Guide.Kind.COMMANDS && part.text().matches("[^`\\n]*")) {
                 text.append(indent).append("Run: `").append(part.text()).append("`\n");
             } else {
@@ -95,12 +92,6 @@ public final class PlanText {
                 text.append('\n');
             }
         }
-    }
-
-    /** The words of a step can hold names from the capture. Only plain code spans stay markup. */
-    private static String escaped(String words) {
-        return CODE_OR_TEXT.matcher(words).replaceAll(piece -> Matcher.quoteReplacement(piece.group(1) != null ? piece.group()
-            : Quote.markdown(piece.group())));
     }
 
     private void parts(List<Guide.Part> parts) {

@@ -205,7 +205,7 @@ public final class TriageText {
 
     /** No line may begin like a list or like the underline of a heading. */
     private static void paragraph(StringBuilder text, String first, String words) {
-        for (String line : Page.wrap(first + Quote.markdown(words.strip()), Style.WIDTH, Style.WIDTH)) {
+        for (String line : Page.wrap(first + Quote.markdownWithCode(words.strip()), Style.WIDTH, Style.WIDTH)) {
             text.append(line.replaceFirst("^([-+=])(?!-?[a-z])|^(\\d+)([.)])", "$2\\\\$1$3")).append('\n');
         }
         text.append('\n');
