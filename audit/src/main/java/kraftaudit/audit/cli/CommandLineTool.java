@@ -53,7 +53,7 @@ public final class CommandLineTool {
             "time in the log.",
             "An argument @FILE stands for the arguments in that file; write a PATH that begins with @ as ./@x.", "",
             "Exit codes: 0 no finding as severe as --fail-on, 1 findings, 2 wrong usage,",
-            "3 input unreadable or nothing found, 70 a bug in kraft-audit.", "",
+            "3 input unreadable, nothing found or output not written, 70 a bug in kraft-audit.", "",
             "Examples:",
             "  kraft-audit audit /captures/incident-42                   what is wrong, and what to do",
             "  kraft-audit voters /captures/incident-42                  the committed voters over time",
