@@ -58,7 +58,7 @@ final class HealthRules {
         rule(RuleId.H11, "Every replica is on a registered broker", IRREGULAR, Set.of(), EndRules::replicasOnBrokers),
         rule(RuleId.H12, "Every node answers the others at the end", IRREGULAR, Set.of(), EndRules::nodesAnswer),
         rule(RuleId.H13, "The active controller neither freezes nor is cut off", NOTE, Set.of(), HealthRules::leadersStay),
-        rule(RuleId.H14, "The disks, addresses and settings of the controllers make a sound quorum", IRREGULAR, Set.of(),
+        rule(RuleId.H14, "The disks, addresses and settings of the controllers let the quorum work", IRREGULAR, Set.of(),
             MemberAdvice::check));
 
     private HealthRules() {
