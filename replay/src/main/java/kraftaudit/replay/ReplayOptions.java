@@ -19,6 +19,12 @@ public record ReplayOptions(boolean stopped, Optional<OperatorWatermark> highWat
     /** Nothing beyond the files. */
     public static final ReplayOptions NONE = new ReplayOptions(false, Optional.empty(), List.of());
 
+    public ReplayOptions {
+        staticVoters = List.copyOf(staticVoters);
+        stoppedNodes = List.copyOf(stoppedNodes);
+        runningNodes = List.copyOf(runningNodes);
+    }
+
     /** Options that name no single node as stopped. */
     public ReplayOptions(boolean stopped, Optional<OperatorWatermark> highWatermark, List<Integer> staticVoters) {
         this(stopped, highWatermark, staticVoters, List.of(), false, List.of());
