@@ -10,4 +10,5 @@ import kraftaudit.reader.event.Place;
  * @param place  file and bytes
  * @param offset log offset of the record, or the last offset of a log; empty for anything else
  */
-public record Evidence(String copy, Place place, OptionalLong offset) {}
+public record Evidence(String copy, Place place, OptionalLong offset) {
+}

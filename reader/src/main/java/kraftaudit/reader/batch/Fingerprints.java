@@ -33,10 +33,12 @@ public final class Fingerprints {
     }
 
     /** Offsets {@code [offset, endOffset)}, and the sum over the batches that begin there. */
-    public record Window(long offset, long endOffset, long sum) {    }
+    public record Window(long offset, long endOffset, long sum) {
+    }
 
     /** Offsets {@code [offset, endOffset)} without a gap. A batch begins at {@code offset}. */
-    public record Extent(long offset, long endOffset) {    }
+    public record Extent(long offset, long endOffset) {
+    }
 
     Marks marks() {
         return marks;

@@ -15,4 +15,5 @@ import kraftaudit.reader.identity.DirectoryId;
  * @param clusterId   from meta.properties
  */
 public record CopyId(String name, String label, OptionalInt nodeId, Optional<DirectoryId> directoryId,
-    Optional<String> clusterId) {}
+    Optional<String> clusterId) {
+}

@@ -151,7 +151,8 @@ final class VoterSetRules {
         return address.matches("[0.:]*|\\*");
     }
 
-    private record Address(String host, int port) {    }
+    private record Address(String host, int port) {
+    }
 
     static void ownAddress(ClusterInput input, Verdict verdict) {
         for (VoterSets.Recorded recorded : VoterSets.recorded(input)) {

@@ -102,8 +102,11 @@ public final class IncidentsText {
     private static void late(Page page, int rank, LateSpell spell, ChosenIncidents chosen) {
         page.blank().line(0, 3, rank + "  " + LateWords.outage(spell));
         fact(page, "Began", Times.second(spell.time().from()) + ", metadata offset " + Names.number(spell.offset()));
-        fact(page, spell.isOngoing() ? "Ongoing" : "Lasted", spell.isOngoing() ? "at the end of the log"
-            : Times.lasted(spell.time().millis()));
+        if (spell.isOngoing()) {
+            fact(page, "Ongoing", "at the end of the log");
+        } else {
+            fact(page, "Lasted", Times.lasted(spell.time().millis()));
+        }
         fact(page, "Why", String.join(" ", LateWords.why(spell)));
         chosen.faultsIn(spell).forEach(fault -> fact(page, "With it", fault.clause()));
         fact(page, "Evidence", LateWords.evidence(spell));
