@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,7 @@ import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -70,9 +72,22 @@ class OneValueTest {
             || !row.getOrDefault("unrecorded_nodes", "").isEmpty();
     }
 
+    /** The CSV has the faults by their rank, and the JSON has a list for each kind. */
+    private static int listInJson(String kind) {
+        return switch (kind) {
+            case "UNRECORDED" -> 0;
+            case "STALLED_VOTER_CHANGE" -> 2;
+            case "LATE_COMMITS" -> 3;
+            case "DISCARDED_WRITES" -> 4;
+            default -> 1;
+        };
+    }
+
     private static List<String> column(Path csv, String name, boolean unrecorded) throws IOException {
         try (CSVParser rows = CSVFormat.RFC4180.builder().setHeader().get().parse(Files.newBufferedReader(csv))) {
-            return rows.stream().filter(row -> isUnrecorded(row.toMap()) == unrecorded).map(row -> row.get(name)).toList();
+            return rows.stream().map(CSVRecord::toMap).filter(row -> isUnrecorded(row) == unrecorded)
+                .sorted(Comparator.comparingInt(row -> unrecorded ? listInJson(row.get("kind")) : 0)).map(row -> row.get(name))
+                .toList();
         }
     }
 
