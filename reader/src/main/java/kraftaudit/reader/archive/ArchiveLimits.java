@@ -1,5 +1,7 @@
 package kraftaudit.reader.archive;
 
+import kraftaudit.reader.capture.Decompressed;
+
 /**
  * How much one archive may unpack to, together with the archives inside it.
  *
@@ -13,7 +15,8 @@ public record ArchiveLimits(int entries, long bytes, int ratio, long ratioFrom, 
     private static final int DEPTH = 8;
 
     /** Room for the copies of a large cluster: 200,000 entries, 64 GiB, and above 1 GiB a ratio of 200. */
-    public static final ArchiveLimits DEFAULT = new ArchiveLimits(200_000, 64L << 30, 200, 1L << 30);
+    public static final ArchiveLimits DEFAULT =
+        new ArchiveLimits(200_000, 64L << 30, Decompressed.LARGEST_RATIO, Decompressed.RATIO_FROM);
 
     public ArchiveLimits {
         if (entries < 1 || bytes < 1 || ratio < 1 || ratioFrom < 0 || depth < 1) {

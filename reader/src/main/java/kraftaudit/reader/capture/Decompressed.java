@@ -12,15 +12,17 @@ import org.apache.commons.io.input.BoundedInputStream;
 
 /** The content of a file that is plain, or compressed with gzip, xz, zstd, bzip2 or lz4. */
 public final class Decompressed extends FilterInputStream {
+    /** The ratio is only checked above this length. */
+    public static final long RATIO_FROM = 1L << 30;
+    /** The content may be at most this many times as long as the file. */
+    public static final int LARGEST_RATIO = 200;
+
     private static final Set<String> FORMATS = Set.of(CompressorStreamFactory.XZ, CompressorStreamFactory.ZSTANDARD,
         CompressorStreamFactory.BZIP2, CompressorStreamFactory.LZ4_FRAMED);
     private static final int BUFFER = 1 << 16;
     /** In KiB: enough for xz -9. */
     private static final int MEMORY_LIMIT = 96 << 10;
 
-    /** As for an archive, the ratio is only checked above this length. */
-    private static final long RATIO_FROM = 1L << 30;
-    private static final int LARGEST_RATIO = 200;
 
     private final BoundedInputStream packed;
     private final long ratioFrom;
