@@ -3,7 +3,6 @@ package kraftaudit.audit.facts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -16,18 +15,13 @@ public final class NamesInFiles {
     }
 
     public static Set<String> of(Capture capture) {
-        List<CapturedFile> files = all(capture);
+        List<CapturedFile> files = capture.files();
         Set<String> names = new HashSet<>();
         files.forEach(file -> add(file, names));
         IdentityFiles.settingsOfNodes(files.stream()
                 .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList(), files)
             .forEach(reading -> reading.value().ifPresent(settings -> names.addAll(SettingValues.namesIn(settings.values()))));
         return names;
-    }
-
-    public static List<CapturedFile> all(Capture capture) {
-        return Stream.concat(capture.directories().stream().flatMap(one -> one.files().stream()), capture.others().stream())
-            .toList();
     }
 
     private static void add(CapturedFile file, Set<String> names) {

@@ -6,12 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileState;
 import kraftaudit.reader.capture.Hashes;
-import kraftaudit.reader.capture.LogDirectory;
 
 /**
  * The state of a capture's files before and after they were read, so that files that changed in between can be reported.
@@ -40,8 +38,7 @@ public record Witnessed(List<CapturedFile> files, List<FileState> before, List<F
      *               are used
      */
     static Look look(Capture capture, boolean hashes) {
-        List<CapturedFile> files = Stream.concat(capture.directories().stream().map(LogDirectory::files).flatMap(List::stream),
-            capture.others().stream()).filter(file -> hashes || file.kind().used()).toList();
+        List<CapturedFile> files = capture.files().stream().filter(file -> hashes || file.kind().used()).toList();
         return new Look(files, files.stream().map(file -> hashes ? FileState.marked(file.path()) : FileState.of(file.path()))
             .toList());
     }

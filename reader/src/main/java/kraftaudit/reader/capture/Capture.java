@@ -15,9 +15,13 @@ public record Capture(List<LogDirectory> directories, List<CapturedFile> others)
         others = List.copyOf(others);
     }
 
+    /** The files of the log directories, and then the others. */
+    public List<CapturedFile> files() {
+        return Stream.concat(directories.stream().flatMap(directory -> directory.files().stream()), others.stream()).toList();
+    }
+
     /** The text logs in and beside the log directories, sorted by name. */
     public List<CapturedFile> textLogs() {
-        return Stream.concat(directories.stream().flatMap(directory -> directory.files().stream()), others.stream())
-            .filter(file -> file.kind() == FileKind.TEXT_LOG).sorted(CaptureFinder.BY_NAME).toList();
+        return files().stream().filter(file -> file.kind() == FileKind.TEXT_LOG).sorted(CaptureFinder.BY_NAME).toList();
     }
 }

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.KnownWords;
+import kraftaudit.replay.catalogue.NameForms;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -96,7 +97,8 @@ public final class NodeLogs {
         KnownWords words = KnownWords.ofKafka();
         List<Burst> bursts = runs.stream().flatMap(run -> Stream.concat(run.bursts.stream(), run.unknownComplaints.stream()))
             .toList();
-        Stream<String> logged = bursts.stream().flatMap(burst -> Field.NAMES.stream().map(burst::field));
+        Stream<String> logged = bursts.stream().flatMap(burst -> Field.NAMES.stream().map(burst::field))
+            .filter(Objects::nonNull).distinct().map(NameForms::ofLogged);
         Stream.of(names.stream(), runs.stream().flatMap(run -> run.dumps.names.stream()), logged)
             .flatMap(all -> all).filter(Objects::nonNull).forEach(words::add);
         bursts.forEach(burst -> burst.keepOnly(words));

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.output.evidence.Reading;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.HtmlPage;
@@ -46,8 +45,7 @@ record MethodHtml(HtmlPage page, AuditReport report, Answers answers) {
     }
 
     private void evidence() {
-        Map<Reading, Long> counts = Stream.concat(report.capture().others().stream(),
-                report.capture().directories().stream().flatMap(directory -> directory.files().stream()))
+        Map<Reading, Long> counts = report.capture().files().stream()
             .collect(Collectors.groupingBy(Reading::of, TreeMap::new, Collectors.counting()));
         List<List<String>> rows = new ArrayList<>(List.of(List.of("evidence", "number", "what the audit reads")));
         counts.forEach((reading, count) -> rows.add(List.of(reading.files(), Names.number(count), reading.words())));

@@ -45,8 +45,7 @@ record EvidenceCheck(long hashed, long partly, long unrecorded, List<Difference>
         if (listsPartitionFiles) {
             recorded.addAll(partitionFiles(folder.resolve(Evidence.TABLE)));
         }
-        List<CapturedFile> seen = Stream.concat(capture.directories().stream().flatMap(directory -> directory.files().stream()),
-            capture.others().stream()).toList();
+        List<CapturedFile> seen = capture.files();
         List<EvidenceFile> found = seen.parallelStream().flatMap(EvidenceCheck::identify)
             .map(file -> file.named(Escape.text(file.name()))).toList();
         Set<String> seals = seen.stream().filter(Seal::isSeal).map(file -> Escape.text(file.name())).collect(Collectors.toSet());

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.output.OutputFolder;
@@ -59,8 +58,7 @@ public final class Redaction {
         CaptureLoader.Progress progress)
             throws IOException {
         capture = readable(TransitDamage.setAside(found));
-        files = Stream.concat(capture.directories().stream().flatMap(one -> one.files().stream()), capture.others().stream())
-            .toList();
+        files = capture.files();
         this.settings = settings;
         this.withTextLogs = withTextLogs;
         this.folder = folder;

@@ -16,12 +16,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.views.loglines.Masker;
-import kraftaudit.audit.views.loglines.NameForms;
 import kraftaudit.audit.views.loglines.ValueFinder;
 import kraftaudit.reader.capture.Hashes;
 import kraftaudit.reader.settings.SettingKeys;
 import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.text.KnownWords;
+import kraftaudit.replay.catalogue.NameForms;
 
 /**
  * What one run has removed. Values are numbered in the order in which they are first met, so a placeholder says which values are

@@ -81,9 +81,7 @@ public final class MissingFiles {
                         notRead(file)));
             }
         }
-        Stream.concat(input.capture().directories().stream().flatMap(directory -> directory.files().stream()),
-                input.capture().others().stream())
-            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !Files.isReadable(file.path()))
+        input.capture().files().stream().filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !Files.isReadable(file.path()))
                     .map(IdentityFiles::settings)
             .filter(FileReading::isDenied).forEach(file -> denied("", file, verdict));
         unexplainedChanges(input).forEach((file, how) ->

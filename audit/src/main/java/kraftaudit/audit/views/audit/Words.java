@@ -23,7 +23,6 @@ import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
-import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
@@ -146,9 +145,8 @@ public final class Words {
 
     /** Every file that was seen and not used, by name. */
     static List<CapturedFile> filesNotUsed(Capture capture) {
-        return Stream.concat(capture.directories().stream().map(LogDirectory::files).flatMap(List::stream),
-            capture.others().stream())
-            .filter(file -> !file.kind().used()).sorted(Comparator.comparing(CapturedFile::name)).toList();
+        return capture.files().stream().filter(file -> !file.kind().used())
+            .sorted(Comparator.comparing(CapturedFile::name)).toList();
     }
 
     static Map<String, List<String>> filesNotUsedByReason(Capture capture) {

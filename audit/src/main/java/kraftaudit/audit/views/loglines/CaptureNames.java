@@ -11,11 +11,11 @@ import kraftaudit.audit.facts.NamesInFiles;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.directory.Reader;
-import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
 import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.text.KnownWords;
+import kraftaudit.replay.catalogue.NameForms;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.NodeLog;
@@ -42,7 +42,7 @@ public final class CaptureNames {
         KnownWords words = KnownWords.ofKafka();
         besideRecords(input).forEach(words::add);
         Decoder decoder = new Decoder(input.schemas(), false);
-        for (CapturedFile file : NamesInFiles.all(input.capture())) {
+        for (CapturedFile file : input.capture().files()) {
             if (Reader.SCANNED.contains(file.kind()) && Files.isReadable(file.path())) {
                 addRecords(Batches.open(file), decoder, words);
             }
@@ -81,7 +81,7 @@ public final class CaptureNames {
         CaptureNames found = new CaptureNames();
         found.names.addAll(NamesInFiles.of(input.capture()));
         input.textLogs().nodes().forEach(found::add);
-        found.logged.forEach(name -> found.names.add(DirectoryId.parse(name).isPresent() ? name : NameForms.wordsOf(name)));
+        found.logged.forEach(name -> found.names.add(NameForms.ofLogged(name)));
         return found.names;
     }
 

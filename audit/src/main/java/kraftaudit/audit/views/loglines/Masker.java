@@ -20,6 +20,7 @@ import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.text.ByteOrderMarks;
 import kraftaudit.reader.text.KnownWords;
 import kraftaudit.reader.text.Thrown;
+import kraftaudit.replay.catalogue.NameForms;
 
 /** Masks a log entry for the window: what {@link KnownText} hides, and the values that settings files give to passwords. */
 public final class Masker implements KnownText.Hider {
@@ -59,8 +60,7 @@ public final class Masker implements KnownText.Hider {
     /** The texts of all files that may have settings, by name. */
     public static Map<String, String> settingsOf(Capture capture) throws IOException {
         Map<String, String> settings = new TreeMap<>();
-        for (CapturedFile file : Stream.concat(capture.directories().stream().flatMap(directory -> directory.files().stream()),
-            capture.others().stream()).filter(Masker::mayHaveSettings).toList()) {
+        for (CapturedFile file : capture.files().stream().filter(Masker::mayHaveSettings).toList()) {
             try (InputStream in = StoredFiles.open(file.path())) {
                 settings.put(file.name(), ByteOrderMarks.decode(in.readNBytes((int) LARGEST_SETTINGS)));
             }

@@ -33,4 +33,21 @@ class PathsInReportsTest {
         String report = Run.of("logs", folder).words();
         assertTrue(report.contains("from file " + shown) && !report.contains("Zq7madeUp") && !report.contains("zqhorse"), report);
     }
+
+    /** Kafka's known message gives the path as a field, which must not make a word like a generated password known. */
+    @ParameterizedTest
+    @CsvSource({"/etc/Zq7madeUp/node.jks, /etc/(hidden)/node.jks", "/etc/zqacme/node.jks, /etc/zqacme/node.jks"})
+    void aKnownMessageKeepsOnlyTheWordsThatAreMadeLikeNames(String path, String shown, @TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("server.log"), """
+            [2027-01-05 10:00:00,000] INFO Registered kafka:type=kafka.Log4jController MBean \
+            (kafka.utils.Log4jControllerRegistration$)
+            [2027-01-05 10:00:01,000] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)
+            java.io.IOException: Could not read file %s
+            \tat kafka.Kafka.main(Kafka.scala)
+            """.formatted(path));
+
+        String report = Run.of("logs", folder).words();
+
+        assertTrue(report.contains("read file " + shown) && !report.contains("Zq7madeUp"), report);
+    }
 }

@@ -1,7 +1,8 @@
-package kraftaudit.audit.views.loglines;
+package kraftaudit.replay.catalogue;
 
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import kraftaudit.reader.identity.DirectoryId;
 
 /** What the form of a name says about it. */
 public final class NameForms {
@@ -23,13 +24,14 @@ public final class NameForms {
         return BETWEEN_WORDS.splitAsStream(text).allMatch(WORD.asMatchPredicate());
     }
 
-    /** Those of its words that are made like that. */
-    static String wordsOf(String text) {
-        return BETWEEN_WORDS.splitAsStream(text).filter(WORD.asMatchPredicate()).collect(Collectors.joining(" "));
+    /** What may become known of a name that only a text log has: an id, or those of its words that are made like that. */
+    public static String ofLogged(String text) {
+        return DirectoryId.parse(text).isPresent() ? text
+            : BETWEEN_WORDS.splitAsStream(text).filter(WORD.asMatchPredicate()).collect(Collectors.joining(" "));
     }
 
     /** Whether it can be the name of a class, a method or a jar. */
-    static boolean isOfCode(String text) {
+    public static boolean isOfCode(String text) {
         return hasOnlyWords(text) && OF_CODE.matcher(text).matches();
     }
 
@@ -44,7 +46,8 @@ public final class NameForms {
         return false;
     }
 
-    static boolean endsWith(String name, String ending) {
+    /** Whether a name has this ending, apart from case and separators. */
+    public static boolean endsWith(String name, String ending) {
         int left = ending.length();
         for (int at = name.length() - 1; at >= 0 && left > 0; at--) {
             char next = name.charAt(at);
