@@ -293,11 +293,13 @@ final class AuditCommand extends CaptureCommand {
         try (ProgressLine line = new ProgressLine(spec().commandLine().getErr(), System::nanoTime)) {
             summaries = EachCapture.audit(captures, settings.threads(), output().csvRaw(), capture -> {
                 try (Archives archives = input().archives()) {
-                    String prefix = "captures/" + capture.name() + "/";
-                    Audited audited = audited(List.of(capture.path()), archives, alone, writing, prefix);
+                    Audited audited = audited(List.of(capture.path()), archives, alone, writing, capture.folder());
                     RedactedCopy.notice(audited.report().capture())
                         .ifPresent(notice -> redacted.add(capture.name() + ": " + notice));
                     return CaptureSummary.of(capture.name(), audited.report(), audited.code(), output().csvRaw());
+                } catch (Exception | Error failed) {
+                    writing.ifPresent(folder -> folder.discard(capture.folder()));
+                    throw failed;
                 }
             }, done -> {
                 if (output().progress()) {

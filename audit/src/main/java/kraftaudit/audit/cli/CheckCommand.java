@@ -48,6 +48,8 @@ import picocli.CommandLine.Option;
         "  kraft-audit check --since 2026-10-01 --until 2026-12-31 --output q4 /captures",
         "  kraft-audit check --each --max-age 26h /clusters"})
 final class CheckCommand extends CaptureCommand {
+    private static final String MANIFEST = "manifest.json";
+
     @Mixin
     private FormatOption format = new FormatOption();
 
@@ -152,6 +154,9 @@ final class CheckCommand extends CaptureCommand {
         List<Checked> all = new ArrayList<>();
         for (EachCapture.Named capture : EachCapture.find(input().paths(), true)) {
             checkedAlone(capture, settings).forEach(cluster -> all.add(cluster.in(capture.name())));
+            if (!manifests.containsKey(capture.folder() + MANIFEST)) {
+                folder.ifPresent(output -> output.discard(capture.folder()));
+            }
         }
         if (folder.isPresent()) {
             CheckDocument document = CheckDocument.of(all);
@@ -166,7 +171,7 @@ final class CheckCommand extends CaptureCommand {
         try (Archives archives = input().archives()) {
             facts = facts(paths);
             return checked(load(CaptureFinder.findGiven(archives.givenAsSeries(paths, settings.threads())), settings, hashes()),
-                "captures/" + capture.name() + "/");
+                capture.folder());
         } catch (NothingFound nothing) {
             return List.of(Checked.unreadable(String.join("; ", nothing.lines())));
         } catch (ArchiveRefused refused) {
@@ -175,6 +180,9 @@ final class CheckCommand extends CaptureCommand {
             return List.of(Checked.unreadable(SystemReason.of(unreadable)));
         } catch (UncheckedIOException unreadable) {
             return List.of(Checked.unreadable(SystemReason.of(unreadable.getCause())));
+        } catch (OutOfMemoryError tooLarge) {
+            return List.of(Checked.unreadable(Failures.heapTooSmall() + ".",
+                "To give Java 4 GiB, " + Failures.LARGER_HEAP + " and check again."));
         }
     }
 
@@ -192,7 +200,7 @@ final class CheckCommand extends CaptureCommand {
         List<Checked> clusters = Checked.all(findings, verdicts);
         if (folder.isPresent() && !verdicts.isEmpty()) {
             int code = ExitCode.of(Checked.verdictOf(clusters), capture);
-            manifests.put(prefix + "manifest.json", CompliancePackage.writeVerdicts(verdicts, folder.get(), prefix, capture,
+            manifests.put(prefix + MANIFEST, CompliancePackage.writeVerdicts(verdicts, folder.get(), prefix, capture,
                 output().csvRaw(), code, facts.orElseThrow()));
         }
         return clusters;

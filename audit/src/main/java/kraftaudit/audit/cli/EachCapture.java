@@ -26,6 +26,10 @@ final class EachCapture {
 
     /** @param name the file name, with a number added if several PATHs have the same one */
     record Named(String name, Path path) {
+        /** Where its report is in the output. */
+        String folder() {
+            return "captures/" + name + "/";
+        }
     }
 
     /** Audits one capture. */
@@ -105,7 +109,7 @@ final class EachCapture {
         } catch (ArchiveRefused refused) {
             return CaptureSummary.failed(capture.name(), refused.getMessage(), ExitCode.INPUT, csvRaw);
         } catch (OutOfMemoryError tooLarge) {
-            return CaptureSummary.failed(capture.name(), "too large for Java's heap", ExitCode.INPUT, csvRaw);
+            return CaptureSummary.failed(capture.name(), Failures.outOfMemory(), ExitCode.INPUT, csvRaw);
         } catch (Exception | StackOverflowError fault) {
             return CaptureSummary.failed(capture.name(), Failures.OWN_FAULT + fault, ExitCode.FAULT, csvRaw);
         }

@@ -18,6 +18,7 @@ import kraftaudit.reader.capture.SystemReason;
 final class Failures {
     static final String OUTPUT_FAILED = "the output could not be written";
     static final String OWN_FAULT = "this is a bug in kraft-audit: ";
+    static final String LARGER_HEAP = "set JDK_JAVA_OPTIONS=-Xmx4g";
     private static final int DEEPEST_CAUSE = 16;
 
     private Failures() {
@@ -64,8 +65,7 @@ final class Failures {
     static int fault(PrintWriter err, Throwable fault, boolean verbose) {
         if (Stream.iterate(fault, Objects::nonNull, Throwable::getCause).limit(DEEPEST_CAUSE)
             .anyMatch(OutOfMemoryError.class::isInstance)) {
-            problem(err, "out of memory: Java may use " + (Runtime.getRuntime().maxMemory() >> 20)
-                + " MiB, and this input needs more; to give 4 GiB, set JDK_JAVA_OPTIONS=-Xmx4g");
+            problem(err, outOfMemory());
             return ExitCode.INPUT;
         }
         problem(err, OWN_FAULT + fault + (verbose ? "; please report it with what follows"
@@ -74,5 +74,13 @@ final class Failures {
             fault.printStackTrace(err);
         }
         return ExitCode.FAULT;
+    }
+
+    static String outOfMemory() {
+        return heapTooSmall() + "; to give 4 GiB, " + LARGER_HEAP;
+    }
+
+    static String heapTooSmall() {
+        return "out of memory: Java may use " + (Runtime.getRuntime().maxMemory() >> 20) + " MiB, and this input needs more";
     }
 }

@@ -162,6 +162,14 @@ public final class OutputFolder implements AutoCloseable {
         return writing;
     }
 
+    /** Drops a folder of the output that could not be finished. Its name ends with {@code /}. */
+    public void discard(String unfinished) {
+        TemporaryFolder.deleteTree(writing.resolve(unfinished));
+        synchronized (names) {
+            names.removeIf(name -> name.startsWith(unfinished));
+        }
+    }
+
     /** Renames a folder inside the output. */
     public void rename(String from, String to) throws OutputRefused {
         try {

@@ -164,15 +164,15 @@ public final class Explorer {
         try {
             period = AskedPeriod.of(request, report.cluster());
             if (period.isReversed()) {
-                return new PeriodVerdict(request, period, Decision.unreadable("the period ends before it begins."), history,
-                    List.of());
+                return new PeriodVerdict(request, period,
+                    Decision.unreadable("the period ends before it begins.", "Choose another period."), history, List.of());
             }
             ClusterVerdict decided = ComplianceCheck.of(whole, table.orElseThrow(IOException::new), request);
             return new PeriodVerdict(request, period, decided.decision(),
                 period.equals(AskedPeriod.UNBOUNDED) ? history : Optional.of(decided.history()), decided.lostIds());
         } catch (IOException gone) {
-            return new PeriodVerdict(request, period, Decision.unreadable("a file could not be read a second time."), history,
-                List.of());
+            return new PeriodVerdict(request, period,
+                Decision.unreadable("a file could not be read a second time.", Decision.COPY_AGAIN), history, List.of());
         }
     }
 

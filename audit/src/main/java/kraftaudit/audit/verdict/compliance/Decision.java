@@ -20,9 +20,12 @@ import kraftaudit.audit.rules.Control;
  */
 public record Decision(Compliance compliance, String period, Map<Control, Judgement> controls, List<String> statements,
     List<NextStep> steps, List<NextStep> periods, List<String> briefNotes) {
+    /** What usually helps if the copies could not be read. */
+    public static final String COPY_AGAIN = "Copy the log directories of the controllers again.";
+
     /** For copies that could not be opened at all. */
-    public static Decision unreadable(String reason) {
-        NextStep step = NextStep.of("Copy the log directories of the controllers again.");
+    public static Decision unreadable(String reason, String advice) {
+        NextStep step = NextStep.of(advice);
         Map<Control, Judgement> unread = Map.of(Control.FILES_INTACT,
             Judgement.incomplete("The copies could not be read: " + reason, step));
         return new Decision(new Compliance("", unread.get(Control.FILES_INTACT).details(), Optional.empty(), Optional.empty(),

@@ -47,8 +47,12 @@ public record Checked(Optional<String> capture, Decision decision, List<List<Str
     }
 
     public static Checked unreadable(String reason) {
-        return new Checked(Optional.empty(), Decision.unreadable(reason), List.of(), List.of(HistoryRow.notExamined(reason)),
-            List.of(reason), List.of(), false);
+        return unreadable(reason, Decision.COPY_AGAIN);
+    }
+
+    public static Checked unreadable(String reason, String advice) {
+        return new Checked(Optional.empty(), Decision.unreadable(reason, advice), List.of(),
+            List.of(HistoryRow.notExamined(reason)), List.of(reason), List.of(), false);
     }
 
     public Checked in(String name) {
