@@ -24,8 +24,8 @@ import kraftaudit.audit.views.changes.Outage;
 import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.audit.views.incidents.ChosenIncidents;
 import kraftaudit.audit.views.incidents.IncidentsText;
-import kraftaudit.audit.views.timeline.ClusterLanes;
 import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.audit.views.timeline.LanesOfHealth;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Cause;
@@ -41,7 +41,7 @@ record HealthJudge(Trial trial, Canary canary, Map<String, Long> figures) {
         List<Outage> outages = new ArrayList<>();
         new ClusterChanges(trial.capture(), analysis.cluster(), Wanted.ALL, Period.ofOffsets(0, Long.MAX_VALUE))
                 .outages(outages::add);
-        Timeline timeline = ClusterLanes.with(Timeline.of(analysis.quorum(), List.of()), trial.capture(), analysis.cluster());
+        Timeline timeline = LanesOfHealth.of(analysis);
         Set<String> missedEarly = new TreeSet<>();
         for (int batch : trial.held()) {
             long last = trial.endOffset(batch) - 1;

@@ -26,6 +26,7 @@ import kraftaudit.audit.print.Json;
 import kraftaudit.audit.print.WithNotice;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.LaneItem;
 import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.audit.views.timeline.TimelineCsv;
@@ -114,21 +115,21 @@ enum Export {
     }
 
     /** The selected item, or every item in view if none is selected. */
-    static List<TimelineCsv.Chosen> chosen(ClusterViewModel model) {
+    static List<LaneItem> chosen(ClusterViewModel model) {
         Optional<Item> selected = model.selected().get();
         Optional<Lane> its = selected.flatMap(model::lane);
         if (its.isPresent()) {
-            return List.of(new TimelineCsv.Chosen(its.get(), selected.get()));
+            return List.of(new LaneItem(its.get(), selected.get()));
         }
         Viewport viewport = model.viewport().get();
         Set<Lane> lanes = new LinkedHashSet<>();
         for (Layout.Line line : model.layout().get().lines()) {
             line.row().ifPresent(row -> lanes.addAll(row.lanes()));
         }
-        List<TimelineCsv.Chosen> chosen = new ArrayList<>();
+        List<LaneItem> chosen = new ArrayList<>();
         for (Lane lane : lanes) {
             lane.between(viewport.axis(), viewport.from(), viewport.to())
-                .forEach(item -> chosen.add(new TimelineCsv.Chosen(lane, item)));
+                .forEach(item -> chosen.add(new LaneItem(lane, item)));
         }
         return chosen;
     }

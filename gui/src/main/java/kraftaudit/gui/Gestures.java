@@ -13,8 +13,8 @@ import javafx.scene.input.ScrollEvent;
 import javafx.scene.input.ZoomEvent;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.LaneItem;
 import kraftaudit.audit.views.timeline.Layout;
-import kraftaudit.audit.views.timeline.Picture;
 import kraftaudit.audit.views.timeline.Row;
 import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.gui.explore.SelectedMoment;
@@ -139,7 +139,7 @@ final class Gestures {
             });
             return;
         }
-        Optional<Item> item = pane.hit(x, y).map(Picture.Hit::item);
+        Optional<Item> item = pane.hit(x, y).map(LaneItem::item);
         SelectedMoment moment = model.momentAt(x - TimelinePane.GUTTER);
         if (item.isPresent() && item.get().kind().isMark() && !moment.equals(SelectedMoment.END)) {
             model.show(item.get());

@@ -7,7 +7,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.views.timeline.Figure;
-import kraftaudit.audit.views.timeline.Picture;
+import kraftaudit.audit.views.timeline.LaneItem;
 import kraftaudit.audit.views.timeline.Spell;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.gui.explore.AnswerFields;
@@ -54,14 +54,14 @@ final class HoverCard extends VBox {
     }
 
     /** Shows an item beside a point. */
-    void show(Picture.Hit hit, double x, double y) {
+    void show(LaneItem hit, double x, double y) {
         reader.cancel();
         ItemFacts facts = new ItemFacts(exploration.model().whole(), hit.lane(), hit.item());
         show(facts.title(), facts.fields(), x, y);
     }
 
     /** Shows the answer for a moment. The previous one stays until it has been read. */
-    void show(SelectedMoment moment, Optional<Picture.Hit> bar, double x, double y) {
+    void show(SelectedMoment moment, Optional<LaneItem> bar, double x, double y) {
         Timeline timeline = exploration.model().whole();
         reader.ask(moment, found -> {
             List<Figure.Field> all = new ArrayList<>(AnswerFields.of(found));

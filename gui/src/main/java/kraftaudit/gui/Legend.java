@@ -39,8 +39,8 @@ final class Legend extends FlowPane {
         for (Symbol symbol : QuorumView.symbols(model.timeline().get(), model.layout().get())) {
             wanted.add(entries.computeIfAbsent(symbol, absent -> entry(Icons.sign(symbol, palette), symbol.words())));
         }
-        QuorumView.looks(model.timeline().get(), model.layout().get()).forEach((look, meaning) ->
-            wanted.add(entries.computeIfAbsent(look, absent -> entry(Icons.sign(look, palette), meaning))));
+        QuorumView.looks(model.timeline().get(), model.layout().get()).forEach(look ->
+            wanted.add(entries.computeIfAbsent(look, absent -> entry(Icons.sign(look, palette), look.words()))));
         // Both lists have a fixed order, so the entries that stay need not move.
         getChildren().retainAll(wanted);
         for (int i = 0; i < wanted.size(); i++) {

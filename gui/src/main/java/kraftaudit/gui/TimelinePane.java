@@ -14,6 +14,7 @@ import javafx.scene.paint.Color;
 import kraftaudit.audit.views.timeline.Ending;
 import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.LaneItem;
 import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Palette;
@@ -139,7 +140,7 @@ final class TimelinePane extends Region {
         return new Picture(model.timeline().get(), layout, model.viewport().get(), GUTTER, ending);
     }
 
-    Optional<Picture.Hit> hit(double x, double y) {
+    Optional<LaneItem> hit(double x, double y) {
         return y < RULER ? Optional.empty() : picture().hit(x, y - RULER);
     }
 
@@ -284,7 +285,7 @@ final class TimelinePane extends Region {
             card.show(named.get().title() + ", " + named.get().detail(), x * textScale, y * textScale);
             return;
         }
-        Optional<Picture.Hit> hit = hit(x, y);
+        Optional<LaneItem> hit = hit(x, y);
         boolean isOnChart = x >= GUTTER && x <= GUTTER + plotWidth()
             && lineAt(x, y).flatMap(Layout.Line::row).filter(Row::hasCurve).isPresent();
         if (isOnChart || hit.filter(on -> new ItemFacts(model.whole(), on.lane(), on.item()).isOfAnswer()).isPresent()) {

@@ -25,8 +25,8 @@ import kraftaudit.audit.views.audit.RulesReport;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.audit.views.timeline.LaneItem;
 import kraftaudit.audit.views.timeline.Layout;
-import kraftaudit.audit.views.timeline.Picture;
 import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.replay.Status;
 import kraftaudit.written.Slow;
@@ -374,7 +374,7 @@ class WindowTest extends LostVoterChange {
         opened.settle();
         String card = opened.words("card");
         assertTrue(card.startsWith("{1, 2, 3, 4}") && card.contains("lost") && card.contains("offsets 54 to 57"), card);
-        Optional<Picture.Hit> hit = opened.get(() -> {
+        Optional<LaneItem> hit = opened.get(() -> {
             Point2D local = opened.view().timeline().screenToLocal(screen(55, "voters, only on node1 and node4"));
             return opened.view().timeline().hit(local.getX(), local.getY());
         });

@@ -1,6 +1,7 @@
 package kraftaudit.audit.views.timeline;
 
-import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.LogClock;
 
@@ -79,45 +80,23 @@ public final class Clock {
 
     /** Collects the timestamps of records in any order. */
     static final class Builder {
-        private long[] offsets = new long[64];
-        private long[] times = new long[64];
-        private int count;
+        private final SortedMap<Long, Long> timeByOffset = new TreeMap<>();
 
         void add(long offset, long timestamp) {
-            if (offset < 0 || !LogClock.isTime(timestamp)) {
-                return;
+            if (offset >= 0 && LogClock.isTime(timestamp)) {
+                timeByOffset.merge(offset, timestamp, Math::max);
             }
-            if (count == offsets.length) {
-                offsets = Arrays.copyOf(offsets, count * 2);
-                times = Arrays.copyOf(times, count * 2);
-            }
-            offsets[count] = offset;
-            times[count++] = timestamp;
         }
 
         Clock build() {
-            if (count == 0) {
+            if (timeByOffset.isEmpty()) {
                 return NONE;
             }
-            long[][] points = new long[count][];
-            for (int i = 0; i < count; i++) {
-                points[i] = new long[] {offsets[i], times[i]};
+            long[] times = timeByOffset.values().stream().mapToLong(Long::longValue).toArray();
+            for (int i = 1; i < times.length; i++) {
+                times[i] = Math.max(times[i - 1], times[i]);
             }
-            Arrays.sort(points, (a, b) -> a[0] != b[0] ? Long.compare(a[0], b[0]) : Long.compare(a[1], b[1]));
-            long[] at = new long[count];
-            long[] time = new long[count];
-            int kept = 0;
-            long greatest = Long.MIN_VALUE;
-            for (long[] point : points) {
-                greatest = Math.max(greatest, point[1]);
-                if (kept > 0 && at[kept - 1] == point[0]) {
-                    time[kept - 1] = greatest;
-                } else {
-                    at[kept] = point[0];
-                    time[kept++] = greatest;
-                }
-            }
-            return new Clock(Arrays.copyOf(at, kept), Arrays.copyOf(time, kept));
+            return new Clock(timeByOffset.keySet().stream().mapToLong(Long::longValue).toArray(), times);
         }
     }
 }

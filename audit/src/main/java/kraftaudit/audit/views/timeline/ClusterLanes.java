@@ -14,7 +14,6 @@ import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.rules.ClusterReport;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
@@ -25,7 +24,7 @@ import kraftaudit.replay.state.Origin;
  * What happened to the cluster, as its {@link Analysis} has it: the state of each broker, how many partitions had
  * no leader or too few replicas in sync, and changes of topics, settings and ACLs.
  */
-public final class ClusterLanes implements Change.Listener {
+public final class ClusterLanes {
     static final String CHANGES = "topics, configs, ACLs";
     /** Milliseconds without a record before the pause is shown; a controller writes every half second. */
     private static final double SILENCE = 5000;
@@ -54,25 +53,11 @@ public final class ClusterLanes implements Change.Listener {
             return TimelineBuilder.ofAudit(capture, cluster);
         } catch (IOException gone) {
             Timeline timeline = Timeline.of(cluster);
-            return timeline.with(List.of(lane("not examined", timeline.clock(),
+            return timeline.with(lane("not examined", timeline.clock(),
                 List.of(new Item(Kind.UNKNOWN, timeline.offsetFrom(),
                 timeline.offsetTo(), -1, -1, Optional.empty(), "a file could not be read again: " + gone.getMessage(),
-                Locator.offset("", timeline.offsetFrom()))))), timeline.clock());
+                Locator.offset("", timeline.offsetFrom())))));
         }
-    }
-
-    /**
-     * Adds these lanes to a timeline.
-     *
-     * @throws IOException if a file can no longer be read
-     */
-    public static Timeline with(Timeline timeline, CaptureInput capture, CaptureHistory history) throws IOException {
-        if (history.main().isEmpty()) {
-            return timeline;
-        }
-        Analysis analysis = capture.analysis(history).orThrow();
-        Clock clock = new Clocks(history, analysis.journal().times()).main();
-        return timeline.with(of(analysis, timeline.lanes(), clock), clock);
     }
 
     private List<Lane> lanes() {
@@ -132,8 +117,7 @@ public final class ClusterLanes implements Change.Listener {
     }
 
     /** Adds a mark for a change that people make. */
-    @Override
-    public void changed(Change change) {
+    private void changed(Change change) {
         switch (change.entity().kind()) {
             case TOPIC, CONFIG, ACL, QUOTA, USER, TOKEN -> changes.add(mark(Kind.valueOf(change.action().name()), change.at(),
                 ChangeSentences.of(change), copy));

@@ -16,7 +16,7 @@ import kraftaudit.replay.Status;
  *
  * @param byRow by the key of the row
  */
-public record Ending(Map<String, List<Last>> byRow) {
+public record Ending(Map<String, List<LaneItem>> byRow) {
     /** No column. */
     public static final Ending NONE = new Ending(Map.of());
     /** Enough for the heading, and for a few words, with the gap on their left. */
@@ -34,16 +34,12 @@ public record Ending(Map<String, List<Last>> byRow) {
     /** The same for a set of voters, whose label is longer. */
     private static final double SHORT_FOR_VOTERS = 0.1;
 
-    /** An item of the column. */
-    public record Last(Lane lane, Item item) {
-    }
-
     /** @param end exclusive end of the main branch */
     public static Ending of(Timeline timeline, long end) {
-        Map<String, List<Last>> byRow = new LinkedHashMap<>();
+        Map<String, List<LaneItem>> byRow = new LinkedHashMap<>();
         for (Lane lane : timeline.lanes()) {
             last(timeline, lane, end).forEach(item ->
-                byRow.computeIfAbsent(lane.group() + "/" + lane.row(), key -> new ArrayList<>()).add(new Last(lane, item)));
+                byRow.computeIfAbsent(lane.group() + "/" + lane.row(), key -> new ArrayList<>()).add(new LaneItem(lane, item)));
         }
         // A row has room for one bar, and an emergency says more than the state of its broker.
         byRow.values().stream().filter(lasts -> lasts.stream().anyMatch(last -> last.item().kind().isFailure()))
@@ -127,13 +123,13 @@ public record Ending(Map<String, List<Last>> byRow) {
             .max().orElse(0);
     }
 
-    private static double wanted(List<Last> lasts) {
+    private static double wanted(List<LaneItem> lasts) {
         Item first = lasts.get(0).item();
         String words = first.kind().isFinding() ? English.count(lasts.size(), "finding") : words(lasts.get(0));
         return Math.ceil(left(lasts, Math.min(MARKS, lasts.size())) + Widths.of(words, Picture.LABEL_SIZE) + 2 * GAP);
     }
 
-    private List<Last> of(Row row) {
+    private List<LaneItem> of(Row row) {
         return byRow.getOrDefault(row.key(), List.of());
     }
 
@@ -146,7 +142,7 @@ public record Ending(Map<String, List<Last>> byRow) {
 
     /** @param width the width of the column. The caller computes it once for all rows */
     void draw(Pen pen, Row row, double axisEnd, double width, double y, double height, boolean folded) {
-        List<Last> lasts = of(row);
+        List<LaneItem> lasts = of(row);
         double baseline = y + height / 2 + 4;
         double bar = width - GAP;
         for (int i = 0; i < lasts.size(); i++) {
@@ -178,7 +174,7 @@ public record Ending(Map<String, List<Last>> byRow) {
         }
     }
 
-    private static String words(Last last) {
+    private static String words(LaneItem last) {
         return last.lane().figure(last.item()).stream().flatMap(figure -> figure.captions().stream())
             .filter(caption -> caption.length() <= MOST_LETTERS).findFirst().orElseGet(() -> words(last.item()));
     }
@@ -200,21 +196,21 @@ public record Ending(Map<String, List<Last>> byRow) {
     }
 
     /** The item at a distance from the end of the axis, in pixels. */
-    Optional<Last> at(Row row, double x) {
+    Optional<LaneItem> at(Row row, double x) {
         return of(row).stream().filter(last -> place(row, last.item())
             .filter(place -> x >= place[0] - 2 && x <= place[0] + place[1] + 1).isPresent()).findFirst();
     }
 
     /** Where an item is: its distance from the end of the axis and its width; empty if it is not in this row of the column. */
     public Optional<double[]> place(Row row, Item item) {
-        List<Last> lasts = of(row);
+        List<LaneItem> lasts = of(row);
         boolean mark = item.kind().isMark();
         return IntStream.range(0, mark ? Math.min(MARKS, lasts.size()) : lasts.size())
             .filter(i -> lasts.get(i).item().equals(item))
             .mapToObj(i -> new double[] {left(lasts, i), mark ? MARK : width() - GAP}).findFirst();
     }
 
-    private static double left(List<Last> lasts, int index) {
+    private static double left(List<LaneItem> lasts, int index) {
         return GAP + (lasts.get(0).item().kind().isMark() ? index * (MARK + 3) : 0);
     }
 }

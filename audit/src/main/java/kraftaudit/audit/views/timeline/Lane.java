@@ -75,10 +75,6 @@ public final class Lane {
         this.byTime = new Order(this, Axis.TIME);
     }
 
-    Lane with(Clock other) {
-        return new Lane(subject, row, name, detail, copy, other, items, figures, chart);
-    }
-
     Lane mapped(UnaryOperator<Item> change) {
         return new Lane(subject, row, name, detail, copy, clock, items.stream().map(change).toList());
     }

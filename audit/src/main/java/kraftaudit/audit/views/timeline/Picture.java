@@ -30,10 +30,6 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     private static final double LEAST_DETAIL = 36;
     private static final double DETAIL_SIZE = 9.5;
 
-    /** The item at a pixel. */
-    public record Hit(Lane lane, Item item) {
-    }
-
     // ---- ruler ----
 
     /** Draws the ruler, with its lower edge at this height. */
@@ -428,18 +424,17 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
      *
      * @param y from the top of the layout
      */
-    public Optional<Hit> hit(double x, double y) {
+    public Optional<LaneItem> hit(double x, double y) {
         Optional<Row> row = layout.at(x, y).flatMap(Layout.Line::row);
         if (row.isEmpty() || x < gutter || row.get().hasCurve()) {
             return Optional.empty();
         }
-        Optional<Hit> best = ending.at(row.get(), x - gutter - viewport.width())
-            .map(last -> new Hit(last.lane(), last.item()));
+        Optional<LaneItem> best = ending.at(row.get(), x - gutter - viewport.width());
         if (best.isPresent() || x - gutter > viewport.width() + Symbol.MARK / 2) {
             return best;
         }
         for (Lane lane : row.get().lanes()) {
-            Optional<Hit> on = hit(lane, x - gutter);
+            Optional<LaneItem> on = hit(lane, x - gutter);
             // The user aims at a mark or an item with more weight, not at the bar behind it.
             if (on.isPresent() && (best.isEmpty() || on.get().item().kind().isMark()
                 || on.get().item().weight() >= best.get().item().weight())) {
@@ -449,9 +444,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         return best;
     }
 
-    private Optional<Hit> hit(Lane lane, double x) {
+    private Optional<LaneItem> hit(Lane lane, double x) {
         if (lane.hasFigures()) {
-            return FigureBrush.at(lane, viewport, x).map(item -> new Hit(lane, item));
+            return FigureBrush.at(lane, viewport, x).map(item -> new LaneItem(lane, item));
         }
         Lane.Order order = lane.order(viewport.axis());
         Item best = null;
@@ -471,6 +466,6 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             }
             tries--;
         }
-        return Optional.ofNullable(best).map(item -> new Hit(lane, item));
+        return Optional.ofNullable(best).map(item -> new LaneItem(lane, item));
     }
 }

@@ -3,7 +3,6 @@ package kraftaudit.audit.views.timeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,15 +59,13 @@ public final class QuorumView {
             .filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
     }
 
-    /** The looks that follow the symbols in the legend, each with its meaning. */
-    public static Map<Look, String> looks(Timeline timeline, Layout layout) {
+    /** The looks that follow the symbols in the legend. */
+    public static List<Look> looks(Timeline timeline, Layout layout) {
         Set<Look> used = used(layout).collect(Collectors.toCollection(HashSet::new));
         if (used.contains(Look.PENDING) || timeline.items(Subject.Type.PROVEN).anyMatch(item -> item.kind() == Kind.UNPROVEN)) {
             used.add(Look.UNPROVEN);
         }
-        Map<Look, String> looks = new LinkedHashMap<>();
-        EXPLAINED.stream().filter(used::contains).forEach(look -> looks.put(look, look.words));
-        return looks;
+        return EXPLAINED.stream().filter(used::contains).toList();
     }
 
     private static Stream<Look> used(Layout layout) {

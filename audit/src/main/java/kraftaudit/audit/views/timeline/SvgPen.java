@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
+import kraftaudit.audit.print.Escape;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.rules.Rule;
 
@@ -212,26 +213,8 @@ final class SvgPen implements Pen {
             : (tenths < 0 ? "-" : "") + Math.abs(tenths) / 10 + "." + Math.abs(tenths) % 10;
     }
 
-    /** Escapes text for XML; characters that XML does not allow are written as escapes. */
+    /** Text for XML. Characters that XML forbids or that nobody can see are written as in every other format. */
     static String escaped(String text) {
-        StringBuilder escaped = new StringBuilder(text.length() + 16);
-        text.codePoints().forEach(c -> {
-            switch (c) {
-                case '&' -> escaped.append("&amp;");
-                case '<' -> escaped.append("&lt;");
-                case '>' -> escaped.append("&gt;");
-                case '"' -> escaped.append("&quot;");
-                default -> {
-                    boolean possible = c >= 0x20 && c < 0x7f || c >= 0xa0 && c < 0xd800 || c >= 0xe000 && c < 0xfffe
-                        || c > 0xffff;
-                    // Characters that are invisible or change the direction of text could make one name look like another.
-                    int type = Character.getType(c);
-                    boolean shown = possible && type != Character.FORMAT && type != Character.LINE_SEPARATOR
-                        && type != Character.PARAGRAPH_SEPARATOR && type != Character.UNASSIGNED;
-                    escaped.append(shown ? Character.toString(c) : String.format(Locale.ROOT, "\\u%04x", c));
-                }
-            }
-        });
-        return escaped.toString();
+        return Escape.text(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
     }
 }

@@ -64,8 +64,8 @@ final class Ticks {
         return viewport.axis() == Axis.TIME && isShort ? first : "";
     }
 
-    /** A place on an axis in full: an offset, or a time in UTC with milliseconds. */
-    static String text(Axis axis, double place) {
-        return axis == Axis.OFFSET ? Long.toString((long) Math.floor(place)) : FULL.format(Instant.ofEpochMilli((long) place));
+    /** A time in full, in UTC. */
+    static String time(double place) {
+        return FULL.format(Instant.ofEpochMilli((long) place));
     }
 }

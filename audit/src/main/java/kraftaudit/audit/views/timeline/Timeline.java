@@ -73,19 +73,14 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
         return new Timeline(clusterId, lanes, start, Math.max(to, start + 1), timeTo == 0 ? 0 : timeFrom, timeTo, clock);
     }
 
-    /**
-     * Adds lanes, each to its group.
-     *
-     * @param finer a clock that knows more records of the main branch
-     */
-    Timeline with(List<Lane> more, Clock finer) {
-        List<Lane> all = new ArrayList<>();
-        lanes.forEach(lane -> all.add(lane.clock() == clock ? lane.with(finer) : lane));
-        all.replaceAll(lane -> lane.subject().is(Subject.Type.FINDINGS) && lane.clock() == finer
-            ? lane.mapped(finding -> FindingItems.placed(finding, finer)) : lane);
-        all.addAll(more);
+    /** The same with another lane. Findings that have only a time get their place on the clock. */
+    Timeline with(Lane more) {
+        List<Lane> all = new ArrayList<>(lanes);
+        all.replaceAll(lane -> lane.subject().is(Subject.Type.FINDINGS) && lane.clock() == clock
+            ? lane.mapped(finding -> FindingItems.placed(finding, clock)) : lane);
+        all.add(more);
         all.sort(Comparator.comparing(Lane::group));
-        return of(clusterId, all, finer);
+        return of(clusterId, all, clock);
     }
 
     /** The same axis with other lanes. */

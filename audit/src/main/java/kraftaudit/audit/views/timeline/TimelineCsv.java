@@ -11,7 +11,7 @@ import kraftaudit.audit.print.Times;
  * that covers offset h - 1 is in force at high watermark h. A finding without a place in the log has no offsets.
  */
 public final class TimelineCsv {
-    public static final Table<Within<String, Chosen>> TABLE = Table.<Chosen>empty()
+    public static final Table<Within<String, LaneItem>> TABLE = Table.<LaneItem>empty()
         .with("copy", row -> row.lane().copy().isEmpty() ? row.item().locator().copy() : row.lane().copy(),
             "The copy that shows the item.")
         .with("lane", row -> row.lane().name(), "The line of the timeline that it is on.")
@@ -32,15 +32,11 @@ public final class TimelineCsv {
 
     public static String render(List<Timeline> timelines, CsvForm form) {
         return TABLE.csv(form, timelines.stream().flatMap(timeline -> timeline.lanes().stream()
-            .flatMap(lane -> lane.items().stream().map(item -> new Within<>(timeline.clusterId(), new Chosen(lane, item))))));
+            .flatMap(lane -> lane.items().stream().map(item -> new Within<>(timeline.clusterId(), new LaneItem(lane, item))))));
     }
 
     /** The same in a given form. */
-    public static String render(Timeline timeline, List<Chosen> chosen, CsvForm form) {
+    public static String render(Timeline timeline, List<LaneItem> chosen, CsvForm form) {
         return TABLE.csv(form, Within.each(timeline.clusterId(), chosen));
-    }
-
-    /** An item and the lane it is on. */
-    public record Chosen(Lane lane, Item item) {
     }
 }

@@ -147,7 +147,7 @@ public final class TimelineSvg {
         return viewport.axis() == Axis.OFFSET
             ? "log offsets " + (long) Math.floor(viewport.from()) + " to " + (long) (Math.ceil(viewport.to()) - 1)
                 + "; high watermark h is drawn above the record at offset h - 1"
-            : Ticks.text(Axis.TIME, viewport.from()) + " to " + Ticks.text(Axis.TIME, viewport.to())
+            : Ticks.time(viewport.from()) + " to " + Ticks.time(viewport.to())
             + ", according to the leaders' clocks";
     }
 
@@ -193,7 +193,7 @@ public final class TimelineSvg {
                 (x, y) -> sample(pen, look, x, y)));
         } else {
             QuorumView.looks(picture.timeline(), picture.layout())
-                .forEach((look, words) -> entries.put(words, (x, y) -> sample(pen, look, x, y)));
+                .forEach(look -> entries.put(look.words(), (x, y) -> sample(pen, look, x, y)));
         }
         pen.open("Legend");
         double x = 14;

@@ -142,12 +142,9 @@ public final class TimelineText {
 
     // ---- what happened ----
 
-    private record Happening(Lane lane, Item item) {
-    }
-
     /** Lists what happened, or only what began in a part of the log. */
     static void events(Page page, Timeline timeline, Optional<Period> part) {
-        List<Happening> all = new ArrayList<>();
+        List<LaneItem> all = new ArrayList<>();
         for (Lane lane : timeline.lanes()) {
             // Single voters and the other features are on the lanes and in the CSV.
             boolean each = switch (lane.subject().type()) {
@@ -158,7 +155,7 @@ public final class TimelineText {
                 if (each && EVENTS.contains(item.kind())
                     && (part.isEmpty() || item.isPlaced() && Timeline.begins(part.get(), lane, item)
                     || isUnknownAtStart(part.get(), item))) {
-                    all.add(new Happening(lane, item));
+                    all.add(new LaneItem(lane, item));
                 }
             }
         }
@@ -206,7 +203,7 @@ public final class TimelineText {
         };
     }
 
-    private static List<String> row(Happening happening) {
+    private static List<String> row(LaneItem happening) {
         Item item = happening.item();
         boolean hasOffset = item.isPlaced() && !(item.kind().isFinding() && item.locator().isEmpty());
         return List.of(hasOffset ? Long.toString(item.offsetFrom()) : "", Times.local(item.timestampFrom()).orElse(""),

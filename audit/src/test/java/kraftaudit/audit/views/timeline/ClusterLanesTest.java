@@ -33,7 +33,7 @@ class ClusterLanesTest {
     void brokersAndPartitionsAreAsTheLiveClusterSaid() throws Exception {
         CaptureInput capture = CaptureLoader.load(List.of(SAMPLE), Pipe.Settings.defaults());
         ClusterReport report = Rules.check(capture).clusters().get(0);
-        Timeline timeline = ClusterLanes.with(Timeline.of(report), capture, report.cluster());
+        Timeline timeline = ClusterLanes.of(capture, report);
         List<String> moments = Files.readAllLines(SAMPLE.resolve("live/moments.csv"));
         assertEquals(7, moments.size());
         for (String moment : moments.subList(1, moments.size())) {
@@ -56,7 +56,7 @@ class ClusterLanesTest {
         CaptureInput capture = CaptureLoader.load(List.of(Path.of("..", "samples", "lost-voter-change")),
             Pipe.Settings.defaults());
         ClusterReport report = Rules.check(capture).clusters().get(0);
-        Timeline timeline = ClusterLanes.with(Timeline.of(report), capture, report.cluster());
+        Timeline timeline = ClusterLanes.of(capture, report);
         assertEquals(List.of("no records for 43 s"), timeline.lanes().stream().flatMap(lane -> lane.items().stream())
             .filter(item -> item.kind() == Kind.SILENCE).map(Item::label).toList());
         Takeover last = Takeover.of(timeline, report.analysis()).stream().reduce((first, next) -> next).orElseThrow();
@@ -102,7 +102,7 @@ class ClusterLanesTest {
         CaptureInput capture = CaptureLoader.load(List.of(Path.of("..", "samples", "wrong-checkpoint")),
             Pipe.Settings.defaults());
         ClusterReport report = Rules.check(capture).clusters().get(0);
-        Timeline withEpochs = ClusterLanes.with(Timeline.of(report), capture, report.cluster());
+        Timeline withEpochs = LanesOfHealth.of(report.analysis());
         String svg = TimelineSvg.svg(List.of(withEpochs), Axis.TIME, 1400, Palette.LIGHT);
         assertTrue(svg.contains(">no records for 23 s<") && svg.contains(">epoch 2 · leader 2<"));
         assertFalse(svg.contains(">epoch 3 · leader 3<"));

@@ -226,6 +226,11 @@ class TimelineOutputsTest {
     }
 
     @Test
+    void aPictureWritesHiddenCharactersAsTextDoes() {
+        assertEquals("a\\n\\u{e0001}\\uffff &lt;b&gt;", SvgPen.escaped("a\n\udb40\udc01\uffff <b>"));
+    }
+
+    @Test
     void nothingHeldIsAPictureToo() throws Exception {
         Timeline empty = Timeline.of("", List.of(LaneTest.lane(List.of())), new Clock.Builder().build());
         xml(TimelineSvg.svg(List.of(empty), Axis.OFFSET, 900, Palette.LIGHT));
