@@ -96,8 +96,8 @@ final class CaseFolder extends Reading<String> {
             .forEach((id, reason) -> commandLine.addAll(List.of("--accept", id + "=" + reason)));
         paths.forEach(path -> commandLine.add(path.toString()));
         Set<Path> packed = paths.stream().filter(Archives::isArchive).collect(Collectors.toSet());
-        return RunFacts.begin(commandLine, Instant.now(), paths, order.caseName(), order.examiner(), packed)
-            .readWith(services.options());
+        return RunFacts.begin(commandLine, Instant.now(), paths, order.caseName(), order.examiner(), packed,
+            Optional.empty(), services.options());
     }
 
     private String writeCheck(OutputFolder writing, CaptureInput capture, RunFacts facts) throws IOException, OutputRefused {

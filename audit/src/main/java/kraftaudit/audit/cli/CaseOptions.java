@@ -78,8 +78,8 @@ final class CaseOptions {
             args.add(0, command.name());
         }
         Set<Path> packed = isGiven() ? inputs.stream().filter(Archives::isArchive).collect(Collectors.toSet()) : Set.of();
-        return RunFacts.begin(args, started, inputs, caseName, examiner, packed).dated(date)
-            .readWith(CaptureCommand.readingOptions(command));
+        return RunFacts.begin(args, started, inputs, caseName, examiner, packed, date,
+            CaptureCommand.readingOptions(command));
     }
 
     /** What the user may not expect of the written folder. */

@@ -97,13 +97,7 @@ public final class Json {
                 out.writeNull();
             }
         }));
-        module.addSerializer(Optional.class, with((value, out) -> {
-            if (value.isPresent()) {
-                out.writeObject(value.get());
-            } else {
-                out.writeNull();
-            }
-        }));
+        module.addSerializer(Optional.class, with((value, out) -> out.writeObject(((Optional<?>) value).orElse(null))));
         DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter);
         return JsonMapper.builder().addModule(module).build().writer(printer).with(new HiddenCharacters());

@@ -3,6 +3,7 @@ package kraftaudit.audit.cli.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
 
 /**
@@ -35,21 +36,9 @@ public record Formats(List<String> columns, Map<String, Class<?>> documents, Lis
         paragraphs.add("JSON: numbers beyond 2^53 are strings, unknown values are null; `kraft-audit schema " + command
             + "` prints its JSON Schema.");
         paragraphs.addAll(others());
-        return paragraphs.stream().flatMap(paragraph -> wrapped(paragraph).stream()).toList();
-    }
-
-    private static List<String> wrapped(String words) {
-        List<String> lines = new ArrayList<>();
-        StringBuilder line = new StringBuilder("  ");
-        for (String word : words.split(" ")) {
-            if (line.length() + word.length() + 1 > Style.WIDTH) {
-                lines.add(line.toString().stripTrailing());
-                line = new StringBuilder("    ");
-            }
-            line.append(word).append(' ');
-        }
-        lines.add(line.toString().stripTrailing());
+        Page page = new Page(new Style(false, Style.WIDTH - 1));
+        paragraphs.forEach(paragraph -> page.line(2, 4, paragraph));
         // picocli would take a percent sign for the start of a format specifier.
-        return lines.stream().map(l -> l.replace("%", "%%")).toList();
+        return page.toString().replace("%", "%%").lines().toList();
     }
 }

@@ -117,7 +117,7 @@ record CaseWriter(OutputFolder folder, String prefix, CaptureInput capture, RunF
             System.getProperty("java.vendor"), System.getProperty("java.vm.name"), System.getProperty("os.name"),
             System.getProperty("os.version"), System.getProperty("os.arch"));
         return new Manifest(Manifest.SCHEMA_VERSION, new Manifest.Tool(Product.THIS.name(), Product.THIS.version(), build()),
-            rules, Documents.profile(capture.profile()), run, facts.caseName(), facts.examiner(), verdict,
+            rules, Documents.profile(capture.profile()), run, facts.caseFile().name(), facts.caseFile().examiner(), verdict,
             exitCode, inputs, files(capture.files()), outputs);
     }
 
