@@ -189,7 +189,7 @@ final class RaftJudge {
             // The same difference between the clocks, in the other direction.
             Interval meant = meantBy(commit.getAsLong());
             boolean isInside = !effect.get().beginsAfter(2 * commit.getAsLong() - meant.first())
-                && !effect.get().hasEndedBy(2 * commit.getAsLong() - meant.last() - 1);
+                && effect.get().until().stream().allMatch(until -> until >= 2 * commit.getAsLong() - meant.last());
             boolean isProven = effect.get().by().filter(by -> by.basis() == TimeBasis.LATER_RECORD).isPresent()
                 && !effect.get().wasHeldUp();
             add(Question.INTERVAL_OF_A_CHANGE, isInside ? Result.RIGHT : isProven ? Result.WRONG : Result.WRONG_AS_ASSUMED,

@@ -150,7 +150,7 @@ final class Present {
             && Stalls.of(quorum).outages().stream().anyMatch(stall -> stall.record().equals(record.get()));
         long time = effect.until().orElse(effect.from().orElse(written));
         if (hadStalled) {
-            return voters.inEffect(Relation.AT, time).with(List.of(new Proviso.AfterStall(effect, written)));
+            return voters.inEffect(Relation.AT, time).with(List.of(new Proviso.AfterStall(written)));
         }
         if (effect.until().isEmpty()) {
             return voters.inEffect(Relation.AFTER, time);

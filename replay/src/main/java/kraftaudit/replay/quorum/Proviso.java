@@ -4,7 +4,6 @@ import java.util.List;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.timing.Skew;
-import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.watermark.CommitSign;
 import kraftaudit.replay.quorum.watermark.Outside;
 
@@ -36,7 +35,7 @@ public sealed interface Proviso {
     }
 
     /** The change to these voters had stalled, so they hold only from the end of its interval on. */
-    record AfterStall(TookEffect effect, long written) implements Proviso {
+    record AfterStall(long written) implements Proviso {
     }
 
     /** The time rests on the assumption that these followers fetched again after they got the change. */

@@ -43,9 +43,6 @@ import kraftaudit.replay.nodes.QuorumAtEnd;
  * @param problems worst first
  */
 public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
-    /** Nothing was examined. */
-    public static final NextStart NONE = new NextStart(List.of(), List.of());
-
     public NextStart {
         nodes = List.copyOf(nodes);
         problems = List.copyOf(problems);

@@ -49,11 +49,6 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             "it has the cluster's own history; do NOT recover from the second history, which began separately");
     }
 
-    /** The answer for a cluster. */
-    public static RecoverFrom of(CaptureHistory history, Recovery recovery) {
-        return ofOne(history, recovery, VOTERS);
-    }
-
     private static RecoverFrom ofOne(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names) {
         if (recovery.best().isEmpty()) {
             return new RecoverFrom(Optional.empty(), "no copy holds a record or a checkpoint");

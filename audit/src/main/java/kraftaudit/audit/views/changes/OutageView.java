@@ -106,26 +106,23 @@ record OutageView(Analysis analysis, long to) {
     private void spells(List<Episode> episodes, List<Spell> into) {
         Queue<Long> ends = new PriorityQueue<>();
         int first = 0;
-        int most = 0;
         for (int i = 0; i < episodes.size(); i++) {
             ends.add(endOffset(episodes.get(i)));
-            most = Math.max(most, ends.size());
             while (!ends.isEmpty() && (i + 1 == episodes.size() || ends.peek() < episodes.get(i + 1).from().offset())) {
                 ends.remove();
             }
             if (ends.isEmpty()) {
-                into.add(spell(episodes.subList(first, i + 1), most));
+                into.add(spell(episodes.subList(first, i + 1)));
                 first = i + 1;
-                most = 0;
             }
         }
     }
 
-    private Spell spell(List<Episode> episodes, int most) {
+    private Spell spell(List<Episode> episodes) {
         List<Episode> lasting = episodes.stream().filter(episode -> end(episode).isEmpty()).toList();
         Reach ended = Reach.of(episodes.stream().filter(episode -> end(episode).isPresent()).toList(), analysis.last());
         return new Spell(problem(episodes.get(0)), episodes.get(0).from(), ended.until().filter(at -> lasting.isEmpty()),
-            Reach.of(episodes, analysis.last()).partitions(), most, lasting.size(),
+            Reach.of(episodes, analysis.last()).partitions(), lasting.size(),
             (int) lasting.stream().filter(episode -> LoggedChange.status(analysis.cluster(), episode.from()) != Status.PROVEN)
             .count(), ended.longest());
     }

@@ -23,7 +23,6 @@ import kraftaudit.audit.rules.start.LeaderAdvice;
 import kraftaudit.audit.rules.start.NextStart;
 import kraftaudit.audit.rules.start.Problem;
 import kraftaudit.audit.verdict.diagnosis.Triage;
-import kraftaudit.audit.views.audit.FixText;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.health.Episode;
@@ -84,7 +83,10 @@ public final class PartitionsText {
             page.heading("Instead of the plan, if a broker cannot come back");
             page.line(2, 2, "Set KAFKA to Kafka's installation, BROKER to host:port of a running broker, and CLIENT to a file "
                 + "with client settings if any are needed. Then paste each block whole.");
-            FixText.write(page, NextStart.NONE, lastResort);
+            for (Problem.Step step : lastResort) {
+                page.line(7, 7, step.words());
+                step.commands().lines().forEach(line -> page.command(9, line));
+            }
         } else if (!lastResort.isEmpty()) {
             page.blank().line(0, 2, "If a broker cannot come back, --details shows how to elect another replica.");
         }

@@ -43,7 +43,7 @@ class SplitQuorumTest {
         Loss loss = plan(capture, cluster).loss();
         assertFalse(loss.none());
         assertEquals(Optional.of(MINORITY), loss.minority());
-        String reason = RecoverFrom.of(cluster, Recovering.recovery(cluster)).reason();
+        String reason = RecoverFrom.of(cluster, Recovering.recovery(cluster), List.of(cluster)).reason();
         assertTrue(reason.startsWith("NOT YET: the last leader in this log had the votes of only 2 of the 5 voters"), reason);
     }
 

@@ -20,7 +20,7 @@ class OutageTextTest {
     }
 
     private static Spell ended(String from, String to, int partitions, long longest) {
-        return new Spell(Problem.NO_LEADER, at(from), Optional.of(at(to)), partitions, partitions, 0, 0, longest);
+        return new Spell(Problem.NO_LEADER, at(from), Optional.of(at(to)), partitions, 0, 0, longest);
     }
 
     private static List<String> clauses(Spell... spells) {
@@ -30,7 +30,7 @@ class OutageTextTest {
     @Test
     void whatLastsComesFirstAndADateOnlyOnce() {
         Spell night = ended("2026-12-01T02:00:00Z", "2026-12-01T02:04:12Z", 37);
-        Spell lasts = new Spell(Problem.NO_LEADER, at("2026-12-01T03:00:00Z"), Optional.empty(), 2, 2, 1, 0, 0);
+        Spell lasts = new Spell(Problem.NO_LEADER, at("2026-12-01T03:00:00Z"), Optional.empty(), 2, 1, 0, 0);
         assertEquals(List.of("1 partition has no leader at the end, since 2026-12-01 03:00:00Z",
             "earlier, 37 partitions had no leader for up to 4 min 12 s from 02:00:00Z on"), clauses(night, lasts));
         Spell before = ended("2026-11-30T23:00:00Z", "2026-11-30T23:00:05Z", 1);
@@ -51,22 +51,22 @@ class OutageTextTest {
         Origin from = at("2026-12-01T03:00:00Z");
         String told = "3 partitions have no leader at the end, the first since 2026-12-01 03:00:00Z, ";
         assertEquals(List.of(told + "if the last records were committed"),
-            clauses(new Spell(Problem.NO_LEADER, from, Optional.empty(), 3, 3, 3, 3, 0)));
+            clauses(new Spell(Problem.NO_LEADER, from, Optional.empty(), 3, 3, 3, 0)));
         assertEquals(List.of(told + "2 of them only if the last records were committed"),
-            clauses(new Spell(Problem.NO_LEADER, from, Optional.empty(), 3, 3, 3, 2, 0)));
+            clauses(new Spell(Problem.NO_LEADER, from, Optional.empty(), 3, 3, 2, 0)));
     }
 
     /** Three partitions lost their leader, and two got one after half a minute. */
     @Test
     void partitionsThatRecoverWhileOthersDoNotAreNotAnEarlierOutage() {
-        Spell lasts = new Spell(Problem.NO_LEADER, at("2026-12-01T03:00:00Z"), Optional.empty(), 3, 3, 1, 0, 30_000);
+        Spell lasts = new Spell(Problem.NO_LEADER, at("2026-12-01T03:00:00Z"), Optional.empty(), 3, 1, 0, 30_000);
         assertEquals(List.of("1 partition has no leader at the end, since 2026-12-01 03:00:00Z",
             "others were without one for up to 30 s"), clauses(lasts));
     }
 
     @Test
     void otherProblemsAreNotMeant() {
-        Spell under = new Spell(Problem.BELOW_MIN_ISR, at("2026-12-01T03:00:00Z"), Optional.empty(), 3, 3, 3, 0, 0);
+        Spell under = new Spell(Problem.BELOW_MIN_ISR, at("2026-12-01T03:00:00Z"), Optional.empty(), 3, 3, 0, 0);
         assertEquals(List.of("the metadata log shows no partition without a leader"), clauses(under));
     }
 }

@@ -20,8 +20,4 @@ public record TookEffect(OptionalLong from, Optional<Commit> by, boolean wasHeld
     public boolean beginsAfter(long time) {
         return from.isPresent() && from.getAsLong() > time;
     }
-
-    public boolean hasEndedBy(long time) {
-        return until().isPresent() && until().getAsLong() <= time;
-    }
 }

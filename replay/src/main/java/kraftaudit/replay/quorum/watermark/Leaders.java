@@ -9,10 +9,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import kraftaudit.reader.event.Event;
-import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.RecordAt;
-import kraftaudit.reader.identity.FileReading;
-import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -34,7 +31,7 @@ public final class Leaders {
         for (LogState.Sourced sourced : branch.state().events().of(Event.LeaderChange.class)) {
             Event.LeaderChange change = (Event.LeaderChange) sourced.event();
             leaders.putIfAbsent(change.at().epoch(), new Leader(change.leaderId(), change.at().epoch(),
-                OptionalLong.of(change.at().offset()), change.at().timestamp(), sourced.copy(), change.at().place()));
+                OptionalLong.of(change.at().offset()), sourced.copy()));
         }
         history.copies().forEach(copy -> named(copy).ifPresent(leader -> leaders.putIfAbsent(leader.epoch(), leader)));
         return leaders;
@@ -61,8 +58,7 @@ public final class Leaders {
             for (NodeLog.RaftLine line : log.raftLines()) {
                 if (line.message() instanceof RaftMessage.Entered led && led.leads() && !line.mayBeForged()
                     && quorum.lineage().breaks().stream().allMatch(event -> leavesAlone(event, line))) {
-                    leaders.putIfAbsent(led.epoch(), new Leader(log.nodeId().getAsInt(), led.epoch(), OptionalLong.empty(), -1,
-                        "", new Place(line.line().file(), 0, 0)));
+                    leaders.putIfAbsent(led.epoch(), new Leader(log.nodeId().getAsInt(), led.epoch(), OptionalLong.empty(), ""));
                 }
             }
         }
@@ -83,13 +79,8 @@ public final class Leaders {
 
     /** The leader that a copy's quorum-state names. */
     public static Optional<Leader> named(CopyHistory copy) {
-        Optional<QuorumState> state = copy.scan().quorumState().flatMap(FileReading::value);
-        OptionalInt id = state.map(QuorumState::leaderId).orElse(OptionalInt.empty());
-        if (id.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new Leader(id.getAsInt(), state.get().leaderEpoch(), OptionalLong.empty(), -1, copy.id().name(),
-            new Place(copy.scan().quorumState().get().file().name(), 0, 0)));
+        return copy.quorumState().filter(state -> state.leaderId().isPresent())
+            .map(state -> new Leader(state.leaderId().getAsInt(), state.leaderEpoch(), OptionalLong.empty(), copy.id().name()));
     }
 
     /** Epoch of the latest leader that any copy names, in a record, a proof or its quorum-state. Lost records do not count. */
