@@ -21,6 +21,7 @@ import kraftaudit.gui.explore.Span;
 import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.capture.SystemReason;
+import kraftaudit.reader.threads.SecondThread;
 
 /**
  * What the user has chosen to look at in one cluster: a scope, a diagnosis or incident, and the thing whose details are shown.
@@ -128,7 +129,7 @@ final class Exploration {
 
     /** Reads every change on a thread of its own. The rest of the window works in the meantime. */
     void readChanges() {
-        Thread thread = new Thread(() -> {
+        SecondThread.daemons("read changes").newThread(() -> {
             try {
                 ChangeIndex read = explorer.readChanges(() -> closed);
                 Platform.runLater(() -> {
@@ -142,9 +143,7 @@ final class Exploration {
             } catch (OutOfMemoryError tooMany) {
                 failed("there is not enough memory to list them");
             }
-        }, "read changes");
-        thread.setDaemon(true);
-        thread.start();
+        }).start();
     }
 
     private void failed(String why) {

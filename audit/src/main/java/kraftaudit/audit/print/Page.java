@@ -3,6 +3,7 @@ package kraftaudit.audit.print;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Text that is wrapped to the width of its style, between words if possible. */
 public final class Page {
@@ -89,13 +90,8 @@ public final class Page {
             return this;
         }
         List<List<String>> escaped = rows.stream().map(row -> row.stream().map(Escape::text).toList()).toList();
-        int columns = escaped.get(0).size();
-        int[] width = new int[columns];
-        for (List<String> row : escaped) {
-            for (int i = 0; i < columns - 1; i++) {
-                width[i] = Math.max(width[i], columns(row.get(i)));
-            }
-        }
+        int[] width = widths(escaped);
+        int columns = width.length;
         int last = indent + Arrays.stream(width).limit(columns - 1L).map(w -> w + 2).sum();
         // If the other columns leave no room for the last one, its cells go below the row.
         int from = last > style.width() - 20 ? indent + 4 : last;
@@ -115,12 +111,7 @@ public final class Page {
      */
     public Page compact(List<List<String>> rows) {
         List<List<String>> escaped = rows.stream().map(row -> row.stream().map(Escape::text).toList()).toList();
-        int[] width = new int[rows.isEmpty() ? 0 : rows.get(0).size()];
-        escaped.forEach(row -> {
-            for (int i = 0; i < width.length; i++) {
-                width[i] = Math.max(width[i], columns(row.get(i)));
-            }
-        });
+        int[] width = widths(escaped);
         int narrow = Arrays.stream(width).sum() + width.length - 1;
         if (narrow > style.width()) {
             return table(0, rows);
@@ -134,6 +125,11 @@ public final class Page {
             text.append(line.toString().stripTrailing()).append('\n');
         }
         return this;
+    }
+
+    private static int[] widths(List<List<String>> rows) {
+        return IntStream.range(0, rows.isEmpty() ? 0 : rows.get(0).size())
+            .map(i -> rows.stream().mapToInt(row -> columns(row.get(i))).max().orElseThrow()).toArray();
     }
 
     private void append(StringBuilder head, String cell, int last, int from) {

@@ -27,6 +27,7 @@ import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Layout;
+import kraftaudit.audit.views.timeline.QuorumView;
 import kraftaudit.audit.views.timeline.Row;
 import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.Timeline;
@@ -441,22 +442,18 @@ public final class ClusterViewModel {
             return new Neighbours(lanes, item -> item.kind().isFinding())
                 .of(selected.get(), wraps ? NONE : cursor.get(), forward);
         }
+        List<Lane> shown = QuorumView.lanes(layout.get()).toList();
         Predicate<Item> isEvent = item -> !item.kind().isFinding() && item.isPlaced() && Neighbours.isEvent(item);
         if (viewport.get().axis() == Axis.OFFSET) {
-            return new Neighbours(shownLanes(), isEvent).of(selected.get(), wraps ? NONE : cursor.get(), forward);
+            return new Neighbours(shown, isEvent).of(selected.get(), wraps ? NONE : cursor.get(), forward);
         }
-        return new NeighboursInTime(shownLanes(), isEvent, whole.timeFrom(), whole.timeTo())
+        return new NeighboursInTime(shown, isEvent, whole.timeFrom(), whole.timeTo())
             .of(selected.get(), wraps ? NONE : cursorTime(), forward);
     }
 
     /** Selects the next or previous event or finding, if there is one. */
     public void showNeighbour(boolean ahead, boolean findings) {
         neighbour(ahead, findings).ifPresent(this::show);
-    }
-
-    private List<Lane> shownLanes() {
-        return layout.get().lines().stream().flatMap(line -> line.row().stream()).filter(row -> !row.hasCurve())
-            .flatMap(row -> row.lanes().stream()).toList();
     }
 
     // ---- sessions ----

@@ -1,9 +1,5 @@
 package kraftaudit.reader.settings;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,13 +14,9 @@ public final class SettingKeys {
     private static final Map<String, Type> TYPES = new HashMap<>();
 
     static {
-        try (InputStream in = SettingKeys.class.getResourceAsStream("/kraftaudit/reader/record/config-types")) {
-            for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
-                String[] cells = line.strip().split(" ");
-                TYPES.merge(cells[0], Type.valueOf(cells[1]), (one, other) -> one.compareTo(other) > 0 ? one : other);
-            }
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        for (String[] row : Definitions.rows(SettingKeys.class, "/kraftaudit/reader/record/config-types")) {
+            String[] words = row[0].split(" ");
+            TYPES.merge(words[0], Type.valueOf(words[1]), (one, other) -> one.compareTo(other) > 0 ? one : other);
         }
     }
 

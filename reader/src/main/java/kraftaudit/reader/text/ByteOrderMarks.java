@@ -16,18 +16,14 @@ public final class ByteOrderMarks {
     }
 
     /** The bytes after the mark. */
-    public static InputStream skipped(InputStream in) throws IOException {
-        return marked(in);
-    }
-
-    private static BOMInputStream marked(InputStream in) throws IOException {
+    static BOMInputStream skipped(InputStream in) throws IOException {
         return BOMInputStream.builder().setInputStream(in)
             .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE).get();
     }
 
     /** The encoding of the mark that these bytes begin with. */
     public static Optional<Charset> of(byte[] bytes) {
-        return Optional.ofNullable(Uncheck.get(() -> marked(new ByteArrayInputStream(bytes)).getBOMCharsetName()))
+        return Optional.ofNullable(Uncheck.get(() -> skipped(new ByteArrayInputStream(bytes)).getBOMCharsetName()))
                 .map(Charset::forName);
     }
 

@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.Batches;
-import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.CaptureHistory;
@@ -73,7 +72,7 @@ public record Splice(CopyHistory copy, long offset, long ownUntil) {
     private static long timeOf(long offset, CopyHistory copy) {
         try {
             for (Scan segment : copy.scan().segments()) {
-                if (runs(segment).anyMatch(run -> run.baseOffset() <= offset && offset < run.endOffset())) {
+                if (segment.runs().stream().anyMatch(run -> run.baseOffset() <= offset && offset < run.endOffset())) {
                     Batches batches = Batches.open(segment, offset, offset + 1);
                     return batches.nextBatch() ? batches.maxTimestamp() : -1;
                 }
@@ -87,12 +86,8 @@ public record Splice(CopyHistory copy, long offset, long ownUntil) {
     private static Stream<Mark> marks(CopyHistory copy) {
         return copy.scan().segments().stream().flatMap(segment -> Stream.concat(
             segment.events().stream().map(event -> new Mark(event.at())),
-            runs(segment).flatMap(run -> Stream.of(new Mark(run.firstBatch()),
+            segment.runs().stream().flatMap(run -> Stream.of(new Mark(run.firstBatch()),
                 new Mark(run.endOffset() - 1, run.epoch(), run.lastTimestamp())))));
-    }
-
-    private static Stream<Run> runs(Scan segment) {
-        return segment.regions().stream().filter(Run.class::isInstance).map(Run.class::cast);
     }
 
     /** Some epochs of the copy, as far as they are of its own log. */

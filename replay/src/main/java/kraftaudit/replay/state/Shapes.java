@@ -2,10 +2,10 @@ package kraftaudit.replay.state;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import kraftaudit.reader.capture.Hashes;
 import kraftaudit.reader.record.DecodedRecord;
 
 /** Turns fields of records into {@link Value}s. Only their shape matters, so fields that later releases add are shown too. */
@@ -75,15 +75,11 @@ final class Shapes {
 
     /** A short hash, enough to tell secrets apart. */
     static String digest(byte[]... secrets) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (byte[] secret : secrets) {
-                digest.update((secret.length + ":").getBytes(StandardCharsets.US_ASCII));
-                digest.update(secret);
-            }
-            return Base64.getEncoder().encodeToString(digest.digest()).substring(0, DIGEST);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
+        MessageDigest digest = Hashes.digest();
+        for (byte[] secret : secrets) {
+            digest.update((secret.length + ":").getBytes(StandardCharsets.US_ASCII));
+            digest.update(secret);
         }
+        return Base64.getEncoder().encodeToString(digest.digest()).substring(0, DIGEST);
     }
 }

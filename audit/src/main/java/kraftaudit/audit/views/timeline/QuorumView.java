@@ -78,7 +78,8 @@ public final class QuorumView {
             .map(item -> lane.look(item, 0)).collect(Collectors.toSet());
     }
 
-    private static Stream<Lane> lanes(Layout layout) {
+    /** The lanes of a layout, without the chart. */
+    public static Stream<Lane> lanes(Layout layout) {
         return layout.lines().stream().flatMap(line -> line.row().stream()).filter(row -> !row.hasCurve())
             .flatMap(row -> row.lanes().stream());
     }
