@@ -64,10 +64,11 @@ public final class Departures {
 
     private void note(PartitionChange change) {
         Value.Ids inSync = change.before().isr();
-        for (int i = 0; i < inSync.count() && change.after().exists() && !change.changesReplicas(); i++) {
+        for (int i = 0; i < inSync.count() && change.after().exists(); i++) {
             int broker = inSync.get(i);
             boolean led = change.before().leader() == broker;
-            if (!change.after().isInSync(broker) || led && change.after().leader() == PartitionState.NO_LEADER) {
+            boolean isRelieved = !change.after().isInSync(broker) || led && change.after().leader() == PartitionState.NO_LEADER;
+            if (isRelieved && !change.changesReplicas()) {
                 Deque<Share> shares = recent.computeIfAbsent(broker, first -> new ArrayDeque<>());
                 shares.add(new Share(change.partition().snapshot(), led, Optional.of(change.at())));
                 while (change.at().timestamp() - shares.peek().relieved().orElseThrow().timestamp() > RECENT_MS) {

@@ -54,6 +54,11 @@ public final class ClusterState {
         return sorted(some).stream().<Entity>flatMap(topic -> topic.partitions().all().stream()).filter(wanted);
     }
 
+    /** All partitions, in no particular order. A search that ends early need not wait for all topics to be sorted. */
+    public Stream<Entity> unsortedPartitions() {
+        return all(Kind.TOPIC).stream().flatMap(topic -> topic.partitions().all().stream());
+    }
+
     /** All topics, in no particular order. */
     public Collection<Entity> unsortedTopics() {
         return Collections.unmodifiableCollection(all(Kind.TOPIC));

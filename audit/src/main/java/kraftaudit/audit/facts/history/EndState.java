@@ -76,8 +76,7 @@ public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int o
         boolean isCopied = analysis.nodes().stream()
             .anyMatch(node -> node.id() == broker && !node.hasFolders() && node.disks().stream().anyMatch(Disk::servedBroker));
         return isCopied && analysis.end().filter(end -> !end.isPartial() && analysis.last().offset() >= 0)
-            .filter(end -> end.entities(Kind.PARTITION, partition -> mayBeOn(end.certain(partition), broker)).findAny().isEmpty())
-            .isPresent();
+            .filter(end -> end.unsortedPartitions().noneMatch(partition -> mayBeOn(end.certain(partition), broker))).isPresent();
     }
 
     private static boolean mayBeOn(PartitionState state, int broker) {

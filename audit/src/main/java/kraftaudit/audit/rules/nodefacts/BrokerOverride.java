@@ -36,8 +36,9 @@ public record BrokerOverride(int broker, String key, Optional<String> value, boo
     private static List<BrokerOverride> find(Analysis analysis) {
         Map<ConfigResource, Integer> brokers = Nodes.of(analysis).brokers().stream()
             .collect(Collectors.toMap(ConfigResource::broker, id -> id));
-        List<Entity> configs = analysis.entitiesAtEnd(Kind.CONFIG)
-            .filter(config -> config.resource().filter(brokers::containsKey).isPresent()).toList();
+        List<Entity> configs = analysis.end().stream()
+            .flatMap(end -> end.entities(Kind.CONFIG, config -> config.resource().filter(brokers::containsKey).isPresent()))
+            .toList();
         List<BrokerOverride> overrides = new ArrayList<>();
         for (Entity config : configs) {
             int broker = brokers.get(config.resource().orElseThrow());

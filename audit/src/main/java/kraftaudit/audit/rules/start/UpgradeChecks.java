@@ -306,7 +306,7 @@ public final class UpgradeChecks {
         if (own >= (asked ? target() : others)) {
             return;
         }
-        boolean needed = end.entities(Kind.PARTITION).anyMatch(partition -> partition.partitionState().replicas().has(id));
+        boolean needed = end.unsortedPartitions().anyMatch(partition -> partition.partitionState().replicas().has(id));
         if (outlived >= (needed ? LONG_GONE_MS : RESTART_MS) || othersRun && (asked || fenced.checkpoint() && !needed)) {
             blocks("broker " + id + " blocks the upgrade: it has been gone since " + (fenced.checkpoint() ? "before " : "")
                 + Times.second(fenced.timestamp()) + ", and its registration allows no metadata.version above "

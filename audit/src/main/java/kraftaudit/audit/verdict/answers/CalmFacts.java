@@ -29,7 +29,7 @@ import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.watermark.Stall;
-import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.ClusterState;
 
 /** The rows that an operator would check when no diagnosis asks for action. They do not grow with the cluster. */
 final class CalmFacts {
@@ -80,11 +80,13 @@ final class CalmFacts {
 
     /** Kafka never moves replicas to a new broker by itself. */
     static Optional<NodeAnswer> withoutReplicas(Analysis analysis) {
+        List<Integer> online = ClusterEnd.of(analysis).nodes().stream().filter(node -> node.broker() == Broker.Phase.ONLINE)
+            .map(NodeEnd::id).toList();
         Set<Integer> assigned = new HashSet<>();
-        analysis.end().filter(end -> !end.isPartial()).stream().flatMap(end -> end.entities(Kind.PARTITION))
+        analysis.end().filter(end -> !end.isPartial()).stream().flatMap(ClusterState::unsortedPartitions)
+            .takeWhile(any -> !assigned.containsAll(online))
             .forEach(partition -> partition.partitionState().replicas().stream().forEach(assigned::add));
-        List<Integer> idle = ClusterEnd.of(analysis).nodes().stream()
-            .filter(node -> node.broker() == Broker.Phase.ONLINE && !assigned.contains(node.id())).map(NodeEnd::id).toList();
+        List<Integer> idle = online.stream().filter(id -> !assigned.contains(id)).toList();
         return assigned.isEmpty() || idle.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer("No replicas",
             Nodes.of(analysis).brief(idle) + Names.verb(idle.size(), "is", "are") + " online, but only other brokers have "
                 + "partitions", ""));
