@@ -91,7 +91,7 @@ final class AuditedCapture implements Serializable {
         // An unreadable capture is told in a sentence, without the folder that will be gone.
         boolean unreadable = problem instanceof NothingFound || problem instanceof ArchiveRefused;
         add(Table.ANSWERS, "", null, null, null, null, null, null, null, null,
-            (unreadable ? problem.getMessage() : problem.toString()).replace(folder + File.separator, ""));
+            (unreadable ? problem.getMessage() : problem.toString()).replace(folder + File.separator, ""), null);
     }
 
     private void audit(Path local) throws Exception {
@@ -106,7 +106,8 @@ final class AuditedCapture implements Serializable {
             for (ClusterAnswers cluster : answers.clusters()) {
                 add(Table.ANSWERS, cluster.clusterId(), answers.headline(), answers.worst().map(Object::toString).orElse(""),
                     cluster.copies(), cluster.committedVoters().answer(), cluster.lastChange().answer(),
-                    cluster.recoverFrom().answer(), cluster.kip1262().answer(), cluster.undecided().answer(), null);
+                    cluster.recoverFrom().answer(), cluster.kip1262().answer(), cluster.undecided().answer(), null,
+                    cluster.committedVoters().reason());
                 cluster.findings().forEach(finding -> add(cluster.clusterId(), finding));
                 cluster.voters().forEach(voters -> add(Table.VOTERS, cluster.clusterId(), voters.offset(),
                     voters.ids().stream().map(Object::toString).collect(Collectors.joining(", ")), voters.time(),

@@ -12,7 +12,7 @@ enum Table {
     ANSWERS(common().add("headline", DataTypes.StringType).add("worst", DataTypes.StringType).add("copies", DataTypes.IntegerType)
         .add("committed_voters", DataTypes.StringType).add("last_change", DataTypes.StringType)
         .add("recover_from", DataTypes.StringType).add("kip_1262", DataTypes.StringType).add("undecided", DataTypes.StringType)
-        .add("problem", DataTypes.StringType)),
+        .add("problem", DataTypes.StringType).add("committed_voters_reason", DataTypes.StringType)),
     /** One row for each finding, root cause first. */
     FINDINGS(common().add("severity", DataTypes.StringType).add("rule_id", DataTypes.StringType).add("what", DataTypes.StringType)
         .add("place", DataTypes.StringType)),

@@ -46,7 +46,9 @@ class FleetTest {
             Dataset<Row> answers = spark.read().parquet(tables + "/answers");
             List<Row> sound = answers.filter("problem is null").orderBy("capture").select("capture", "committed_voters")
                 .collectAsList();
-            assertEquals("[[lost-voter-change,1, 2, 3], [reconfiguration,1, 2]]", sound.toString());
+            // The copies of the second end 7 s after its last change, which is too soon to tell without text logs.
+            assertEquals("[[lost-voter-change,1, 2, 3], [reconfiguration,1, 2, 3]]", sound.toString());
+            assertEquals(1, answers.filter("committed_voters_reason like 'last known%undecided%'").count());
             Row broken = answers.filter("problem is not null").select("capture", "problem").collectAsList().get(0);
             assertEquals("[broken.tar.gz,broken.tar.gz: not a zip, 7z or tar]", broken.toString());
             assertEquals(3, answers.count());
