@@ -26,12 +26,13 @@ import kraftaudit.replay.copy.VoterSet;
  * The answers for one cluster.
  *
  * @param clusterId from meta.properties; empty if unknown
+ * @param copies    number of copies
  * @param voters    committed voters over time, oldest first
  * @param findings  root cause first; none if no rule was applied
  * @param overview  incidents, routine and coverage
  * @param isStray   whether these are only nodes with a wrong cluster id, which the diagnosis of their quorum covers
  */
-public record ClusterAnswers(String clusterId, CommittedVoters committedVoters, LastChange lastChange,
+public record ClusterAnswers(String clusterId, int copies, CommittedVoters committedVoters, LastChange lastChange,
     RecoverFrom recoverFrom, PartitionLeaders partitionLeaders, Readiness kip1262, Undecided undecided, List<VotersSince> voters,
     List<FindingLine> findings, Overview overview, boolean isStray) {
     public ClusterAnswers {
@@ -64,7 +65,7 @@ public record ClusterAnswers(String clusterId, CommittedVoters committedVoters, 
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(report.analysis()), nodes::brief);
         Undecided undecided = records.with(undecidedRules,
             report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history)));
-        return new ClusterAnswers(report.clusterId(), voters, last, from,
+        return new ClusterAnswers(report.clusterId(), history.copies().size(), voters, last, from,
             PartitionLeaders.of(report.analysis()), kip1262,
             undecided,
             voters(history), found, Overview.of(report.analysis(), voters), false);
@@ -75,7 +76,7 @@ public record ClusterAnswers(String clusterId, CommittedVoters committedVoters, 
         List<Answer> brief = new Brief(this, report, recovery, triage, reformatted).rows();
         boolean isCovered = Members.of(report.analysis()).isStray()
             && triage.diagnoses().stream().noneMatch(diagnosis -> diagnosis.clusterId().equals(clusterId));
-        return new ClusterAnswers(clusterId, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262,
+        return new ClusterAnswers(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262,
             undecided, voters, findings, overview.under(triage.plan(), report.analysis(), brief), isCovered);
     }
 
