@@ -349,7 +349,7 @@ final class AuditCommand extends CaptureCommand {
         PeriodTables chosen = chosen(capture);
         AuditReport report = Rules.check(chosen.narrowed());
         Optional<Answers> shown = Optional.of(report).filter(any -> format == Format.TEXT)
-            .map(any -> Answers.of(report, PlanFolder.nameIsTaken()));
+            .map(any -> PlanFolder.answers(report, Optional.empty()));
         print(switch (format) {
             case TEXT -> text(report, shown.orElseThrow());
             case CSV -> AuditCsv.render(report, output().csvRaw());

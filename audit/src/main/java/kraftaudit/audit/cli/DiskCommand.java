@@ -73,7 +73,7 @@ final class DiskCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws IOException, WrongUsage {
         AuditReport report = checkWhileMeasuring(capture);
-        Answers answers = Answers.of(report, PlanFolder.nameIsTaken());
+        Answers answers = PlanFolder.answers(report, Optional.empty());
         Map<DiskUsage, KafkaTools> all = new LinkedHashMap<>();
         List<DiskDocument.ClusterDisks> clusters = new ArrayList<>();
         for (CaptureHistory cluster : capture.clusters()) {

@@ -75,7 +75,7 @@ final class PartitionsCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws IOException, OutputRefused, WrongUsage {
         Wanted wanted = new Wanted(Set.of(), name, broker.map(OptionalInt::of).orElse(OptionalInt.empty()), Optional.empty());
         AuditReport report = Rules.check(capture);
-        Answers answers = Answers.of(report, folder.map(PlanFolder::followsAnother).orElseGet(PlanFolder::nameIsTaken));
+        Answers answers = PlanFolder.answers(report, folder);
         if (folder.isPresent()) {
             PlanFolder.write(folder.get(), input().paths(), report, answers, NextCommand.paths(List.of(), readingOptions()),
                 false);

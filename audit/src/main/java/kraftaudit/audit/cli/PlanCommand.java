@@ -97,7 +97,7 @@ final class PlanCommand extends CaptureCommand {
         }
         AcceptedLoss accepted = AcceptedLoss.of(acceptLoss);
         AuditReport report = Rules.check(capture);
-        Answers answers = answers(report);
+        Answers answers = PlanFolder.answers(report, folder);
         if (voters.areGiven() && !report.hasDefect()) {
             return changeVoters(answers, voters.plan(report));
         }
@@ -121,11 +121,7 @@ final class PlanCommand extends CaptureCommand {
             return deliver(report, answers);
         }
         AuditReport otherWay = Rules.check(capture.acceptingLossIn(chosen));
-        return deliver(otherWay, answers(otherWay));
-    }
-
-    private Answers answers(AuditReport report) {
-        return Answers.of(report, folder.map(PlanFolder::followsAnother).orElseGet(PlanFolder::nameIsTaken));
+        return deliver(otherWay, PlanFolder.answers(otherWay, folder));
     }
 
     private int deliver(AuditReport report, Answers answers) throws OutputRefused, WrongUsage {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import kraftaudit.audit.output.OutputFolder;
 import kraftaudit.audit.output.OutputRefused;
 import kraftaudit.audit.print.CsvForm;
@@ -18,6 +19,7 @@ import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.start.OffsetTable;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.diagnosis.Diagnoser;
+import kraftaudit.audit.verdict.diagnosis.StepWords;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.audit.views.audit.TriageTables;
 import kraftaudit.audit.views.audit.TriageText;
@@ -73,14 +75,15 @@ final class PlanFolder {
         return TriageTables.offsetsCsv(rows);
     }
 
-    /** Whether something lies beside this folder under the usual name, such as an earlier plan. */
-    static boolean followsAnother(Path folder) {
-        return !folder.endsWith(Script.FOLDER) && Files.exists(folder.resolveSibling(Script.FOLDER));
+    /** The answers for a folder that is being written, or for none. If its usual name is taken, the commands name another. */
+    static Answers answers(AuditReport report, Optional<Path> folder) {
+        return folder.map(written -> Answers.of(report, followsAnother(written)).withSteps(StepWords::afterWriting))
+            .orElseGet(() -> Answers.of(report, Files.exists(Path.of(Script.FOLDER))));
     }
 
-    /** Whether the working directory has something under the usual name, so that advice has to name another folder. */
-    static boolean nameIsTaken() {
-        return Files.exists(Path.of(Script.FOLDER));
+    /** Whether something lies beside this folder under the usual name, such as an earlier plan. */
+    private static boolean followsAnother(Path folder) {
+        return !folder.endsWith(Script.FOLDER) && Files.exists(folder.resolveSibling(Script.FOLDER));
     }
 
     /** The printed commands name the folder, and could otherwise run the script of an earlier plan. */

@@ -150,8 +150,12 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
     }
 
     private Answers withCommands(UnaryOperator<Stream<String>> change) {
-        List<PlanStep> plan = triage.plan().stream().map(step -> new PlanStep(step.number(), step.action(), step.clusterId(),
-            step.nodes(), step.text(), change.apply(step.commands().stream()).toList())).toList();
+        return withSteps(step -> new PlanStep(step.number(), step.action(), step.clusterId(), step.nodes(), step.text(),
+            change.apply(step.commands().stream()).toList()));
+    }
+
+    public Answers withSteps(UnaryOperator<PlanStep> change) {
+        List<PlanStep> plan = triage.plan().stream().map(change).toList();
         return new Answers(headline, worst, clusters, shared, told,
             new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
                 triage.effects(), triage.recoveries(), triage.question()), nodeFacts, isOfRedactedCopy);

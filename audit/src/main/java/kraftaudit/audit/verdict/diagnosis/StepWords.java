@@ -17,8 +17,9 @@ import kraftaudit.audit.remedy.repair.ChoiceWords;
 import kraftaudit.reader.settings.Release;
 
 /** Turns the ordered actions of a cluster into numbered steps that name their nodes. */
-final class StepWords {
+public final class StepWords {
     private static final String VERIFIED = "verified.txt";
+    private static final String GENERATE = "Generate the repair script.";
 
     private final Nodes nodes;
     private final List<Action> plan;
@@ -75,6 +76,12 @@ final class StepWords {
             commands.add((recovering ? Script.ofRecovery(verdict) : Script.ofRepair(folder, verdict)) + " < " + VERIFIED);
         }
         return new PlanStep(number, action.type().name(), clusterId, action.nodes(), (prefix + text(action)).strip(), commands);
+    }
+
+    /** The same step for someone who has just written the folder of the script. */
+    public static PlanStep afterWriting(PlanStep step) {
+        return Type.of(step) != Type.WRITE_SCRIPT ? step : new PlanStep(step.number(), step.action(), step.clusterId(),
+            step.nodes(), step.text().replace(GENERATE, "The repair script has been written."), List.of());
     }
 
     /** The receipts are gathered in one file. On Kubernetes, the script passes that file to the pods itself. */
@@ -155,9 +162,8 @@ final class StepWords {
             case KEEP_DOWN -> "Keep " + who + " stopped" + untilStart(action) + ". " + action.text();
             case SHUT_DOWN -> "Stop " + who + ". " + action.text();
             case WRITE_SCRIPT -> !action.text().isEmpty() ? on(who, action)
-                : "Generate the repair script" + (who.isEmpty() || pods.isPresent() ? ""
-                    : ", and copy the resulting folder `" + folder + "` to " + who)
-                + ". The script backs up everything that it replaces or removes. Set the environment variable OLD to the "
+                : GENERATE + (who.isEmpty() || pods.isPresent() ? "" : " Copy its folder `" + folder + "` to " + who + ".")
+                + " The script backs up everything that it replaces or removes. Set the environment variable OLD to the "
                 + "folder for these backups. To preview a step, run the script with --dry-run.";
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")
                 + action.text();

@@ -12,7 +12,6 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.print.Style;
-import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
@@ -169,9 +168,7 @@ public final class TriageText {
         List<Diagnosis> pressing = answers.triage().diagnoses().stream().filter(one -> one.urgency().isPressing()).toList();
         paragraph(text, pressing.isEmpty() ? "" : "**" + pressing.get(0).urgency().label() + "** ", answers.lead());
         for (PlanStep step : answers.triage().plan()) {
-            boolean wroteThis = Action.Type.of(step) == Action.Type.WRITE_SCRIPT;
-            paragraph(text, "**" + step.number() + ".** ",
-                step.text() + (wroteThis ? " You are reading that folder now, so you only need to copy it." : ""));
+            paragraph(text, "**" + step.number() + ".** ", step.text());
             for (String command : step.commands()) {
                 text.append("    ").append(Quote.visible(NextCommand.filled(command, paths))).append("\n\n");
             }
@@ -183,7 +180,7 @@ public final class TriageText {
                 Run each command on the nodes that its step names, as Kafka's user or as root, in the folder above
                 this one. The script needs Java 17. Set `OLD` to a folder outside the log directories: whatever is
                 saved or moved aside goes there. If the script does not find a log directory, set `DATA` to it,
-                and run the step once for each. `COPIES` stands for the copies that were audited.
+                and run the step once for each. Any `COPIES` stands for the copies that were audited.
 
                 `--dry-run` before the number of a step previews it, and any step can be run again with the same
                 `OLD`. If the script prints STOPPED, do not go on. Once Kafka has run again, you need a new plan.

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.replay.WrittenCopies;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,8 +32,21 @@ class WrittenPlanTest {
     }
 
     @Test
-    void itsCommandsKeepTheOptionsOfTheAudit() throws IOException {
-        assertTrue(Files.readString(fix.resolve("PLAN.md")).contains("kraft-audit plan COPIES --stopped --output fix"));
+    void nobodyIsToldToWriteTheFolderAgain() throws IOException {
+        for (String text : List.of(Files.readString(fix.resolve("PLAN.md")).replace('\n', ' '), ran.flat())) {
+            assertTrue(text.contains("The repair script has been written. Copy its folder `fix` to"), text);
+            assertFalse(text.contains("--output") || text.contains("Generate"), text);
+        }
+    }
+
+    @Test
+    void itsCommandsKeepTheOptionsOfTheAudit(@TempDir Path folder) throws IOException {
+        Path copies = folder.resolve("copies");
+        WrittenCopies.write(copies, "lead 1 + kraft 1 + voters 1; mv 21; topic old; lead 1 epoch 9; noop 9", "5");
+        WrittenCopies.write(copies, "wait 1000; lead 1 + kraft 1 + voters 1'; mv 21; noop 3", "1 disk=1:2");
+        Ran.run("partitions", copies.toString(), "--stopped", "--output", folder.resolve("fix").toString());
+        String plan = Files.readString(folder.resolve("fix/PLAN.md"));
+        assertTrue(plan.contains("kraft-audit recover COPIES --stopped --from=node5"), plan);
     }
 
     /** Kafka's producer snapshots in these folders are at offsets 6 and 1. */
