@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.WipedMetadata;
@@ -16,6 +17,7 @@ import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.StateFold;
 
@@ -31,16 +33,27 @@ public record SideTopics(Branch side, List<String> names) {
         return List.of(own(analysis, main, other, fork), own(analysis, other, main, fork));
     }
 
-    /** The side that has more topics than the one it is compared with; empty if they have equally many. */
-    public static Optional<SideTopics> larger(List<SideTopics> two) {
-        int order = Integer.compare(two.get(0).names.size(), two.get(1).names.size());
+    /** The one of two sides that a plan keeps; empty if both have equally many topics. */
+    public static <T> Optional<T> larger(List<T> two, Function<T, List<String>> topics) {
+        int order = Integer.compare(topics.apply(two.get(0)).size(), topics.apply(two.get(1)).size());
         return order == 0 ? Optional.empty() : Optional.of(two.get(order > 0 ? 0 : 1));
+    }
+
+    /** Of two unrelated histories, the one that a plan keeps. It is the usual one if both have equally many topics. */
+    public static Analysis kept(Analysis usual, Analysis other) {
+        return larger(List.of(usual, other), SideTopics::namesIn).orElse(usual);
+    }
+
+    /** All topics of a history, sorted. Unrelated logs have no topic in common, even if the names are the same. */
+    public static List<String> namesIn(Analysis history) {
+        return history.entitiesAtEnd(Kind.TOPIC).map(Entity::name).sorted().toList();
     }
 
     /** The side that a recovery has to start from in place of the main branch, to keep the most topics. */
     static Optional<SideTopics> insteadOfMain(Analysis analysis) {
-        return Split.all(analysis.cluster()).stream().flatMap(split -> larger(of(analysis, split.other().branch())).stream())
-            .filter(one -> !one.side.isMain()).max(Comparator.comparingInt(one -> one.names.size()));
+        return Split.all(analysis.cluster()).stream().map(split -> of(analysis, split.other().branch()))
+            .flatMap(two -> larger(two, SideTopics::names).stream()).filter(one -> !one.side.isMain())
+            .max(Comparator.comparingInt(one -> one.names.size()));
     }
 
     /** The topics of which the brokers have messages, although no branch has ever heard of them. */

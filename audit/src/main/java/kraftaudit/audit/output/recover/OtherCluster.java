@@ -3,10 +3,10 @@ package kraftaudit.audit.output.recover;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.members.Members;
-import kraftaudit.audit.remedy.members.Rivals;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.members.Ids;
 
@@ -35,7 +35,7 @@ record OtherCluster(String id, List<Integer> nodes, List<String> topics) {
             }
         }
         return copies.isEmpty() ? Optional.empty() : Optional.of(new OtherCluster(other.cluster().clusterIds().get(0),
-            copies.stream().map(NodeCopy::id).toList(), Rivals.topics(other)));
+            copies.stream().map(NodeCopy::id).toList(), SideTopics.namesIn(other)));
     }
 
     String warning() {

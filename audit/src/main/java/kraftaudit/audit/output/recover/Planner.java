@@ -21,6 +21,7 @@ import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.Reformatted;
+import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.output.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.output.recover.RecoveryPlan.NewVoter;
@@ -122,7 +123,8 @@ public final class Planner {
         }
         List<Reformatted> replaced = Reformatted.among(all);
         if (all.size() == 2 && replaced.size() == 1) {
-            return List.of(replaced.get(0).old());
+            Reformatted pair = replaced.get(0);
+            return List.of(SideTopics.kept(whole.analysis(pair.old()), whole.analysis(pair.anew())).cluster());
         }
         return all.stream().filter(cluster -> !Members.of(whole.analysis(cluster)).isForeign()
             || Members.of(whole.analysis(cluster)).isOfOtherCluster()).toList();

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Recovering;
+import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
@@ -34,7 +35,7 @@ public record ReplacedCluster(Members members, Analysis old) {
     /** A sentence on the topics that the quorum lacks. */
     public String topics() {
         return "Only cluster " + id(old) + ", on " + Names.nodes("node", Rivals.ids(old)) + ", has "
-            + Names.theTopics(Rivals.topics(old)) + ".";
+            + Names.theTopics(SideTopics.namesIn(old)) + ".";
     }
 
     /** The diagnosis if the old cluster has more topics. Its plan formats none of that cluster's nodes. */
@@ -42,7 +43,7 @@ public record ReplacedCluster(Members members, Analysis old) {
         List<Integer> holders = Rivals.ids(old);
         List<Integer> voters = members.quorum().orElseThrow().voters();
         List<Integer> anew = Rivals.ids(members.analysis());
-        List<String> own = Rivals.topics(members.analysis());
+        List<String> own = SideTopics.namesIn(members.analysis());
         List<Integer> elsewhere = Ids.minus(QuorumSigns.atEnd(old).voters(), Ids.union(anew, holders));
         String refused = Names.nodes("node", holders);
         return Assessment.of(Urgency.DOWN, RootCause.Shared.MEMBERS, IncidentWords.sentence(refused + " cannot join, because "
@@ -56,7 +57,7 @@ public record ReplacedCluster(Members members, Analysis old) {
                 + " at it again, and stop here.")))
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover cluster " + id(old) + ". This command changes nothing, and "
                 + "prints the plan.").about(recovery()).tool("recover", recovery().options() + " --plan"))
-            .needs(Action.of(Action.Type.FOLLOW_UP, "Only if you want to give up " + Names.theTopics(Rivals.topics(old))
+            .needs(Action.of(Action.Type.FOLLOW_UP, "Only if you want to give up " + Names.theTopics(SideTopics.namesIn(old))
                 + ", follow this command's plan instead of the recovery.").planningVoters(voters));
     }
 

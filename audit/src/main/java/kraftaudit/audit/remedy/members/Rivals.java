@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -30,24 +30,19 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
 
     /** A history with topics and another cluster id, whose controllers may have been formatted again to make the kept one. */
     public Optional<Analysis> perhapsReplaced() {
-        return foreign.stream().filter(other -> haveOtherIds(other, kept) && !topics(other).isEmpty())
-            .filter(other -> topics(kept).isEmpty() || !claimedBy(other).isEmpty())
-            .max(Comparator.comparingInt(other -> topics(other).size()));
+        return foreign.stream().filter(other -> haveOtherIds(other, kept) && !SideTopics.namesIn(other).isEmpty())
+            .filter(other -> SideTopics.namesIn(kept).isEmpty() || !claimedBy(other).isEmpty())
+            .max(Comparator.comparingInt(other -> SideTopics.namesIn(other).size()));
     }
 
-    /** The same, if it has more topics than the kept one. A plan then brings it back. */
+    /** The same, if a plan brings it back in place of the kept one. */
     public Optional<Analysis> toBringBack() {
-        return perhapsReplaced().filter(other -> topics(other).size() > topics(kept).size());
+        return perhapsReplaced().filter(other -> SideTopics.kept(kept, other) == other);
     }
 
     /** The nodes of the kept history that another one has as its voters. */
     public List<Integer> claimedBy(Analysis other) {
         return QuorumSigns.atEnd(other).voters().stream().filter(ids(kept)::contains).toList();
-    }
-
-    /** Their names, sorted. */
-    public static List<String> topics(Analysis history) {
-        return history.entitiesAtEnd(kraftaudit.replay.state.Kind.TOPIC).map(Entity::name).sorted().toList();
     }
 
     static boolean haveOtherIds(Analysis one, Analysis other) {

@@ -26,7 +26,6 @@ import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.RootCause.Shared;
 import kraftaudit.audit.remedy.SharedWords;
-import kraftaudit.audit.remedy.members.Rivals;
 import kraftaudit.audit.remedy.repair.Traces;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.controllers.LostRecords;
@@ -114,7 +113,7 @@ final class LostBranches {
      */
     private static Assessment choose(Assessment told, Analysis analysis, Branch other, String choice) {
         List<SideTopics> sides = SideTopics.of(analysis, other);
-        Optional<SideTopics> larger = SideTopics.larger(sides);
+        Optional<SideTopics> larger = SideTopics.larger(sides, SideTopics::names);
         String topics = sides.stream().filter(one -> !one.names().isEmpty()).map(one -> " Only the history on "
             + Copies.owners(analysis, one.side().holders()) + " has " + Names.theTopics(one.names()) + ".")
             .collect(Collectors.joining());
@@ -289,7 +288,7 @@ final class LostBranches {
         List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
         Optional<String> larger = Recovering.recovery(anew.cluster()).recommended()
-            .filter(any -> Rivals.topics(anew).size() > Rivals.topics(old).size());
+            .filter(any -> SideTopics.kept(old, anew) == anew);
         Purpose.ChosenRecovery recovery = new Purpose.ChosenRecovery(voters, larger.or(() -> Optional.of(oldCopy)));
         String source = larger.isPresent() ? "new metadata log, which has more topics" : "old metadata log of " + owner;
         String otherwise = larger.isPresent() ? " To keep the old log instead, use --from=" + Quote.shell(oldCopy) + "." : "";
@@ -305,9 +304,8 @@ final class LostBranches {
                 .about(ids.isEmpty() ? Purpose.Simple.OWN : recovery).tool("recover", recovery.options() + " --plan"));
     }
 
-    /** Unrelated logs have no topic in common, even if the names are the same. */
     private static String onlyIn(String age, Analysis history) {
-        List<String> topics = Rivals.topics(history);
+        List<String> topics = SideTopics.namesIn(history);
         return topics.isEmpty() ? "" : " The " + age + " log has " + Names.theTopics(topics) + ".";
     }
 

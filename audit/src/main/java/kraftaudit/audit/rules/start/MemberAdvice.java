@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
@@ -31,7 +32,6 @@ import kraftaudit.audit.remedy.members.Limits;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.remedy.members.PlannedAddresses;
 import kraftaudit.audit.remedy.members.ReplacedCluster;
-import kraftaudit.audit.remedy.members.Rivals;
 import kraftaudit.audit.remedy.members.RouteSteps;
 import kraftaudit.audit.remedy.members.RouteSummary;
 import kraftaudit.audit.rules.AwayAtEnd;
@@ -234,7 +234,8 @@ public final class MemberAdvice {
         int urgent = (int) actions.stream().map(Action::type)
             .takeWhile(type -> type == Action.Type.SHUT_DOWN || type == Action.Type.SAVE).count();
         ReplacedCluster.of(members).ifPresent(old -> actions.add(urgent, note("Decide which cluster you want. The steps keep the "
-            + "one with " + Names.theTopics(Rivals.topics(members.analysis())) + ". If its controllers were formatted again by "
+            + "one with " + Names.theTopics(SideTopics.namesIn(members.analysis()))
+                    + ". If its controllers were formatted again by "
             + "mistake, follow this command's plan instead.").tool("recover", old.recovery().options() + " --plan")));
         alternative(members, quorum, route).ifPresent(other -> actions.add(urgent, other));
         if (!route.moves(Kind.CONFIGURE, Kind.DEMOTE, Kind.AUTHORIZE).isEmpty()) {

@@ -100,7 +100,8 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             return "There is no metadata to recover from.";
         }
         if (history().copy(copy.get()).isEmpty()) {
-            return "the OLD log, not this one";
+            return recovery.givenUpIn().filter(pair -> pair.old() == history()).isPresent() ? "the NEW log, not this one"
+                : "the OLD log, not this one";
         }
         String owner = Copies.owners(report.analysis(), List.of(copy.get()));
         String warning = signsOfMore().isEmpty() ? "" : "Do NOT recover yet, because there may be later records (see below). ";

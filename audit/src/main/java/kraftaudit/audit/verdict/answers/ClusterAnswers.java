@@ -60,7 +60,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         CaptureHistory wanted = members.rivals().toBringBack().map(Analysis::cluster)
             .orElse(members.isOfOtherCluster() ? history : members.keptHistory());
         RecoverFrom from = wanted != history ? RecoverFrom.insteadOfMistaken(wanted)
-            : RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList(), nodes::brief);
+            : RecoverFrom.of(history, recovery, nodes::brief);
         Readiness kip1262 = Readiness.of(CheckedLog.undated(report));
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(report.analysis()), nodes::brief);
         Undecided undecided = records.with(undecidedRules,

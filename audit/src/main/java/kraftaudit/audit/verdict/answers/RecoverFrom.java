@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.facts.copies.BeyondCopies;
 import kraftaudit.audit.facts.copies.Copies;
+import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.Reformatted;
 import kraftaudit.audit.facts.words.StallWords;
@@ -27,21 +28,6 @@ import kraftaudit.replay.Series;
 public record RecoverFrom(Optional<String> copy, String reason) implements Answer {
     /** Up to this many copies are named one by one; of more, only the number is shown. */
     private static final int NAMED = 4;
-    private static final Function<List<Integer>, String> VOTERS = ids -> Names.nodes("voter", ids);
-
-    /** The answer for one of the histories of a capture. One that only replaced the real history points to that. */
-    public static RecoverFrom of(CaptureHistory history, Recovery recovery, List<CaptureHistory> all) {
-        return of(history, recovery, all, VOTERS);
-    }
-
-    /** @param names says what to call some nodes */
-    static RecoverFrom of(CaptureHistory history, Recovery recovery, List<CaptureHistory> all,
-        Function<List<Integer>, String> names) {
-        return all.stream().flatMap(old -> Reformatted.of(old, history).stream()).findFirst()
-            .map(pair -> new RecoverFrom(Optional.of(pair.holder().id().name()), "it has the old history; do NOT recover from "
-                + "the new one, which began when the quorum was formatted again"))
-            .orElseGet(() -> ofOne(history, recovery, names));
-    }
 
     /** The answer for a history that a wrong format has begun beside the cluster's own. */
     static RecoverFrom insteadOfMistaken(CaptureHistory own) {
@@ -49,7 +35,15 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             "it has the cluster's own history; do NOT recover from the second history, which began separately");
     }
 
-    private static RecoverFrom ofOne(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names) {
+    /** A history that a plan gives up points to the other. {@code names} says what to call some nodes. */
+    public static RecoverFrom of(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names) {
+        if (recovery.givenUpIn().isPresent()) {
+            Reformatted pair = recovery.givenUpIn().get();
+            return pair.old() == history ? new RecoverFrom(Recovering.recovery(pair.anew()).recommended(), "it has the new "
+                + "history, which began when the quorum was formatted again and has more topics than the old one")
+                : new RecoverFrom(Optional.of(pair.holder().id().name()), "it has the old history; do NOT recover from the new "
+                + "one, which began when the quorum was formatted again");
+        }
         if (recovery.best().isEmpty()) {
             return new RecoverFrom(Optional.empty(), "no copy holds a record or a checkpoint");
         }

@@ -38,26 +38,25 @@ public final class CompareText {
 
     /** All clusters, then cluster ids that several of them share. */
     public static void render(Page page, List<Comparison> clusters, List<Comparison.Unrelated> unrelated) {
-        List<CaptureHistory> all = clusters.stream().map(Comparison::cluster).toList();
-        Reformatted.among(all).forEach(pair -> page.line(0, 2, pair.advice(ids -> Names.nodes(pair.holder().id().nodeId().stream()
-                .anyMatch(ids::contains) ? "node" : "controller", ids))).blank());
+        Reformatted.among(clusters.stream().map(Comparison::cluster).toList()).forEach(pair -> page.line(0, 2, pair.advice(ids ->
+            Names.nodes(pair.holder().id().nodeId().stream().anyMatch(ids::contains) ? "node" : "controller", ids))).blank());
         for (int i = 0; i < clusters.size(); i++) {
             if (i > 0) {
                 page.blank();
             }
-            cluster(page, clusters.get(i), all);
+            cluster(page, clusters.get(i));
         }
         unrelated.forEach(shared -> unrelated(page, shared));
     }
 
-    private static void cluster(Page page, Comparison comparison, List<CaptureHistory> all) {
+    private static void cluster(Page page, Comparison comparison) {
         CaptureHistory cluster = comparison.cluster();
         page.line(0, 2, Words.cluster(cluster) + ": "
             + English.count(cluster.copies().size(), "copy")
             + ", " + histories(cluster)
             + (cluster.conflict() ? ". The branches contradict each other, yet each has committed records." : ""));
-        AnswersText.answer(page, RecoverFrom.of(cluster, comparison.recovery(), all));
-        if (all.stream().allMatch(old -> Reformatted.of(old, cluster).isEmpty())) {
+        AnswersText.answer(page, RecoverFrom.of(cluster, comparison.recovery(), ids -> Names.nodes("voter", ids)));
+        if (comparison.recovery().givenUpIn().isEmpty()) {
             RecoveryText.render(page, comparison);
         }
         page.heading("Where the copies agree and where they diverge");

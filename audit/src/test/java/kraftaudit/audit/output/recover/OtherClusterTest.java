@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.cli.Ran;
@@ -101,6 +102,11 @@ class OtherClusterTest {
             "The old log has > The new log has > --from=" + kept + " --voters 1 --plan", "If it persists");
         assertEquals(0, Ran.run("recover", "--from=" + kept, "--voters", "1", "--plan", "--stopped", copies.toString()).err()
             .length());
+        Audits.assertHas(recover(copies, "1").flat(), "starts from the log of " + kept + " up to");
+        assertEquals(List.of(kept, kept), Pattern.compile("Recover from: (\\w+)")
+            .matcher(Ran.run("compare", copies.toString()).flat()).results().map(found -> found.group(1)).toList());
+        Audits.assertHas(Ran.run("audit", "--stopped", copies.toString()).flat(),
+            "Recover from the " + (kept.equals("node1") ? "NEW" : "OLD") + " log, not this one");
     }
 
     /** The brokers logged that they were waiting for a leader, which the recovery itself ends. */

@@ -13,6 +13,7 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.copies.Recovering;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.answers.RecoverFrom;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.CaptureHistory;
@@ -43,7 +44,7 @@ class SplitQuorumTest {
         Loss loss = plan(capture, cluster).loss();
         assertFalse(loss.none());
         assertEquals(Optional.of(MINORITY), loss.minority());
-        String reason = RecoverFrom.of(cluster, Recovering.recovery(cluster), List.of(cluster)).reason();
+        String reason = RecoverFrom.of(cluster, Recovering.recovery(cluster), ids -> Names.nodes("voter", ids)).reason();
         assertTrue(reason.startsWith("NOT YET: the last leader in this log had the votes of only 2 of the 5 voters"), reason);
     }
 
