@@ -169,8 +169,8 @@ final class RecoverCommand extends CaptureCommand {
     /** @param folder empty if nothing was written, because the loss was not accepted */
     static String summary(Style style, RecoveryPlan made, Optional<Path> folder) {
         Page page = new Page(style);
-        page.line(0, 0, Sentences.result(made)).blank();
-        Sentences.loss(made).forEach(loss -> page.line(0, 0, loss).blank());
+        page.line(0, 0, Sentences.result(made, text -> text)).blank();
+        Sentences.loss(made, text -> text).forEach(loss -> page.line(0, 0, loss).blank());
         if (!made.loss().changes().isEmpty()) {
             page.table(2, Sentences.changes(made.loss(), SHOWN)).blank();
         }

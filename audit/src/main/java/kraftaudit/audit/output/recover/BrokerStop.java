@@ -18,6 +18,7 @@ enum BrokerStop {
 
     /** Sentences for a step that stops brokers which may be running. */
     String announcement() {
-        return "This takes all partitions offline until the brokers start again. It is needed because " + reason + ".";
+        return "If the brokers are running, this takes all partitions offline until they start again. It is needed because "
+            + reason + ".";
     }
 }

@@ -44,9 +44,4 @@ public record Guide(List<Part> before, List<NodeRole> nodes, List<Step> steps, L
     /** What becomes of a node. @param was such as {@code broker} */
     public record NodeRole(int node, String was, String now) {
     }
-
-    /** The steps of a plan. */
-    public static Guide of(RecoveryPlan plan) {
-        return new GuideBuilder(plan).build();
-    }
 }

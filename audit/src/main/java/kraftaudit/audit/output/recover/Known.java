@@ -47,8 +47,9 @@ record Known(TreeSet<Integer> brokers, SortedMap<Integer, List<Endpoint>> contro
      *
      * @param end          exclusive end of the kept part of the log
      * @param votersOffset where the new voters are written
+     * @param elsewhere    the nodes that any history or their partition folders show to be brokers
      */
-    List<Node> others(List<NewVoter> chosen, List<CopyHistory> all, long end, long votersOffset) {
+    List<Node> others(List<NewVoter> chosen, List<CopyHistory> all, long end, long votersOffset, List<Integer> elsewhere) {
         TreeSet<Integer> ids = new TreeSet<>(brokers);
         ids.addAll(controllers.keySet());
         voters.forEach(voter -> ids.add(voter.id()));
@@ -60,7 +61,7 @@ record Known(TreeSet<Integer> brokers, SortedMap<Integer, List<Endpoint>> contro
             boolean ahead = copies.stream().anyMatch(copy -> copy.endOffset() > votersOffset
                 || copy.checkpoints().stream().anyMatch(checkpoint -> checkpoint.id().endOffset() > end));
             boolean voted = controllers.containsKey(id) || voters.stream().anyMatch(voter -> voter.id() == id);
-            nodes.add(new Node(id, brokers.contains(id), voted, !copies.isEmpty(), ahead));
+            nodes.add(new Node(id, brokers.contains(id) || !voted && elsewhere.contains(id), voted, !copies.isEmpty(), ahead));
         }
         return nodes;
     }

@@ -10,6 +10,7 @@ import kraftaudit.replay.cluster.TextLogs;
  * What a recovered quorum will not have.
  *
  * @param none     whether it certainly has everything that was committed before the copies were taken
+ * @param isWhole  whether that holds for the kept history, although another one may be given up
  * @param conflict whether two histories that exclude each other are both proven committed
  * @param proven   number of records that are proven committed and missing from the source
  * @param beyond   number of records between the longest copy and the high watermark that the user saw
@@ -28,7 +29,7 @@ import kraftaudit.replay.cluster.TextLogs;
  * @param waiting  the offset from which proven records wait behind a voter change, and so are not known to be committed
  * @param old      the voters whose copies were taken while the quorum went on, well before the newest one
  */
-public record Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
+public record Loss(boolean none, boolean isWhole, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
     List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
     long isrs, List<Integer> stale, List<TextLogs.FileRead> unread, OptionalLong waiting,
     List<Integer> old) {

@@ -32,13 +32,9 @@ import kraftaudit.replay.state.Partitions;
  * together hold all of them. The copy that would win an election among these holds all of them by itself.
  */
 record Losses(CaptureInput whole, CaptureHistory cluster, Recovery recovery, CopyHistory source, KeptLog kept) {
-    static Loss of(CaptureInput whole, CaptureHistory cluster, Recovery recovery, CopyHistory source, KeptLog kept,
-        KeptState state, boolean abandons) throws IOException {
-        return new Losses(whole, cluster, recovery, source, kept).loss(state, abandons);
-    }
 
     /** @param abandons whether another history with this cluster id is given up */
-    private Loss loss(KeptState state, boolean abandons) throws IOException {
+    Loss loss(KeptState state, boolean abandons) throws IOException {
         Recovery.Ranked ranked = recovery.ranking().stream().filter(r -> r.copy().equals(source.id().name()))
             .findFirst().orElseThrow();
         List<VoterSet> sets = voterSets();
@@ -70,15 +66,16 @@ record Losses(CaptureInput whole, CaptureHistory cluster, Recovery recovery, Cop
         List<Integer> stale = conflict || abandons ? List.of() : StaleNodes.withUndoneRecords(whole.analysis(cluster));
         List<TextLogs.FileRead> unread = UnreadLog.among(whole.textLogsOf(cluster).files()).stream().map(UnreadLog::file)
             .toList();
-        boolean complete = majorities && beyond == 0 && minority.isEmpty() && !conflict && ranked.lacksProven() == 0
-            && cut == 0 && !abandons && stale.isEmpty() && unread.isEmpty()
+        boolean isWhole = majorities && beyond == 0 && minority.isEmpty() && !conflict && ranked.lacksProven() == 0
+            && cut == 0 && stale.isEmpty() && unread.isEmpty()
             && recovery.ranking().stream().noneMatch(other -> other.role() != Recovery.Role.OBSERVER && isAhead(other));
-        if (complete) {
-            return new Loss(true, false, 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), List.of(), 0, 0, List.of(),
+        if (isWhole && !abandons) {
+            return new Loss(true, true, false, 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), List.of(), 0, 0,
+                    List.of(),
                 List.of(), OptionalLong.empty(), List.of());
         }
         LostChanges lost = LostChanges.read(whole.analysis(cluster), recovery.undone(), source, kept.endOffset(), state.state());
-        return new Loss(false, conflict, ranked.lacksProven() + provenCut, beyond,
+        return new Loss(false, isWhole, conflict, ranked.lacksProven() + provenCut, beyond,
             ranked.lacksUnproven() + cut - provenCut,
             List.copyOf(unseen.values()), lost.changes(), lost.more(), lost.replicas(), minority, lost.topics(),
             lost.partitions(change -> change.has(Partitions.LEADER)),

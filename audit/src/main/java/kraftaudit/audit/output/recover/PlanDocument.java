@@ -80,7 +80,8 @@ public record PlanDocument(int schemaVersion, Product tool, String clusterId, St
         RecoveryPlan.Source from = plan.source();
         RecoveryPlan.Addition addition = plan.addition();
         GuideBuilder steps = new GuideBuilder(plan);
-        return new PlanDocument(SCHEMA_VERSION, Product.THIS, plan.clusterId(), Sentences.result(plan), plan.dynamic(),
+        return new PlanDocument(SCHEMA_VERSION, Product.THIS, plan.clusterId(), Sentences.result(plan, text -> text),
+                plan.dynamic(),
             plan.metadataVersion(),
             new Source(from.copy(), from.chosen(), from.lastEpoch(), from.endOffset(), Times.iso(from.timestamp()),
                 from.brokenAt(), from.openFrom()),
@@ -100,6 +101,6 @@ public record PlanDocument(int schemaVersion, Product tool, String clusterId, St
         return new Lost(loss.none(), loss.proven(), loss.unproven(), loss.unseen().stream().map(Voter::id).toList(),
             loss.changes().stream().map(change -> new Change(change.offset(), Times.iso(change.timestamp()),
                 change.status() == Status.PROVEN, change.what())).toList(),
-            loss.more(), Sentences.loss(plan));
+            loss.more(), Sentences.loss(plan, text -> text));
     }
 }

@@ -24,12 +24,12 @@ public final class PlanText {
 
     /** The whole plan. */
     public static String markdown(RecoveryPlan plan) {
-        return new PlanText().write(plan, Guide.of(plan));
+        return new PlanText().write(plan, new GuideBuilder(plan).build());
     }
 
     /** The steps without the settings that they name, so that the length hardly depends on the number of voters. */
     static String onlySteps(RecoveryPlan plan) {
-        return new PlanText().writeSteps(plan, Guide.of(plan));
+        return new PlanText().writeSteps(plan, new GuideBuilder(plan).build());
     }
 
     private String writeSteps(RecoveryPlan plan, Guide guide) {

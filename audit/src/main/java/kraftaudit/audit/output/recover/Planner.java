@@ -21,7 +21,7 @@ import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.Reformatted;
-import kraftaudit.audit.facts.copies.SideTopics;
+import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.output.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.output.recover.RecoveryPlan.NewVoter;
@@ -115,19 +115,14 @@ public final class Planner {
 
     /** Leaves out the histories that a wrong format has begun, in place of the cluster's own or beside it. */
     private static List<CaptureHistory> withoutMistakenHistories(CaptureInput whole) {
-        List<CaptureHistory> all = whole.clusters();
         List<CaptureHistory> withTopics = whole.analyses().stream()
             .flatMap(one -> Members.of(one).rivals().toBringBack().stream()).map(Analysis::cluster).distinct().toList();
         if (!withTopics.isEmpty()) {
             return withTopics;
         }
-        List<Reformatted> replaced = Reformatted.among(all);
-        if (all.size() == 2 && replaced.size() == 1) {
-            Reformatted pair = replaced.get(0);
-            return List.of(SideTopics.kept(whole.analysis(pair.old()), whole.analysis(pair.anew())).cluster());
-        }
-        return all.stream().filter(cluster -> !Members.of(whole.analysis(cluster)).isForeign()
-            || Members.of(whole.analysis(cluster)).isOfOtherCluster()).toList();
+        List<Analysis> left = whole.analyses().stream().filter(one -> Reformatted.givingUp(one).isEmpty()).toList();
+        return left.stream().filter(one -> left.size() == 1 || !Members.of(one).isForeign() || Members.of(one).isOfOtherCluster())
+            .map(Analysis::cluster).toList();
     }
 
     // ---- the source ----
@@ -184,7 +179,7 @@ public final class Planner {
             .filter(CopyDates::isDisk).filter(one -> !Members.of(before).isImpostor(one)).toList();
         List<NodeCopy> unmoved = before.nodes().stream().filter(node -> !moved.contains(node.id())).toList();
         List<NewVoter> voters = new NewVoters(disks, unmoved, known, dynamic, request.newIds()).of(request.voters());
-        Loss loss = Losses.of(whole, cluster, recovery, copy, kept, state, !abandoned.isEmpty());
+        Loss loss = new Losses(whole, cluster, recovery, copy, kept).loss(state, !abandoned.isEmpty());
         Corrections corrections = Corrections.of(before, state.state(), source.openFrom().isPresent(), request.now());
         // Leader epochs on the disks can show that the metadata has gone back already.
         boolean wentBack = !loss.none() || !corrections.raises().isEmpty();
@@ -233,8 +228,8 @@ public final class Planner {
         return new RecoveryPlan(clusterId(), dynamic, source, addition,
             known.voters().stream().map(Voter::id).distinct().sorted().toList(),
             recovery.lastProven().flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of()), voters,
-            known.others(voters, copies, end, dynamic ? addition.votersOffset() : Long.MAX_VALUE), metadataVersion(end),
-            loss,
+            known.others(voters, copies, end, dynamic ? addition.votersOffset() : Long.MAX_VALUE,
+                SecondLogs.family(before).flatMap(one -> Nodes.of(one).brokers().stream()).toList()), metadataVersion(end), loss,
             new RecoveryPlan.Circumstances(state.migrating(), nodeIds(abandoned),
                 brokerStop.isPresent() || hasNoVoterDisk, state.topicIds(),
                 end < ranked.endOffset() ? request.before() : OptionalLong.empty()), preparation);

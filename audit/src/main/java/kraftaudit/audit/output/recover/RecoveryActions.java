@@ -109,7 +109,7 @@ final class RecoveryActions {
                 + "the partition folders, this plan cannot keep a replica that is behind from leading, and the other replicas "
                 + "would then discard their newest messages."));
         }
-        actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Copy the folder created by `recover --output FOLDER` to the "
+        actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Copy the output folder of this recovery to the "
             + "node, and set RECOVERED to its path. Set KAFKA, CONFIG and OLD as described above. The script deletes nothing, "
             + "and `--dry-run` before the number of a step shows what it would do."));
     }
@@ -125,9 +125,7 @@ final class RecoveryActions {
             text += " The other brokers can keep running." + (recovery.loss().none() || isCutOff() ? ""
                 : " Brokers that have seen the lost changes stop by themselves as soon as they find the new quorum.");
         }
-        if (ofAll.isPresent() && !recovery.preparation().cluster().down().containsAll(brokers)) {
-            text += " " + ofAll.get().announcement();
-        }
+        text += ofAll.map(reason -> " " + reason.announcement()).orElse("");
         if (!Collections.disjoint(ids, brokers)) {
             text += " Without a leader, a broker needs five minutes to stop. You can use `kill -9` instead, which only "
                 + "makes the next start slower.";

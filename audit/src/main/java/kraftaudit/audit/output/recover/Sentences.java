@@ -24,13 +24,8 @@ public final class Sentences {
     private Sentences() {
     }
 
-    /** What the new quorum is and what it starts from. */
-    public static String result(RecoveryPlan plan) {
-        return result(plan, UnaryOperator.identity());
-    }
-
-    /** @param quote is applied to text from the capture */
-    static String result(RecoveryPlan plan, UnaryOperator<String> quote) {
+    /** What the new quorum is and what it starts from. {@code quote} is applied to text from the capture. */
+    public static String result(RecoveryPlan plan, UnaryOperator<String> quote) {
         RecoveryPlan.Source source = plan.source();
         List<Integer> ids = plan.voters().stream().map(NewVoter::voter).map(Voter::id).toList();
         return (ids.size() == 1 ? "The new voter is controller %s. It starts" : "The new voters are controllers %s. They start")
@@ -63,13 +58,8 @@ public final class Sentences {
             level < MetadataVersions.LEAST_READ ? ", below 4.0" : "", MetadataVersions.shown(level));
     }
 
-    /** What is lost, or may be, a paragraph each. */
-    public static List<String> loss(RecoveryPlan plan) {
-        return loss(plan, UnaryOperator.identity());
-    }
-
-    /** @param quote is applied to text from the capture */
-    static List<String> loss(RecoveryPlan plan, UnaryOperator<String> quote) {
+    /** What is lost, or may be, a paragraph each. {@code quote} is applied to text from the capture. */
+    public static List<String> loss(RecoveryPlan plan, UnaryOperator<String> quote) {
         String copy = quote.apply(plan.source().copy());
         Loss loss = plan.loss();
         RecoveryPlan.Source source = plan.source();
@@ -79,9 +69,8 @@ public final class Sentences {
         if (!circumstances.abandoned().isEmpty()) {
             lines.add("""
                 STOP THE CONTROLLERS NOW. Another history with this cluster id is on %s, as after formatting again. While
-                its quorum runs, it can overwrite the log of %s. Every change in that other history is LOST."""
-                .formatted((circumstances.abandoned().size() == 1 ? "node " : "nodes ") + English.and(circumstances.abandoned()),
-                        copy));
+                either quorum runs, one log can overwrite the other. Every change in that other history is LOST."""
+                .formatted(Names.nodes("node", circumstances.abandoned())));
         }
         if (circumstances.migrating()) {
             lines.add("""
@@ -167,7 +156,7 @@ public final class Sentences {
                     : " `kraft-audit logs` lists " + English.count(more, "more such file") + ".")
                 + " Then run `recover` again.");
         }
-        if (lines.size() == before) {
+        if (lines.size() == before && !loss.isWhole()) {
             lines.add("""
                 MAY BE LOST: the copies do not show who the last voters were, so nobody can say whether other nodes hold more
                 committed changes.""");

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.QuorumSigns;
+import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.settings.ClusterSettings;
 import kraftaudit.audit.facts.settings.NodeSettings;
 import kraftaudit.audit.facts.trouble.LogTrouble;
@@ -22,7 +23,6 @@ import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.settings.Behaviour;
 import kraftaudit.replay.members.Member;
-import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 
 /** N15: settings that each node accepts, and with which a function of the cluster cannot work. */
@@ -120,11 +120,10 @@ final class WorkChecks {
 
     /** Those that have registered, and those that are still to start. */
     private long brokers() {
-        Stream<Integer> registered = analysis.entitiesAtEnd(Kind.BROKER).map(Entity::nodeId);
         // The plan formats a broker with another metadata log again, and then starts it.
         List<Integer> returning = Members.of(analysis).quorum().map(quorum -> quorum.ids(member ->
             member.disk() == Member.Disk.FOREIGN && member.role() != Member.Role.CONTROLLER)).orElse(List.of());
-        return Stream.of(registered, ids(settings.brokers()).stream(), returning.stream()).flatMap(some -> some).distinct()
+        return Stream.of(Nodes.of(analysis).brokers(), ids(settings.brokers()), returning).flatMap(List::stream).distinct()
             .count();
     }
 

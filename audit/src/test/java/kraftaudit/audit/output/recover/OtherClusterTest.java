@@ -1,6 +1,7 @@
 package kraftaudit.audit.output.recover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,6 +115,23 @@ class OtherClusterTest {
     void planPrintsTheWholeRecoveryIfTheClusterIdWasKept() {
         Audits.assertInOrder(Ran.run("plan", PackedCaptures.ofScreens("redeployed-same-id").toString()).flat(),
             "--voters 1,2,3 --accept-loss --output recovered > Start controllers 1, 2 and 3 > How to go back", "If it persists");
+    }
+
+    /** Brokers 4 and 5 were serving the new topics, and broker 6, which has the old log, joins them in the last step. */
+    @Test
+    void thePlanThatKeepsANewlyFormattedLogDescribesWhatHappens() {
+        String plan = recover(PackedCaptures.ofScreens("redeployed-new-topics"), "1,2,3").flat();
+        Audits.assertInOrder(plan, "from the log of node1 > Another history with this cluster id is on node 6 > one log can "
+            + "overwrite the other > takes all partitions offline > On broker 6: Save the folders > start brokers 4, 5 and 6",
+            "who the last voters were");
+        assertFalse(plan.contains("offsets.topic.replication.factor"), plan);
+    }
+
+    /** The kept log has never heard of broker 6. Only a former controller has no place in a static quorum. */
+    @Test
+    void aBrokerOfTheOtherHistoryJoinsAStaticQuorum() {
+        Audits.assertInOrder(recover(PackedCaptures.ofScreens("redeployed-static-new-topics"), "1,2,3").flat(),
+            "from the log of node1 > On broker 6: Save the folders > start brokers 4, 5 and 6", "Never start");
     }
 
     /** The copy of the leader ends 108 s before that of its follower, so the quorum went on after it was taken. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
@@ -55,7 +56,7 @@ class WrongCheckpointTest {
 
     private static String loss(String onlyCopy) throws Exception {
         CaptureInput capture = CaptureLoader.load(List.of(SAMPLE.resolve(onlyCopy)), Pipe.Settings.defaults());
-        return String.join(" ", Sentences.loss(plan(capture)));
+        return String.join(" ", Sentences.loss(plan(capture), UnaryOperator.identity()));
     }
 
     private static RecoveryPlan plan(CaptureInput capture) throws RecoveryRefused {
