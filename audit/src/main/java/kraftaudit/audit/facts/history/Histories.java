@@ -109,6 +109,10 @@ public final class Histories {
 
     /** Whether {@code collect} or the user saw some node running. Without that, all may have died when the log ends. */
     public boolean isAnySeenRunning() {
+        // A recovery has stopped them all.
+        if (analysis.recovery().isPresent()) {
+            return false;
+        }
         return analysis.cluster().options().running() || analysis.nodes().stream()
             .flatMap(node -> analysis.replicas().states().signs(node.id()).stream())
             .anyMatch(signs -> signs.has(NodeSigns.Sign.SEEN_RUNNING));
