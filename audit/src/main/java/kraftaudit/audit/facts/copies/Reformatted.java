@@ -44,10 +44,14 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
             .findFirst();
     }
 
+    /** The node ids of the controllers. */
+    public List<Integer> ids() {
+        return controllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).distinct().sorted().boxed().toList();
+    }
+
     /** @param names says what to call some nodes */
     public String advice(Function<List<Integer>, String> names) {
-        List<Integer> ids = controllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).distinct().sorted().boxed()
-            .toList();
+        List<Integer> ids = ids();
         return "Stop " + names.apply(ids) + " now, before" + Names.verb(ids.size(), "its", "their")
             + " newly formatted metadata log overwrites the old one on "
             + holder.id().nodeId().stream().mapToObj(id -> names.apply(List.of(id))).findFirst().orElse(holder.id().name()) + ".";

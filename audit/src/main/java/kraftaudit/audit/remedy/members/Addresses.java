@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.remedy.tools.KafkaTools;
 import kraftaudit.reader.event.Endpoint;
@@ -317,5 +318,12 @@ public final class Addresses {
     /** The static voters whose addresses are out of date in a node's list. */
     List<Integer> misplacedBy(int node) {
         return listings.voters().stream().filter(id -> listed(id, node).filter(old -> isOutdated(id, old)).isPresent()).toList();
+    }
+
+    /** The value of {@code --voters} for a recovery of another history. It has the addresses that are unknown there. */
+    String asVoters(List<Integer> ids, Addresses recovered) {
+        return ids.stream().map(id -> id + of(id)
+            .filter(now -> !recovered.recorded(id).or(() -> recovered.registered(id)).equals(Optional.of(now)))
+            .map(now -> "=" + KafkaTools.hostAndPort(now)).orElse("")).collect(Collectors.joining(","));
     }
 }

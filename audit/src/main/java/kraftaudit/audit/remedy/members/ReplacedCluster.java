@@ -3,7 +3,6 @@ package kraftaudit.audit.remedy.members;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Recovering;
@@ -15,7 +14,6 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
-import kraftaudit.audit.remedy.tools.KafkaTools;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
@@ -63,10 +61,7 @@ public record ReplacedCluster(Members members, Analysis old) {
 
     /** The recovery that gives the old cluster the voters of the new one. */
     public Purpose.ChosenRecovery recovery() {
-        Addresses known = Members.of(old).addresses();
-        String voters = members.quorum().orElseThrow().voters().stream().map(id -> id + members.addresses().of(id)
-            .filter(now -> !known.recorded(id).or(() -> known.registered(id)).equals(Optional.of(now)))
-            .map(now -> "=" + KafkaTools.hostAndPort(now)).orElse("")).collect(Collectors.joining(","));
+        String voters = members.addresses().asVoters(members.quorum().orElseThrow().voters(), Members.of(old).addresses());
         return new Purpose.ChosenRecovery(voters, Optional.of(Recovering.recovery(old, Set.of()).recommended().orElseThrow()));
     }
 

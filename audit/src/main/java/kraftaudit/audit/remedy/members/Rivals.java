@@ -30,14 +30,25 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
 
     /** A history with topics and another cluster id, whose controllers may have been formatted again to make the kept one. */
     public Optional<Analysis> perhapsReplaced() {
-        return foreign.stream().filter(other -> haveOtherIds(other, kept) && !SideTopics.namesIn(other).isEmpty())
-            .filter(other -> SideTopics.namesIn(kept).isEmpty() || !claimedBy(other).isEmpty())
-            .max(Comparator.comparingInt(other -> SideTopics.namesIn(other).size()));
+        return withMostTopics(foreign.stream().filter(other -> haveOtherIds(other, kept))
+            .filter(other -> SideTopics.namesIn(kept).isEmpty() || !claimedBy(other).isEmpty()));
     }
 
-    /** The same, if a plan brings it back in place of the kept one. */
+    /** The kept history, and one with the same cluster id that has topics of its own. */
+    public Optional<TwoHistories> twins() {
+        return withMostTopics(foreign.stream().filter(other -> !haveOtherIds(other, kept)))
+            .map(other -> new TwoHistories(kept, other));
+    }
+
+    /** Either of those other histories, if a plan recovers it in place of the kept one. */
     public Optional<Analysis> toBringBack() {
-        return perhapsReplaced().filter(other -> SideTopics.kept(kept, other) == other);
+        return withMostTopics(Stream.concat(perhapsReplaced().stream(), twins().map(TwoHistories::anew).stream()))
+            .filter(other -> SideTopics.kept(kept, other) == other);
+    }
+
+    private static Optional<Analysis> withMostTopics(Stream<Analysis> histories) {
+        return histories.filter(one -> !SideTopics.namesIn(one).isEmpty())
+            .max(Comparator.comparingInt(one -> SideTopics.namesIn(one).size()));
     }
 
     /** The nodes of the kept history that another one has as its voters. */

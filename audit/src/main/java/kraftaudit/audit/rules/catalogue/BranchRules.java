@@ -24,6 +24,7 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.audit.remedy.members.TwoHistories;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
@@ -144,11 +145,11 @@ final class BranchRules {
             return ownElection(joint.copy(), joint.offset());
         }
         List<Integer> voters = QuorumSigns.atEnd(input.analysis(joint.second())).voters();
-        List<CopyHistory> controllers = joint.second().copies().stream()
-            .filter(copy -> voters.isEmpty() || voters.contains(copy.id().nodeId().orElse(-1))).toList();
+        List<Integer> controllers = joint.second().copies().stream().flatMap(copy -> copy.id().nodeId().stream().boxed())
+            .filter(id -> voters.isEmpty() || voters.contains(id)).toList();
         String old = Recovering.recovery(joint.first()).recommended().orElse(joint.copy().id().name());
-        return LostBranches.twoHistories("Stop the new controllers now: their metadata log is overwriting the old one.",
-            controllers, input.analysis(joint.first()), input.analysis(joint.second()), old)
+        return new TwoHistories(input.analysis(joint.first()), input.analysis(joint.second()))
+            .assess("Stop the new controllers now: their metadata log is overwriting the old one.", controllers, old)
             .because(English.sentences(List.of(joint.words())) + ".");
     }
 

@@ -30,6 +30,7 @@ import kraftaudit.audit.facts.copies.Reformatted;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.remedy.members.TwoHistories;
 import kraftaudit.audit.remedy.repair.Traces;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Need;
@@ -240,7 +241,7 @@ final class CopyRules {
             "they lost their log and began another history: observer " + observer.id().name() + " holds epoch " + best.epoch()
             + ", end offset " + best.endOffset()
             + ", they have epoch " + Math.max(0, begun.epoch()) + ", end offset " + begun.endOffset(),
-            List.of(LostBranches.twoHistories(pair.advice(Nodes.of(old)::name), gone, old, anew, observer.id().name())));
+            List.of(new TwoHistories(old, anew).assess(pair.advice(Nodes.of(old)::name), pair.ids(), observer.id().name())));
     }
 
     // ---- R08 ----

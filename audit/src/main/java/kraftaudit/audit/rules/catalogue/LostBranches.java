@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Copies;
-import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
@@ -36,7 +35,6 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
@@ -279,34 +277,6 @@ final class LostBranches {
         Assessment explained = lost.because(shortfall.map(words::why).orElse(List.of()));
         return shortfall.flatMap(Shortfall::tail).map(tail -> explained.about(tail.bothSides()).needs(words.steps(tail)))
             .orElse(explained);
-    }
-
-    /** Controllers that were formatted again overwrite the old history on every node that follows them. */
-    static Assessment twoHistories(String summary, List<CopyHistory> newControllers, Analysis old, Analysis anew,
-            String oldCopy) {
-        String owner = Copies.owners(old, List.of(oldCopy));
-        List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
-        String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
-        Optional<String> larger = Recovering.recovery(anew.cluster()).recommended()
-            .filter(any -> SideTopics.kept(old, anew) == anew);
-        Purpose.ChosenRecovery recovery = new Purpose.ChosenRecovery(voters, larger.or(() -> Optional.of(oldCopy)));
-        String source = larger.isPresent() ? "new metadata log, which has more topics" : "old metadata log of " + owner;
-        String otherwise = larger.isPresent() ? " To keep the old log instead, use --from=" + Quote.shell(oldCopy) + "." : "";
-        return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary + onlyIn("old", old) + onlyIn("new", anew))
-            .as(Assessment.Role.CAUSE_OF_ALL).about(ids)
-            .because("The new metadata log has the same cluster id as the old one, so Kafka cannot tell them apart. As the new "
-                + "log grows, it replaces the old metadata on the other nodes.")
-            .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
-            .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
-                + owner + "."))
-            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the " + source
-                + ". This command shows the steps, and changes nothing yet." + otherwise)
-                .about(ids.isEmpty() ? Purpose.Simple.OWN : recovery).tool("recover", recovery.options() + " --plan"));
-    }
-
-    private static String onlyIn(String age, Analysis history) {
-        List<String> topics = SideTopics.namesIn(history);
-        return topics.isEmpty() ? "" : " The " + age + " log has " + Names.theTopics(topics) + ".";
     }
 
     /** An observer that is down would give up what no voter has as soon as it starts. Empty for one that may be running. */

@@ -34,6 +34,7 @@ import kraftaudit.audit.remedy.members.PlannedAddresses;
 import kraftaudit.audit.remedy.members.ReplacedCluster;
 import kraftaudit.audit.remedy.members.RouteSteps;
 import kraftaudit.audit.remedy.members.RouteSummary;
+import kraftaudit.audit.remedy.members.TwoHistories;
 import kraftaudit.audit.rules.AwayAtEnd;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Verdict;
@@ -149,8 +150,11 @@ public final class MemberAdvice {
             return Optional.empty();
         }
         Optional<ReplacedCluster> replaced = ReplacedCluster.of(members);
-        if (members.rivals().toBringBack().isPresent()) {
-            return replaced.map(ReplacedCluster::broughtBack);
+        Optional<TwoHistories> twins = members.rivals().twins();
+        Optional<Analysis> larger = members.rivals().toBringBack();
+        if (larger.isPresent()) {
+            return twins.filter(both -> both.anew() == larger.get()).map(TwoHistories::keepingNew)
+                .or(() -> replaced.map(ReplacedCluster::broughtBack));
         }
         Quorum quorum = members.quorum().orElseThrow();
         ConcernWords words = new ConcernWords(members);
@@ -178,7 +182,7 @@ public final class MemberAdvice {
             .stream().flatMap(id -> new AwayAtEnd(members.analysis()).incidents(id).stream()).toList();
         Route route = RoutePlanner.plan(quorum, Target.shownBy(quorum));
         return Optional.of(Assessment.of(lead.urgency(), RootCause.Shared.MEMBERS, IncidentWords.sentence(lead.what())
-            + replaced.map(old -> " " + old.topics()).orElse(""))
+            + replaced.map(old -> " " + old.topics()).orElse("") + twins.map(both -> " " + both.topicsOfNew()).orElse(""))
             .joining(outages).as(route.recovers() ? Assessment.Role.CAUSE_OF_ALL : Assessment.Role.CAUSE)
             .at(time(members, concerns.get(0))).about(List.copyOf(named)).because(lead.why()).because(further).inShort(gist)
             .blaming(new Blame(lead.cause(), blamed)).needs(actions(members, quorum, route)));

@@ -43,9 +43,8 @@ public record MemberRows(Members members) implements NodeTable.Membership {
     @Override
     public String strength() {
         if (members.isForeign()) {
-            return members.rivals().toBringBack().filter(members.analysis()::equals).isPresent()
-                    ? "replaced by that of the new cluster"
-                : "separate from the cluster's own quorum";
+            return members.isOfOtherCluster() && members.rivals().toBringBack().filter(members.analysis()::equals).isPresent()
+                ? "replaced by that of the new cluster" : "separate from the cluster's own quorum";
         }
         Optional<Quorum> led = members.quorum().filter(quorum -> quorum.phase() == Phase.LED);
         if (led.isEmpty()) {

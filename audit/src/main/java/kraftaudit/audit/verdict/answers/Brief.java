@@ -12,6 +12,7 @@ import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
+import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Unread;
 import kraftaudit.audit.rules.start.MemberRows;
@@ -100,8 +101,9 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             return "There is no metadata to recover from.";
         }
         if (history().copy(copy.get()).isEmpty()) {
-            return recovery.givenUpIn().filter(pair -> pair.old() == history()).isPresent() ? "the NEW log, not this one"
-                : "the OLD log, not this one";
+            boolean isOld = recovery.givenUpIn().filter(pair -> pair.old() == history()).isPresent()
+                || Members.of(report.analysis()).rivals().twins().filter(both -> both.old().cluster() == history()).isPresent();
+            return "the " + (isOld ? "NEW" : "OLD") + " log, not this one";
         }
         String owner = Copies.owners(report.analysis(), List.of(copy.get()));
         String warning = signsOfMore().isEmpty() ? "" : "Do NOT recover yet, because there may be later records (see below). ";

@@ -29,10 +29,10 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
     /** Up to this many copies are named one by one; of more, only the number is shown. */
     private static final int NAMED = 4;
 
-    /** The answer for a history that a wrong format has begun beside the cluster's own. */
+    /** The answer for a history that a plan gives up for an unrelated one. */
     static RecoverFrom insteadOfMistaken(CaptureHistory own) {
         return new RecoverFrom(own.copies().stream().max(Comparator.comparing(Copies::tip)).map(copy -> copy.id().name()),
-            "it has the cluster's own history; do NOT recover from the second history, which began separately");
+            "it has the history that a plan keeps; do NOT recover from this one, which began separately");
     }
 
     /** A history that a plan gives up points to the other. {@code names} says what to call some nodes. */

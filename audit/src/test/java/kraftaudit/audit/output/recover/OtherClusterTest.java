@@ -110,6 +110,34 @@ class OtherClusterTest {
             "Recover from the " + (kept.equals("node1") ? "NEW" : "OLD") + " log, not this one");
     }
 
+    /** Controller 1 was formatted as a quorum of its own, while controllers 2 and 3 have kept the old log. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        topic a          | topic c; topic d | node1 | The new log has the topics c and d > --from=node1 > the NEW log
+        topic a; topic b | topic c          | node2 | Only the log of node 1 has the topic c > Start controllers 2 and 3
+        """)
+    void aSecondLogBesideAMajorityIsKeptForMoreTopics(String old, String anew, String kept, String said,
+            @TempDir Path copies) {
+        WrittenCopies.write(copies, "lead 1 + kraft 1 + voters 1 2 3; mv 21; " + old + "; lead 2 epoch 9; noop 9", "2; 3");
+        WrittenCopies.write(copies, "wait 1000; lead 1 + kraft 1 + voters 1'; mv 21; " + anew + "; noop 3", "1 disk=1:2");
+        String voters = "1,2=c2.example:9093,3=c3.example:9093";
+
+        Audits.assertInOrder(Ran.run("audit", "--stopped", copies.toString()).flat(), said, "If it persists");
+        Audits.assertHas(recover(copies, voters).flat(), "start from the log of " + kept + " up to");
+        assertEquals(kept.equals("node1"), Ran.run("plan", "--stopped", copies.toString()).flat().contains(voters));
+    }
+
+    /** The recovery itself stops the brokers that the user has seen running. */
+    @Test
+    void aRecoveryDoesNotAskWhyItsBrokersAreStopped(@TempDir Path copies) {
+        WrittenCopies.write(copies,
+                "lead 1 + kraft 1 + voters 1 2 3; mv 21; broker 4 epoch 5; unfence 4 epoch 5; topic old1; noop 9",
+            "4");
+
+        Audits.assertInOrder(Ran.run("recover", copies.toString(), "--voters", "1,2,3", "--plan", "--running").flat(),
+            "Stop controllers 1, 2 and 3 and broker 4", "Unless you stopped Kafka yourself");
+    }
+
     /** The brokers logged that they were waiting for a leader, which the recovery itself ends. */
     @Test
     void planPrintsTheWholeRecoveryIfTheClusterIdWasKept() {

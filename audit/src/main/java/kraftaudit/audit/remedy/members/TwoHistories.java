@@ -1,0 +1,72 @@
+package kraftaudit.audit.remedy.members;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.copies.Copies;
+import kraftaudit.audit.facts.copies.Recovering;
+import kraftaudit.audit.facts.copies.SideTopics;
+import kraftaudit.audit.facts.history.QuorumSigns;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Quote;
+import kraftaudit.audit.remedy.Action;
+import kraftaudit.audit.remedy.Assessment;
+import kraftaudit.audit.remedy.Purpose;
+import kraftaudit.replay.members.Ids;
+
+/**
+ * Controllers that were formatted again have begun another log with the old cluster id. Either log overwrites the other on every
+ * node that follows its quorum.
+ */
+public record TwoHistories(Analysis old, Analysis anew) {
+    /**
+     * The diagnosis, with the recovery of the log that a plan keeps.
+     *
+     * @param controllers those to stop, which become the voters
+     * @param oldCopy     the best copy of the old log
+     */
+    public Assessment assess(String summary, List<Integer> controllers, String oldCopy) {
+        return assess(summary, controllers, oldCopy,
+            controllers.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(",")));
+    }
+
+    private Assessment assess(String summary, List<Integer> controllers, String oldCopy, String voters) {
+        String owner = Copies.owners(old, List.of(oldCopy));
+        Optional<String> larger = Recovering.recovery(anew.cluster()).recommended()
+            .filter(any -> SideTopics.kept(old, anew) == anew);
+        Purpose.ChosenRecovery recovery = new Purpose.ChosenRecovery(voters, larger.or(() -> Optional.of(oldCopy)));
+        String source = larger.isPresent() ? "new metadata log, which has more topics" : "old metadata log of " + owner;
+        String otherwise = larger.isPresent() ? " To keep the old log instead, use --from=" + Quote.shell(oldCopy) + "." : "";
+        return Assessment.of(Urgency.ACT_NOW, TwoHistories.class, summary + onlyIn("old", old) + onlyIn("new", anew))
+            .as(Assessment.Role.CAUSE_OF_ALL).about(controllers)
+            .because("The new metadata log has the same cluster id as the old one, so Kafka cannot tell them apart. As the new "
+                + "log grows, it replaces the old metadata on the other nodes.")
+            .needs(Action.of(Action.Type.STOP, controllers, "Stop Kafka now."))
+            .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
+                + owner + "."))
+            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the " + source
+                + ". This command shows the steps, and changes nothing yet." + otherwise)
+                .about(controllers.isEmpty() ? Purpose.Simple.OWN : recovery).tool("recover", recovery.options() + " --plan"));
+    }
+
+    /** The diagnosis if the old log still has its controllers, and the new one has more topics. */
+    public Assessment keepingNew() {
+        List<Integer> controllers = Ids.union(QuorumSigns.atEnd(old).voters(), QuorumSigns.atEnd(anew).voters());
+        return assess("Stop " + Names.controllers(controllers) + " now: they have two different metadata logs with this cluster "
+            + "id.", controllers, Recovering.recovery(old.cluster()).recommended().orElseThrow(),
+            Members.of(old).addresses().asVoters(controllers, Members.of(anew).addresses()));
+    }
+
+    /** A sentence on the topics that are given up with the new log. */
+    public String topicsOfNew() {
+        return "Only the log of " + Names.nodes("node", Rivals.ids(anew)) + " has " + Names.theTopics(SideTopics.namesIn(anew))
+            + ".";
+    }
+
+    private static String onlyIn(String age, Analysis history) {
+        List<String> topics = SideTopics.namesIn(history);
+        return topics.isEmpty() ? "" : " The " + age + " log has " + Names.theTopics(topics) + ".";
+    }
+}
