@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.replicas.CapturedNodes;
 import kraftaudit.audit.facts.replicas.Elections;
@@ -228,6 +229,14 @@ public final class Analysis {
     /** The newest copy of each node, with all its log directories and its settings. */
     public List<NodeCopy> nodes() {
         return recovery.filter(AssumedRecovery::wentBack).isPresent() ? nodes.withOtherHistories(cluster) : nodes.newest(cluster);
+    }
+
+    /** Those of {@link #nodes} with this node id. */
+    public List<NodeCopy> nodesWithId(int id) {
+        record ById(Map<Integer, List<NodeCopy>> nodes) {
+        }
+        return derived(ById.class, self -> new ById(self.nodes().stream().collect(Collectors.groupingBy(NodeCopy::id)))).nodes()
+            .getOrDefault(id, List.of());
     }
 
     /** Every copy of every node, also where several have one node id. */

@@ -19,13 +19,14 @@ import kraftaudit.replay.quorum.evidence.Registrations;
  * @param whole         the capture that it belongs to
  * @param lineages      every branch with the part that only it has, so that shared parts are checked only once
  * @param registrations those of the main branch
+ * @param textLogs      those of the cluster's nodes
  */
 public record ClusterInput(CaptureHistory cluster, CaptureInput whole, List<Own> lineages,
-    Optional<Registrations> registrations) {
+    Optional<Registrations> registrations, TextLogs textLogs) {
     /** Finds here what several rules need, and what takes long if a log is large. */
     public ClusterInput(CaptureHistory cluster, CaptureInput whole) {
         this(cluster, whole, cluster.branches().stream().map(branch -> new Own(branch, branch.forkOffset().orElse(-1))).toList(),
-            cluster.main().map(branch -> Registrations.of(whole.analysis(cluster).quorum())));
+            cluster.main().map(branch -> Registrations.of(whole.analysis(cluster).quorum())), whole.textLogsOf(cluster));
     }
 
     /** The history of the cluster's metadata. */
@@ -36,11 +37,6 @@ public record ClusterInput(CaptureHistory cluster, CaptureInput whole, List<Own>
     /** The part of that history about which the audit reports. */
     public Analysis period() {
         return whole.analysis(cluster);
-    }
-
-    /** The text logs of the cluster's nodes. */
-    public TextLogs textLogs() {
-        return whole.textLogsOf(cluster);
     }
 
     /** All checkpoints and bootstrap files, copy by copy. */

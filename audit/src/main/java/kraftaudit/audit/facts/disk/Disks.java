@@ -95,8 +95,13 @@ public final class Disks {
 
     /** The nodes of which the free space of every copied log directory is known. */
     public List<Integer> measured() {
-        return nodes.stream().filter(node -> node.id() >= 0 && node.disks().stream().anyMatch(this::isMeasured)
-            && node.disks().stream().allMatch(disk -> isMeasured(disk) || disk.files().isEmpty())).map(NodeCopy::id).toList();
+        return nodes.stream().filter(this::isMeasured).map(NodeCopy::id).toList();
+    }
+
+    /** Whether a node is one of {@link #measured}. */
+    public boolean isMeasured(NodeCopy node) {
+        return node.id() >= 0 && node.disks().stream().anyMatch(this::isMeasured)
+            && node.disks().stream().allMatch(disk -> isMeasured(disk) || disk.files().isEmpty());
     }
 
     private boolean isMeasured(Disk disk) {

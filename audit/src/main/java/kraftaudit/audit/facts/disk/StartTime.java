@@ -2,7 +2,6 @@ package kraftaudit.audit.facts.disk;
 
 import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.stream.LongStream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.node.NodeCopy;
 
@@ -26,8 +25,8 @@ record StartTime(OptionalLong millis, boolean exact) {
         if (collected.isPresent()) {
             return new StartTime(collected, true);
         }
-        LongStream ends = analysis.nodes().stream().mapToLong(NodeCopy::lastTime);
-        return new StartTime(ends.filter(time -> time > 0).max(), false);
+        return analysis.derived(StartTime.class,
+            whole -> new StartTime(whole.nodes().stream().mapToLong(NodeCopy::lastTime).filter(time -> time > 0).max(), false));
     }
 
     /**

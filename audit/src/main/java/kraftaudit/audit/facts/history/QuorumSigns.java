@@ -62,7 +62,7 @@ public final class QuorumSigns {
     public static boolean hasNoLog(Analysis analysis, int node) {
         boolean formatted = analysis.cluster().others().stream()
             .anyMatch(other -> other.id().nodeId().equals(OptionalInt.of(node)));
-        boolean here = formatted || analysis.nodes().stream().anyMatch(copy -> copy.id() == node);
+        boolean here = formatted || !analysis.nodesWithId(node).isEmpty();
         return analysis.last().offset() >= 0 && here
             && analysis.cluster().series().of(node).stream().noneMatch(CopyDates::isDisk)
             && analysis.nodes().stream().noneMatch(copy -> copy.id() == node && copy.disks().get(0).hasMetadataLog());

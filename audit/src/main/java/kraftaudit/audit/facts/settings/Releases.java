@@ -62,12 +62,12 @@ public record Releases(List<Release> possible) {
         if (!shown.isEmpty()) {
             return new Releases(KnownReleases.ALL.stream().filter(shown::contains).toList());
         }
-        boolean hasDirectoryId = analysis.nodes().stream().filter(copy -> copy.id() == node)
+        boolean hasDirectoryId = analysis.nodesWithId(node).stream()
             .flatMap(copy -> copy.disks().stream()).anyMatch(disk -> disk.id().isPresent());
         Map<String, Integer> levels = new TreeMap<>(levels(analysis));
         if (levels.isEmpty()) {
             // A new node starts with the levels that it was formatted with.
-            analysis.nodes().stream().filter(copy -> copy.id() == node).flatMap(copy -> copy.disks().stream())
+            analysis.nodesWithId(node).stream().flatMap(copy -> copy.disks().stream())
                 .flatMap(disk -> disk.scan().stream()).flatMap(scan -> scan.bootstraps().stream())
                 .flatMap(bootstrap -> bootstrap.events().stream()).filter(Event.FeatureLevel.class::isInstance)
                 .map(Event.FeatureLevel.class::cast).forEach(feature -> levels.put(feature.name(), feature.level()));

@@ -239,7 +239,7 @@ public final class RepairActions {
     /** Every voter that still has a disk gets the recovered log, so that no node has to change its role. */
     public static Action recovery(Analysis analysis, List<Integer> voters, String text) {
         return Action.recover(new Purpose.Recovery(voters.stream()
-            .filter(id -> analysis.nodes().stream().anyMatch(copy -> copy.id() == id)).toList()), text);
+            .filter(id -> !analysis.nodesWithId(id).isEmpty()).toList()), text);
     }
 
     private void askForLogs(List<Integer> brokers) {

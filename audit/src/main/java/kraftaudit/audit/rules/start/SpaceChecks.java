@@ -54,7 +54,7 @@ final class SpaceChecks {
         List<Problem> found = new ArrayList<>();
         node.node().disks().forEach(disk -> checks.disks.files(disk).space().flatMap(space -> checks.measured(disk, space))
             .ifPresent(found::add));
-        if (found.isEmpty() && !checks.disks.measured().contains(node.id())) {
+        if (found.isEmpty() && !checks.disks.isMeasured(node.node())) {
             checks.logged().ifPresent(found::add);
         }
         return found;
