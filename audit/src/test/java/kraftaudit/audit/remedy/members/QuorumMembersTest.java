@@ -207,7 +207,7 @@ class QuorumMembersTest {
         String recovery = run("recover", "majority-gone --voters 1,4=kafka-4:25093,5=kafka-5:25093 --plan").flat();
         String logged = Ran.run("audit", capture("majority-gone").resolve("node4/logs").toString()).flat();
 
-        assertTrue(recovery.matches(".*## Steps 1\\. On [^:]+: Copy the folder.*"), recovery);
+        assertTrue(recovery.matches(".*## Steps 1\\. On [^:]+: Copy the output folder.*"), recovery);
         assertTrue(logged.contains("Do not give it a list of voters"), logged);
     }
 
