@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.audit.cli.shell.Formats;
 import kraftaudit.audit.facts.CaptureInput;
@@ -151,7 +150,7 @@ final class PlanCommand extends CaptureCommand {
 
     private static RecoveryPlan plan(CaptureInput capture, Purpose.ChosenRecovery recovery) throws WrongUsage, RecoveryRefused {
         return Planner.plan(capture, new Request(WantedVoter.parse(recovery.voters()), recovery.from(), false,
-            Request.USUAL_MARGIN, DateConverter.now(capture.analyses()), Request::randomId, OptionalLong.empty(), List.of()));
+            Request.USUAL_MARGIN, DateConverter.now(capture.analyses()), Request::randomId, recovery.before(), List.of()));
     }
 
     /** The other side is given up, so only a command that names this one writes the files. */

@@ -2,6 +2,7 @@ package kraftaudit.audit.remedy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.replay.members.Move;
@@ -67,11 +68,18 @@ public sealed interface Purpose {
      *
      * @param voters the value of {@code --voters}
      * @param from   the copy with the side to keep; empty for the best one
+     * @param before the offset of the first record that Kafka cannot replay
      */
-    record ChosenRecovery(String voters, Optional<String> from) implements Purpose {
+    record ChosenRecovery(String voters, Optional<String> from, OptionalLong before) implements Purpose {
+        /** One that keeps the whole log. */
+        public ChosenRecovery(String voters, Optional<String> from) {
+            this(voters, from, OptionalLong.empty());
+        }
+
         /** The options of {@code recover}. */
         public String options() {
-            return from.map(copy -> "--from=" + Quote.shell(copy) + " ").orElse("") + "--voters " + Quote.shell(voters);
+            return from.map(copy -> "--from=" + Quote.shell(copy) + " ").orElse("")
+                + (before.isPresent() ? "--before " + before.getAsLong() + " " : "") + "--voters " + Quote.shell(voters);
         }
     }
 

@@ -44,9 +44,12 @@ public record SideTopics(Branch side, List<String> names) {
         return larger(List.of(usual, other), SideTopics::namesIn).orElse(usual);
     }
 
-    /** All topics of a history, sorted. Unrelated logs have no topic in common, even if the names are the same. */
+    /**
+     * All topics of a history, sorted. Unrelated logs have no topic in common, even if the names are the same. A topic that is
+     * known only by its id does not count, because it can belong to a log that has overwritten this one.
+     */
     public static List<String> namesIn(Analysis history) {
-        return history.entitiesAtEnd(Kind.TOPIC).map(Entity::name).sorted().toList();
+        return history.entitiesAtEnd(Kind.TOPIC).filter(Entity::isNamed).map(Entity::name).sorted().toList();
     }
 
     /** The side that a recovery has to start from in place of the main branch, to keep the most topics. */

@@ -2,6 +2,7 @@ package kraftaudit.audit.remedy.members;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
@@ -36,8 +37,10 @@ public record TwoHistories(Analysis old, Analysis anew) {
         String owner = Copies.owners(old, List.of(oldCopy));
         Optional<String> larger = Recovering.recovery(anew.cluster()).recommended()
             .filter(any -> SideTopics.kept(old, anew) == anew);
-        Purpose.ChosenRecovery recovery = new Purpose.ChosenRecovery(voters, larger.or(() -> Optional.of(oldCopy)));
+        Purpose.ChosenRecovery recovery = larger.isPresent() ? new Purpose.ChosenRecovery(voters, larger, endOfNew())
+            : new Purpose.ChosenRecovery(voters, Optional.of(oldCopy));
         String source = larger.isPresent() ? "new metadata log, which has more topics" : "old metadata log of " + owner;
+        String cut = recovery.before().isPresent() ? ". Its end is left out, because Kafka cannot replay it" : "";
         String otherwise = larger.isPresent() ? " To keep the old log instead, use --from=" + Quote.shell(oldCopy) + "." : "";
         return Assessment.of(Urgency.ACT_NOW, TwoHistories.class, summary + onlyIn("old", old) + onlyIn("new", anew))
             .as(Assessment.Role.CAUSE_OF_ALL).about(controllers)
@@ -46,7 +49,7 @@ public record TwoHistories(Analysis old, Analysis anew) {
             .needs(Action.of(Action.Type.STOP, controllers, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
                 + owner + "."))
-            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the " + source
+            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the " + source + cut
                 + ". This command shows the steps, and changes nothing yet." + otherwise)
                 .about(controllers.isEmpty() ? Purpose.Simple.OWN : recovery).tool("recover", recovery.options() + " --plan"));
     }
@@ -63,6 +66,11 @@ public record TwoHistories(Analysis old, Analysis anew) {
     public String topicsOfNew() {
         return "Only the log of " + Names.nodes("node", Rivals.ids(anew)) + " has " + Names.theTopics(SideTopics.namesIn(anew))
             + ".";
+    }
+
+    /** Where the old log has begun to overwrite the new one with records that make no sense there. */
+    private OptionalLong endOfNew() {
+        return anew.unreplayable(anew.cluster().main().orElseThrow()).stream().mapToLong(record -> record.at().offset()).min();
     }
 
     private static String onlyIn(String age, Analysis history) {

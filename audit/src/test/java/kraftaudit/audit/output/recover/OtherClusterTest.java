@@ -127,6 +127,17 @@ class OtherClusterTest {
         assertEquals(kept.equals("node1"), Ran.run("plan", "--stopped", copies.toString()).flat().contains(voters));
     }
 
+    /** The new log ends with a record of the old one, about a broker that it does not have. */
+    @Test
+    void aSecondLogIsKeptOnlyAsFarAsKafkaCanReplayIt(@TempDir Path copies) {
+        WrittenCopies.write(copies, "lead 1 + kraft 1 + voters 1 2 3; mv 21; lead 2 epoch 9; noop 9", "2; 3");
+        WrittenCopies.write(copies, "wait 1000; lead 1 + kraft 1 + voters 1'; mv 21; topic c; unfence 9 epoch 5", "1 disk=1:2");
+
+        Audits.assertInOrder(Ran.run("plan", "--stopped", copies.toString()).flat(),
+            "Kafka cannot replay > --from=node1 --before 5 --voters > from the log of node1 > up to offset 5",
+                    "cannot be planned");
+    }
+
     /** The recovery itself stops the brokers that the user has seen running. */
     @Test
     void aRecoveryDoesNotAskWhyItsBrokersAreStopped(@TempDir Path copies) {
