@@ -21,6 +21,7 @@ import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.Reformatted;
+import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.output.recover.RecoveryPlan.Addition;
@@ -230,7 +231,7 @@ public final class Planner {
             recovery.lastProven().flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of()), voters,
             known.others(voters, copies, end, dynamic ? addition.votersOffset() : Long.MAX_VALUE,
                 SecondLogs.family(before).flatMap(one -> Nodes.of(one).brokers().stream()).toList()), metadataVersion(end), loss,
-            new RecoveryPlan.Circumstances(state.migrating(), nodeIds(abandoned),
+            new RecoveryPlan.Circumstances(state.migrating(), nodeIds(abandoned), topicsOf(abandoned),
                 brokerStop.isPresent() || hasNoVoterDisk, state.topicIds(),
                 end < ranked.endOffset() ? request.before() : OptionalLong.empty()), preparation);
     }
@@ -259,6 +260,12 @@ public final class Planner {
             .filter(logs -> Collections.disjoint(nodeIds(logs.other().copies()),
                 Ids.minus(nodeIds(cluster.copies()), logs.formattedSince())))
             .flatMap(logs -> logs.other().copies().stream()).filter(other -> other.id().nodeId().isPresent()).toList();
+    }
+
+    private List<String> topicsOf(List<CopyHistory> copies) {
+        return whole.analyses().stream()
+            .filter(other -> copies.stream().anyMatch(one -> other.cluster().copy(one.id().name()).isPresent()))
+            .flatMap(other -> SideTopics.namesIn(other).stream()).distinct().sorted().toList();
     }
 
     private static List<Integer> nodeIds(List<CopyHistory> copies) {

@@ -38,14 +38,16 @@ public record RecoveryPlan(String clusterId, boolean dynamic, Source source, Add
      *
      * @param migrating whether a migration from ZooKeeper is under way
      * @param abandoned nodes that hold another history with the same cluster id, which is given up
+     * @param lost      names of the topics of that history
      * @param strays    whether brokers may have set aside partition folders that the new quorum needs
      * @param topicIds  of the topics that the new quorum has
      * @param before    the offset at which the operator cut the log
      */
-    public record Circumstances(boolean migrating, List<Integer> abandoned, boolean strays, List<String> topicIds,
-        OptionalLong before) {
+    public record Circumstances(boolean migrating, List<Integer> abandoned, List<String> lost, boolean strays,
+        List<String> topicIds, OptionalLong before) {
         public Circumstances {
             abandoned = List.copyOf(abandoned);
+            lost = List.copyOf(lost);
             topicIds = List.copyOf(topicIds);
         }
     }

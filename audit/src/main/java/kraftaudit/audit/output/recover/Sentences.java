@@ -69,8 +69,9 @@ public final class Sentences {
         if (!circumstances.abandoned().isEmpty()) {
             lines.add("""
                 STOP THE CONTROLLERS NOW. Another history with this cluster id is on %s, as after formatting again. While
-                either quorum runs, one log can overwrite the other. Every change in that other history is LOST."""
-                .formatted(Names.nodes("node", circumstances.abandoned())));
+                either quorum runs, one log can overwrite the other. Every change in that other history is LOST%s."""
+                .formatted(Names.nodes("node", circumstances.abandoned()),
+                    circumstances.lost().isEmpty() ? "" : ", and with it " + quote.apply(Names.theTopics(circumstances.lost()))));
         }
         if (circumstances.migrating()) {
             lines.add("""
@@ -181,8 +182,11 @@ public final class Sentences {
                 + ", so that no epoch on a broker's disk is reused.";
         List<String> skipped = corrections.nextProducerId().isEmpty() ? List.of()
             : List.of("The new log skips all producer ids that the old quorum may have assigned." + raised);
-        return Stream.of(List.of("Settings are rolled back too. If a lost change raised a retention limit, the brokers apply the "
-            + "old, lower limit again. A broker renames the folders of lost topics to `*-stray`; up to Kafka "
+        String settings = plan.loss().isWhole()
+            ? "The settings, users and ACLs of the other history are lost too, and those of the kept log apply on all brokers."
+            : "Settings are rolled back too. If a lost change raised a retention limit, the brokers apply the old, lower limit "
+                + "again.";
+        return Stream.of(List.of(settings + " A broker renames the folders of lost topics to `*-stray`; up to Kafka "
             + Behaviour.DELETES_STRAY_FOLDERS.last() + " it deletes them."), skipped, repair).flatMap(List::stream).toList();
     }
 

@@ -48,7 +48,7 @@ public record TwoHistories(Analysis old, Analysis anew) {
                 + "log grows, it replaces the old metadata on the other nodes.")
             .needs(Action.of(Action.Type.STOP, controllers, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
-                + owner + "."))
+                + larger.map(copy -> Copies.owners(anew, List.of(copy)) + " and ").orElse("") + owner + "."))
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the " + source + cut
                 + ". This command shows the steps, and changes nothing yet." + otherwise)
                 .about(controllers.isEmpty() ? Purpose.Simple.OWN : recovery).tool("recover", recovery.options() + " --plan"));

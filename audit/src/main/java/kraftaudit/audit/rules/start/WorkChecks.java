@@ -1,6 +1,7 @@
 package kraftaudit.audit.rules.start;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -8,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.QuorumSigns;
+import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.settings.ClusterSettings;
 import kraftaudit.audit.facts.settings.NodeSettings;
@@ -22,6 +24,7 @@ import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.settings.Behaviour;
+import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member;
 import kraftaudit.replay.state.Kind;
 
@@ -120,11 +123,23 @@ final class WorkChecks {
 
     /** Those that have registered, and those that are still to start. */
     private long brokers() {
+        return brokerIds().size();
+    }
+
+    private List<Integer> brokerIds() {
         // The plan formats a broker with another metadata log again, and then starts it.
         List<Integer> returning = Members.of(analysis).quorum().map(quorum -> quorum.ids(member ->
             member.disk() == Member.Disk.FOREIGN && member.role() != Member.Role.CONTROLLER)).orElse(List.of());
         return Stream.of(Nodes.of(analysis).brokers(), ids(settings.brokers()), returning).flatMap(List::stream).distinct()
-            .count();
+            .toList();
+    }
+
+    /** A broker that comes back from another metadata log brings its settings along. */
+    private List<NodeSettings> brokerSettings() {
+        List<Integer> others = Ids.minus(brokerIds(), ids(settings.brokers()));
+        Stream<NodeSettings> returning = SecondLogs.family(analysis).flatMap(one -> ClusterSettings.of(one).brokers().stream())
+            .filter(node -> others.contains(node.id()));
+        return Stream.concat(settings.brokers().stream(), returning).sorted(Comparator.comparingInt(NodeSettings::id)).toList();
     }
 
     private String brokersWords() {
@@ -137,7 +152,7 @@ final class WorkChecks {
             return List.of();
         }
         long brokers = brokers();
-        return where(settings.brokers(), node -> node.number(topic.factor()).orElse(0L) > brokers);
+        return where(brokerSettings(), node -> node.number(topic.factor()).orElse(0L) > brokers);
     }
 
     /** The message in a text log is about one of two topics, so it is about transactions if the other can be created. */

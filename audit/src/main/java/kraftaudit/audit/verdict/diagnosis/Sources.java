@@ -19,6 +19,7 @@ import kraftaudit.audit.facts.disk.Disks;
 import kraftaudit.audit.facts.history.EndState;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.lineage.Generations;
+import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.facts.settings.ClusterSettings;
@@ -149,8 +150,15 @@ public final class Sources {
 
     /** The nodes of the trouble that a source would help with. Without any trouble, every source widens the all-clear. */
     private Stream<Integer> nodesOf(Predicate<Group> helped) {
-        return trouble.isEmpty() ? nodes.all().stream() : trouble.stream().filter(helped)
+        Stream<Integer> ids = trouble.isEmpty() ? nodes.all().stream() : trouble.stream().filter(helped)
             .flatMap(group -> OpenCauses.suspects(group, nodes).stream()).distinct().filter(nodes.all()::contains).sorted();
+        return ids.filter(id -> !isInOtherHistory(id));
+    }
+
+    /** The files of such a node are examined with the history that it has now, so adding them would not help this one. */
+    private boolean isInOtherHistory(int id) {
+        Predicate<Analysis> hasNode = history -> history.nodes().stream().anyMatch(node -> node.id() == id);
+        return !hasNode.test(analysis) && SecondLogs.family(analysis).anyMatch(hasNode);
     }
 
     private String request(String files, List<Integer> wanted, List<Integer> all, String role) {

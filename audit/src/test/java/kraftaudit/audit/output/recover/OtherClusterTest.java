@@ -138,6 +138,20 @@ class OtherClusterTest {
                     "cannot be planned");
     }
 
+    @Test
+    void theAuditKeepsTheCopiesOfBothLogsAndDoesNotAskForFilesThatItHas() {
+        Audits.assertInOrder(Ran.run("audit", PackedCaptures.ofScreens("standalone-beside-majority").toString()).flat(),
+            "keep the files that you copied from controller 1 and controller 2 > --from=node1", "of controller 1 to the audit");
+    }
+
+    /** Nothing of the kept log is undone, and the broker of the other log has the same default as the other broker. */
+    @Test
+    void thePlanNamesTheTopicsThatItGivesUpAndCorrectsTheSettingsOfBothSides() {
+        Audits.assertInOrder(recover(PackedCaptures.ofScreens("standalone-beside-majority"),
+            "1,2=127.0.0.1:39102,3=127.0.0.1:39103").flat(), "is LOST, and with it the topics orders and refunds > those of the "
+                + "kept log apply > On brokers 4 and 5: Set offsets.topic.replication.factor=2", "rolled back");
+    }
+
     /** The recovery itself stops the brokers that the user has seen running. */
     @Test
     void aRecoveryDoesNotAskWhyItsBrokersAreStopped(@TempDir Path copies) {

@@ -130,8 +130,8 @@ final class RecoveredLogTest {
         RecoveryPlan.Addition known = new RecoveryPlan.Addition(2, 2, sound.seenEnd(), sound.from(), sound.from(), false,
             sound.timestamp());
         RecoveryPlan wrong = new RecoveryPlan(plan.clusterId(), true, plan.source(), known, plan.former(), plan.sure(),
-            plan.voters(), plan.nodes(), plan.metadataVersion(), plan.loss(), new Circumstances(false, List.of(), false,
-            List.of(), OptionalLong.empty()), new Preparation(new Obstacles(List.of(), List.of()), Corrections.NONE,
+            plan.voters(), plan.nodes(), plan.metadataVersion(), plan.loss(), new Circumstances(false, List.of(), List.of(),
+            false, List.of(), OptionalLong.empty()), new Preparation(new Obstacles(List.of(), List.of()), Corrections.NONE,
                     new TreeMap<>(), new TreeMap<>(),
                     List.of(), true, false, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of(), false, Optional.empty(),
                     Optional.empty()));
