@@ -2,6 +2,7 @@ package kraftaudit.replay.access;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class AclHistory implements Observer {
     /** For each name, the first stage with such a topic and the first after the last one. */
     private final Map<String, int[]> topics = new HashMap<>();
     private final List<AclChange> changes = new ArrayList<>();
+    private List<Life> sorted = List.of();
     private NetworkSupport networks = NetworkSupport.UNKNOWN;
     private boolean anyNetwork;
     private Optional<Origin> beforeGap = Optional.empty();
@@ -51,10 +53,13 @@ public final class AclHistory implements Observer {
         final Acl acl;
         final int from;
         int until = Integer.MAX_VALUE;
+        /** Set if it comes from a checkpoint, whose ACLs are listed in the order of reports. */
+        private final Optional<Entity> restored;
 
-        private Life(Acl acl, int from) {
+        private Life(Acl acl, int from, Optional<Entity> restored) {
             this.acl = acl;
             this.from = from;
+            this.restored = restored;
         }
     }
 
@@ -77,7 +82,7 @@ public final class AclHistory implements Observer {
                 remove(id);
                 boolean added = change.action() != Action.DELETED;
                 if (added) {
-                    add(change.entity(), change.at());
+                    add(change.entity(), change.at(), false);
                 }
                 changes.add(new AclChange(added ? acl(id) : removed, added, change.at(), Optional.empty()));
             } else if (kind == Kind.TOPIC) {
@@ -99,7 +104,8 @@ public final class AclHistory implements Observer {
     public void restored(Origin at, ClusterState state, List<Change> acrossGap) {
         Set<DirectoryId> gone = new HashSet<>(living.keySet());
         unknown.clear();
-        state.entities(Kind.ACL).filter(acl -> !gone.remove(acl.id().orElseThrow())).forEach(acl -> add(acl, at));
+        state.unsorted(Kind.ACL).stream().filter(acl -> !gone.remove(acl.id().orElseThrow()))
+            .forEach(acl -> add(acl, at, true));
         for (Change change : acrossGap) {
             if (change.entity().kind() == Kind.ACL) {
                 changes.add(new AclChange(acl(change.entity().id().orElseThrow()), change.action() != Action.DELETED, at,
@@ -124,10 +130,11 @@ public final class AclHistory implements Observer {
         stages.add(new Stage(highWatermark, at, blind, !unknown.isEmpty(), networks));
     }
 
-    private void add(Entity entity, Origin at) {
+    private void add(Entity entity, Origin at, boolean isRestored) {
         DirectoryId id = entity.id().orElseThrow();
         entity.acl().flatMap(Resource::of).ifPresentOrElse(resource -> {
-            Life life = new Life(new Acl(id, entity.acl().orElseThrow(), resource, at), stages.size());
+            Life life = new Life(new Acl(id, entity.acl().orElseThrow(), resource, at), stages.size(),
+                isRestored ? Optional.of(entity) : Optional.empty());
             anyNetwork |= Hosts.isNetwork(life.acl.binding().host());
             lives.add(life);
             living.put(id, life);
@@ -156,8 +163,13 @@ public final class AclHistory implements Observer {
         return stages;
     }
 
-    List<Life> lives() {
-        return lives;
+    /** In the order in which they began. Most audits never ask, so they are sorted only here. */
+    synchronized List<Life> lives() {
+        if (sorted.size() < lives.size()) {
+            sorted = lives.stream().sorted(Comparator.comparingInt((Life life) -> life.from)
+                .thenComparing(life -> life.restored.orElse(null), Comparator.nullsLast(ClusterState::order))).toList();
+        }
+        return sorted;
     }
 
     /** The names of the topics that existed between two stages, both included, in no order. */
@@ -179,7 +191,7 @@ public final class AclHistory implements Observer {
     /** The known ACLs at a high watermark; in a gap, those before it. */
     public List<Acl> at(long highWatermark) {
         int stage = Sorted.first(stages.size(), i -> stages.get(i).highWatermark() > highWatermark) - 1;
-        return lives.stream().filter(life -> life.from <= stage && stage < life.until).map(life -> life.acl).toList();
+        return lives().stream().filter(life -> life.from <= stage && stage < life.until).map(life -> life.acl).toList();
     }
 
     /** All principals that an ACL ever named. */

@@ -61,7 +61,12 @@ public final class ClusterState {
 
     /** All topics, in no particular order. */
     public Collection<Entity> unsortedTopics() {
-        return Collections.unmodifiableCollection(all(Kind.TOPIC));
+        return unsorted(Kind.TOPIC);
+    }
+
+    /** All entities of a kind other than partitions, in no particular order. */
+    public Collection<Entity> unsorted(Kind kind) {
+        return Collections.unmodifiableCollection(all(kind));
     }
 
     /** Kept, since reports need it several times. */
@@ -87,7 +92,7 @@ public final class ClusterState {
     }
 
     /** The order of reports. */
-    static int order(Entity one, Entity other) {
+    public static int order(Entity one, Entity other) {
         int order = one.kind().compareTo(other.kind());
         order = order != 0 ? order : Integer.compare(one.nodeId(), other.nodeId());
         order = order != 0 ? order : one.topic().name().compareTo(other.topic().name());

@@ -72,8 +72,8 @@ public final class ClientOutages {
 
     /** Those of some absences, such as the ones of an incident. */
     public ClientImpact during(List<Absence> absences) {
-        return new ClientImpact(absences.stream().map(absence -> byNotice.get(absence.notice())).filter(Objects::nonNull)
-            .distinct().toList());
+        return new ClientImpact(absences.stream().map(Absence::notice).distinct().map(byNotice::get).filter(Objects::nonNull)
+            .toList());
     }
 
     /** The brokers that were briefly out of contact in a period, if no incident and no known fault accounts for that. */
