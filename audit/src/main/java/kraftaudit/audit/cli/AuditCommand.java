@@ -201,16 +201,16 @@ final class AuditCommand extends CaptureCommand {
     }
 
     @Override
-    int run(Pipe.Settings settings) throws Exception {
+    int run() throws Exception {
         if (each) {
-            return each(settings);
+            return each(settings());
         }
         if (!caseFolder.isGiven()) {
-            return super.run(settings);
+            return super.run();
         }
         List<Path> paths = input().paths();
         try (OutputFolder writing = caseFolder.open(paths); Archives archives = input().archives()) {
-            Audited audited = audited(paths, archives, settings, Optional.of(writing), "");
+            Audited audited = audited(paths, archives, settings(), Optional.of(writing), "");
             Page page = new Page(output().style()).line(0, 2, Answers.of(audited.report()).headline());
             audited.periods().forEach(section -> page.line(0, 2, section.summary()));
             page.line(0, 2, "Compliance verdict: " + Checked.verdictOf(audited.verdicts()) + ". "

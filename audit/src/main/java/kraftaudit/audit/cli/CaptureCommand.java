@@ -54,6 +54,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     /** Null in a run {@link #withoutOptions}. */
     @Spec
     private CommandSpec spec;
+    private Optional<Pipe.Settings> settings = Optional.empty();
     private PrintWriter out;
     private PrintWriter err;
     private Loader loader = Loader.FROM_FILES;
@@ -190,7 +191,12 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     @Override
     public final Integer call() throws Exception {
-        return runOn(spec.commandLine().getOut(), spec.commandLine().getErr());
+        out = spec.commandLine().getOut();
+        err = spec.commandLine().getErr();
+        check();
+        // A wrong option is refused before any archive is unpacked.
+        settings();
+        return runChecked();
     }
 
     /**
@@ -199,14 +205,22 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
      */
     final int withoutOptions(List<Path> paths, PrintWriter stdout, PrintWriter stderr) throws Exception {
         input.use(paths);
-        return runOn(stdout, stderr);
-    }
-
-    private int runOn(PrintWriter stdout, PrintWriter stderr) throws Exception {
         out = stdout;
         err = stderr;
         check();
-        int code = run(readsTextLogs() ? input.settings() : input.settings().withoutTextLogs());
+        return runChecked();
+    }
+
+    /** Made at the first use, so that files can be found while {@link Preloader} is still setting up the JSON reader. */
+    final Pipe.Settings settings() throws WrongUsage {
+        if (settings.isEmpty()) {
+            settings = Optional.of(readsTextLogs() ? input.settings() : input.settings().withoutTextLogs());
+        }
+        return settings.get();
+    }
+
+    private int runChecked() throws Exception {
+        int code = run();
         if (code == ExitCode.NOTHING && failsOnOriginal()) {
             tellOfMissing(List.of("The exit code is that of the whole original, because this copy lacks some of its evidence."));
             return ExitCode.FINDINGS;
@@ -220,9 +234,9 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     }
 
     /** Runs the command after its options were checked. */
-    int run(Pipe.Settings settings) throws Exception {
+    int run() throws Exception {
         try (Archives archives = input.archives()) {
-            CaptureInput capture = load(find(archives), settings, hashes());
+            CaptureInput capture = load(find(archives), settings(), hashes());
             if (!tellsUnread()) {
                 tellOfMissing(Rules.unread(capture).stream().toList());
             }

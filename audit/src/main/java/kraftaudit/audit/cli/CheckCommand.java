@@ -131,17 +131,17 @@ final class CheckCommand extends CaptureCommand {
     }
 
     @Override
-    int run(Pipe.Settings settings) throws Exception {
+    int run() throws Exception {
         if (!report.isGiven()) {
-            return each ? finish(checkedEach(settings)) : super.run(settings);
+            return each ? finish(checkedEach(settings())) : super.run();
         }
         try (OutputFolder opened = report.open(input().paths())) {
             folder = Optional.of(opened);
             if (each) {
-                return finish(checkedEach(settings));
+                return finish(checkedEach(settings()));
             }
             facts = facts(input().paths());
-            return super.run(settings);
+            return super.run();
         }
     }
 

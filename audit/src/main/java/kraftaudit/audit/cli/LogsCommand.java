@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.shell.Formats;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.print.Page;
@@ -98,7 +97,7 @@ final class LogsCommand extends CaptureCommand {
     }
 
     @Override
-    int run(Pipe.Settings settings) throws Exception {
+    int run() throws Exception {
         try (Archives archives = input().archives()) {
             Capture found;
             try {
@@ -118,7 +117,7 @@ final class LogsCommand extends CaptureCommand {
                 throw new NothingFound(input().paths().stream().map(path -> path + ": no text log in it; Kafka writes server.log "
                     + "to the folder logs of its installation, or to standard output in a container").toList());
             }
-            CaptureInput capture = load(found, settings, false);
+            CaptureInput capture = load(found, settings(), false);
             tellOfMissing(Rules.unread(capture).stream().toList());
             return answer(capture);
         }

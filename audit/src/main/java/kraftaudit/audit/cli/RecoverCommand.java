@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.shell.CopyName;
 import kraftaudit.audit.cli.shell.Formats;
 import kraftaudit.audit.facts.CaptureInput;
@@ -123,13 +122,13 @@ final class RecoverCommand extends CaptureCommand {
 
     /** Checks the output folder first, since reading can take minutes. */
     @Override
-    int run(Pipe.Settings settings) throws Exception {
+    int run() throws Exception {
         if (folder.isEmpty()) {
-            return super.run(settings);
+            return super.run();
         }
         try (OutputFolder opened = OutputFolder.openNew(folder.get(), Access.OWNER_ONLY, input().paths())) {
             writing = Optional.of(opened);
-            return super.run(settings);
+            return super.run();
         }
     }
 
