@@ -109,9 +109,9 @@ final class RecoveryActions {
                 + "the partition folders, this plan cannot keep a replica that is behind from leading, and the other replicas "
                 + "would then discard their newest messages."));
         }
-        actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Copy the output folder of this recovery to the "
-            + "node, and set RECOVERED to its path. Set KAFKA, CONFIG and OLD as described above. The script deletes nothing, "
-            + "and `--dry-run` before the number of a step shows what it would do."));
+        actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Copy the output folder of this recovery, which "
+            + "`--output` writes, to the node. Set RECOVERED to its path, and KAFKA, CONFIG and OLD as described above. The "
+            + "script deletes nothing, and `--dry-run` before the number of a step shows what it would do."));
     }
 
     /** @param keptDown the brokers whose folders have to be saved or repaired */
