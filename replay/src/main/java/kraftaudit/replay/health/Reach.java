@@ -1,7 +1,5 @@
 package kraftaudit.replay.health;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +32,16 @@ public record Reach(int partitions, int lasting, List<Topic> topics, long millis
     public record Topic(Entity topic, int partitions) {
     }
 
+    /** What decides the order, at hand: an outage can reach tens of thousands of topics. */
+    private record Rank(boolean isNamed, String name, Topic topic) implements Comparable<Rank> {
+        @Override
+        public int compareTo(Rank other) {
+            int order = Boolean.compare(other.isNamed, isNamed);
+            order = order != 0 ? order : Integer.compare(other.topic.partitions(), topic.partitions());
+            return order != 0 ? order : name.compareTo(other.name);
+        }
+    }
+
     /**
      * @param episodes of partitions, in the order in which they began
      * @param end      the end of the log
@@ -42,7 +50,7 @@ public record Reach(int partitions, int lasting, List<Topic> topics, long millis
         if (episodes.isEmpty()) {
             return NONE;
         }
-        Set<Entity> partitions = new HashSet<>();
+        Set<Entity> partitions = new HashSet<>(2 * episodes.size());
         Set<Entity> lasting = new HashSet<>();
         Map<Entity, Integer> topics = new LinkedHashMap<>();
         long sum = 0;
@@ -62,10 +70,9 @@ public record Reach(int partitions, int lasting, List<Topic> topics, long millis
             longest = Math.max(longest, lasted);
             until = ended.offset() > until.offset() ? ended : until;
         }
-        List<Topic> ranked = new ArrayList<>();
-        topics.forEach((topic, count) -> ranked.add(new Topic(topic, count)));
-        ranked.sort(Comparator.comparing((Topic topic) -> !topic.topic().isNamed()).thenComparingInt(topic -> -topic.partitions())
-            .thenComparing(topic -> topic.topic().name()));
+        List<Topic> ranked = topics.entrySet().stream()
+            .map(one -> new Rank(one.getKey().isNamed(), one.getKey().name(), new Topic(one.getKey(), one.getValue())))
+            .sorted().map(Rank::topic).toList();
         return new Reach(partitions.size(), lasting.size(), ranked, sum, longest, Optional.of(episodes.get(0).from()),
             Optional.of(until));
     }
