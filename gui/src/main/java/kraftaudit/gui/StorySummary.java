@@ -18,7 +18,6 @@ import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.facts.words.CourseWords;
-import kraftaudit.audit.facts.words.IncidentFactSheet;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
@@ -42,8 +41,6 @@ import kraftaudit.replay.state.Entity;
  * @param paths the audited PATHs, as the plan's commands need them
  */
 record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts, String paths, Links links) {
-    /** The fact sheet names this many topics. The list below it has all. */
-    private static final int NAMED = 3;
 
     /** @param inBanner whether the banner above shows its summary, which is then not repeated */
     void write(Paragraphs out, Story story, boolean inBanner) {
@@ -168,11 +165,7 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
         changes(out, "Lost changes", incident.lost(), true);
         changes(out, "Changed before", incident.before(), false);
         out.heading("Impact");
-        Incident withoutChanges = new Incident(incident.type(), incident.episodes(), incident.until(), incident.lasts(),
-            incident.status(), incident.offline(), incident.belowMinIsr(), incident.unclean(), incident.alreadyDown(), List.of(),
-            List.of(), incident.absences());
-        IncidentFactSheet.of(withoutChanges, exploration.explorer().analysis(), NAMED)
-            .forEach(fact -> out.fact(fact.get(0), fact.get(1)));
+        exploration.explorer().sheets().of(incident).forEach(fact -> out.fact(fact.get(0), fact.get(1)));
     }
 
     private void changes(Paragraphs out, String title, List<Change> changes, boolean lost) {

@@ -85,6 +85,7 @@ public final class Explorer {
     private final boolean checksClusterId;
     private final PeriodVerdict verdict;
     private final QuorumAnswer present;
+    private final IncidentSheets sheets;
     private final List<Emergencies.Mark> emergencies;
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage, ComplianceRequest request) {
@@ -114,6 +115,7 @@ public final class Explorer {
         history = history(whole);
         verdict = verdict(request);
         present = QuorumHistory.of(analysis().quorum()).present();
+        sheets = new IncidentSheets(analysis());
         emergencies = Emergencies.of(report, diagnoses);
         Map<String, Item> onNodes = new LinkedHashMap<>();
         emergencies.forEach(mark -> onNodes.put(names.row(mark.node()), mark.item()));
@@ -156,6 +158,10 @@ public final class Explorer {
             // The timeline has a lane that says so.
             return Optional.empty();
         }
+    }
+
+    public IncidentSheets sheets() {
+        return sheets;
     }
 
     /** What {@code check} answers. Only the records near the bounds of the period are read. */
