@@ -157,8 +157,7 @@ public final class Sources {
 
     /** The files of such a node are examined with the history that it has now, so adding them would not help this one. */
     private boolean isInOtherHistory(int id) {
-        Predicate<Analysis> hasNode = history -> history.nodes().stream().anyMatch(node -> node.id() == id);
-        return !hasNode.test(analysis) && SecondLogs.family(analysis).anyMatch(hasNode);
+        return analysis.nodesWithId(id).isEmpty() && SecondLogs.family(analysis).anyMatch(one -> !one.nodesWithId(id).isEmpty());
     }
 
     private String request(String files, List<Integer> wanted, List<Integer> all, String role) {
