@@ -134,7 +134,7 @@ public final class AclHistory implements Observer {
         DirectoryId id = entity.id().orElseThrow();
         entity.acl().flatMap(Resource::of).ifPresentOrElse(resource -> {
             Life life = new Life(new Acl(id, entity.acl().orElseThrow(), resource, at), stages.size(),
-                isRestored ? Optional.of(entity) : Optional.empty());
+                isRestored ? Optional.of(entity.snapshot()) : Optional.empty());
             anyNetwork |= Hosts.isNetwork(life.acl.binding().host());
             lives.add(life);
             living.put(id, life);
