@@ -15,16 +15,19 @@ final class Preloader extends Thread {
     /** The keys of the records that nearly every log has. */
     private static final int[] USUAL_RECORDS = {-3, -6, -7, -4, -5, 23, 12, 24, 20, 27, 0, 17, 4, 2, 3, 5};
 
-    private Preloader() {
+    private final boolean appliesRules;
+
+    private Preloader(boolean appliesRules) {
         super("preload");
+        this.appliesRules = appliesRules;
         setDaemon(true);
     }
 
-    /** Starts if the command will need both, and a second processor is there. */
+    /** Starts if the command will need them, and a second processor is there. */
     static void startIfUseful(String[] args) {
-        if (args.length > 1 && List.of("audit", "incidents", "voters", "check", "describe").contains(args[0])
+        if (args.length > 1 && List.of("audit", "incidents", "voters", "check", "describe", "dump").contains(args[0])
             && Runtime.getRuntime().availableProcessors() > 1) {
-            new Preloader().start();
+            new Preloader(!args[0].equals("dump")).start();
         }
     }
 
@@ -34,8 +37,10 @@ final class Preloader extends Thread {
             Schemas.builtIn().layouts(key, 0);
         }
         KnownWords.ofKafka();
-        Rules.find(RuleId.F01.name());
-        new HashSet<>(List.of(new Key("", 0, 0, false), new Key("", 0, 0, false))).clear();
+        if (appliesRules) {
+            Rules.find(RuleId.F01.name());
+            new HashSet<>(List.of(new Key("", 0, 0, false), new Key("", 0, 0, false))).clear();
+        }
     }
 
     /** Java generates code for each kind of component when a record is first compared. */
