@@ -30,7 +30,7 @@ public final class CaptureLoader {
 
     /**
      * Receives the progress of reading, from several threads. Both methods may throw a {@link CancellationException}. It ends
-     * the work, and {@link CaptureLoader#load(List, Settings, Progress)} throws it too.
+     * the work, and {@link CaptureLoader#load(Capture, Settings, Progress)} throws it too.
      */
     public interface Progress {
         /** Ignores the progress. */

@@ -136,7 +136,7 @@ public final class OutputFolder implements AutoCloseable {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** Like {@link #write(String, byte[])}, for files that are too long for memory. */
+    /** Like {@link #write(String, String)}, for files that are too long for memory. */
     public void write(String name, Content content) throws OutputRefused {
         write(name, access, content);
     }

@@ -17,7 +17,7 @@ import kraftaudit.audit.remedy.Assessment;
  * @param found    what is there, a clause without a full stop
  * @param count    1, unless it also stands for the further findings of its rule and severity, which were not kept
  * @param assessments what its rule knew beyond the message; if there are none, the severity and the rule decide. Programs
- *                 read the result in {@link Diagnosis}
+ *                 read the result in {@code Diagnosis}
  * @param nodes    ids of the nodes that its subject names, which need not be the node whose copy shows it; often empty
  */
 public record Finding(Rule rule, Severity severity, Where where, String subject, String expected, String found, long count,

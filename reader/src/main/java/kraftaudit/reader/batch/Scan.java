@@ -18,7 +18,7 @@ import kraftaudit.reader.event.Remark;
  * @param length       bytes scanned
  * @param regions      in the order of the file, covering {@code [0, length)}
  * @param events       in the order of the file
- * @param remarks      in the order of the file, at most {@link RemarkList#KEPT} of each kind
+ * @param remarks      in the order of the file, only the first ones of each kind
  * @param remarkCounts number of remarks of each kind, kept or not
  * @param recordCounts number of records by key, as in {@code Schemas}: data records by api key, control records by
  *                     {@code -1 - type}

@@ -43,7 +43,7 @@ public final class Reader {
     }
 
     /**
-     * Like {@link #read(Capture, Schemas, Profile, int)}, and reports progress.
+     * Reads all log directories of a capture.
      *
      * @param progress called with the number of bytes just read, from several threads; the sum is the length of all files
      *                 scanned

@@ -186,7 +186,7 @@ public final class Disk {
         return contents;
     }
 
-    /** Like {@link DiskContents#foldersAfterCrash}, but also with what {@code collect} verified. The segments are read once. */
+    /** The folders as Kafka recovers them after a crash, with what {@code collect} verified. The segments are read once. */
     public List<PartitionFolder> foldersAfterCrash() {
         return crashed().folders();
     }

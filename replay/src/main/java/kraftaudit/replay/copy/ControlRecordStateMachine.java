@@ -44,7 +44,7 @@ public final class ControlRecordStateMachine {
         gapsAhead = new ArrayDeque<>(gaps);
     }
 
-    /** The parameters are those of {@link StateBuilder#build}. */
+    /** Applies the control records of a log, from its first usable checkpoint or its bootstrap file on. */
     public static LogState replay(HeldOffsets held, LogEvents events, List<CheckpointFacts> checkpoints,
         Optional<CheckpointFacts> bootstrap, int clusterIdKey) {
         List<CheckpointFacts> usable = checkpoints.stream().filter(CheckpointFacts::usable)

@@ -49,7 +49,7 @@ public final class ClientWords {
             + " down " + length(led, end);
     }
 
-    /** A clause for one of {@link ClientOutages#lostContacts}. */
+    /** A clause for one of {@code ClientOutages.lostContacts}. */
     public static String lostContact(Absence lost) {
         return "at " + Times.second(lost.from()) + ", broker " + lost.node() + " briefly lost contact with the quorum";
     }
