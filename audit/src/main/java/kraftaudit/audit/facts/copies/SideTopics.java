@@ -49,7 +49,11 @@ public record SideTopics(Branch side, List<String> names) {
      * known only by its id does not count, because it can belong to a log that has overwritten this one.
      */
     public static List<String> namesIn(Analysis history) {
-        return history.entitiesAtEnd(Kind.TOPIC).filter(Entity::isNamed).map(Entity::name).sorted().toList();
+        return history.derivedForPeriod(AllTopics.class, one ->
+            new AllTopics(one.entitiesAtEnd(Kind.TOPIC).filter(Entity::isNamed).map(Entity::name).sorted().toList())).names();
+    }
+
+    private record AllTopics(List<String> names) {
     }
 
     /** The side that a recovery has to start from in place of the main branch, to keep the most topics. */
