@@ -70,7 +70,7 @@ public final class Recovering {
 
     /** Which copy is safest to recover from, if no checkpoint has a wrong state. */
     public static Recovery recovery(CaptureHistory history) {
-        return recovery(history, Set.of(), List.of(), Optional.empty(), Optional.empty());
+        return recovery(history, Set.of(), List.of(), Optional.empty());
     }
 
     /**
@@ -91,18 +91,17 @@ public final class Recovering {
                 undone.add(new Recovery.Undone(List.of(), event.undoneFrom(), event.reached()));
             }
         }
-        return recovery(analysis.cluster(), wrong, undone, SideTopics.insteadOfMain(analysis), Reformatted.givingUp(analysis));
+        return recovery(analysis.cluster(), wrong, undone, SideTopics.insteadOfMain(analysis));
     }
 
     private static Recovery recovery(CaptureHistory history, Set<String> wrong, List<Recovery.Undone> undone,
-            Optional<SideTopics> larger, Optional<Reformatted> givenUpIn) {
-        return history.main().map(main -> new Recovering(history, main).ranking(wrong, undone, larger, givenUpIn))
+            Optional<SideTopics> larger) {
+        return history.main().map(main -> new Recovering(history, main).ranking(wrong, undone, larger))
             .orElse(new Recovery(List.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of(), 0,
-            Optional.empty(), true, List.of(), List.of(), List.of(), givenUpIn));
+            Optional.empty(), true, List.of(), List.of(), List.of()));
     }
 
-    private Recovery ranking(Set<String> wrong, List<Recovery.Undone> undone, Optional<SideTopics> larger,
-            Optional<Reformatted> givenUpIn) {
+    private Recovery ranking(Set<String> wrong, List<Recovery.Undone> undone, Optional<SideTopics> larger) {
         Predicate<CopyHistory> bad = copy -> wrong.contains(copy.id().name()) || copy.checkpoints().stream()
             .filter(checkpoint -> checkpoint.file().kind() == FileKind.CHECKPOINT).reduce((first, last) -> last)
             .filter(newest -> !newest.usable()).isPresent();
@@ -125,7 +124,7 @@ public final class Recovering {
             voters.stream().filter(v -> !Copies.of(history, v).isEmpty()).toList(),
             voters.stream().filter(v -> Copies.of(history, v).isEmpty()).toList(), provenEnd, rest(current),
             everAppended.isEmpty(), history.copies().stream().filter(bad).map(copy -> copy.id().name()).toList(), undone,
-            withTopics.flatMap(any -> larger).map(SideTopics::names).orElse(List.of()), givenUpIn);
+            withTopics.flatMap(any -> larger).map(SideTopics::names).orElse(List.of()));
     }
 
     /**

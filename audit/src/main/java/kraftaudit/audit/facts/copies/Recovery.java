@@ -23,12 +23,10 @@ import kraftaudit.replay.VoterSpan;
  * @param badCheckpoints names of copies whose newest checkpoint is damaged, or that have one with a wrong state
  * @param undone      what a restore undid. If a copy still has it, the ranking counts it as a lost tail
  * @param savedTopics the topics for which the recommended copy is not on the main branch; usually empty
- * @param givenUpIn   set if the quorum was formatted again, and a plan keeps the other log instead of this one
  */
 public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<String> equals, Optional<VoterSpan> lastProven,
                        List<Voter> present, List<Voter> missing, long provenEnd, Optional<Rest> rest, boolean voterless,
-                       List<String> badCheckpoints, List<Undone> undone, List<String> savedTopics,
-                               Optional<Reformatted> givenUpIn) {
+                       List<String> badCheckpoints, List<Undone> undone, List<String> savedTopics) {
     public Recovery {
         ranking = List.copyOf(ranking);
         equals = List.copyOf(equals);

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.print.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
@@ -34,14 +33,6 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
         boolean isStillAhead = anew.copies().stream().allMatch(copy -> Copies.tip(copy).compareTo(Copies.tip(holder)) < 0);
         boolean isOverwritten = !isStillAhead && !new UnrelatedLogs(old, anew).splices().isEmpty();
         return isStillAhead || isOverwritten ? Optional.of(new Reformatted(old, anew, controllers, holder)) : Optional.empty();
-    }
-
-    /** The pair in which a plan gives up this history and keeps the other, if there is one. */
-    public static Optional<Reformatted> givingUp(Analysis history) {
-        return history.neighbours().stream().flatMap(other -> of(other.cluster(), history.cluster())
-            .filter(any -> SideTopics.kept(other, history) == other)
-            .or(() -> of(history.cluster(), other.cluster()).filter(any -> SideTopics.kept(history, other) == other)).stream())
-            .findFirst();
     }
 
     /** The node ids of the controllers. */

@@ -20,7 +20,6 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
-import kraftaudit.audit.facts.copies.Reformatted;
 import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.nodes.Nodes;
@@ -28,6 +27,7 @@ import kraftaudit.audit.output.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.output.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.output.recover.RecoveryPlan.Source;
 import kraftaudit.audit.remedy.Action;
+import kraftaudit.audit.remedy.members.KeptInstead;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.remedy.repair.ChoiceWords;
 import kraftaudit.audit.remedy.repair.KeptLog;
@@ -106,24 +106,13 @@ public final class Planner {
         List<CaptureHistory> all = whole.clusters();
         List<CaptureHistory> meant = all.size() == 1 ? all : request.from()
             .map(name -> all.stream().filter(cluster -> cluster.copy(name).isPresent()).toList())
-            .orElseGet(() -> withoutMistakenHistories(whole));
+            .orElseGet(() -> whole.analyses().stream().filter(one -> KeptInstead.of(one).isEmpty()).map(Analysis::cluster)
+                .toList());
         if (meant.size() != 1) {
             throw RecoveryRefused.usage("the PATHs hold copies of " + all.size() + " clusters; give those of one, or name a copy "
                 + "with --from");
         }
         return plan(whole, meant.get(0), request);
-    }
-
-    /** Leaves out the histories that a wrong format has begun, in place of the cluster's own or beside it. */
-    private static List<CaptureHistory> withoutMistakenHistories(CaptureInput whole) {
-        List<CaptureHistory> withTopics = whole.analyses().stream()
-            .flatMap(one -> Members.of(one).rivals().toBringBack().stream()).map(Analysis::cluster).distinct().toList();
-        if (!withTopics.isEmpty()) {
-            return withTopics;
-        }
-        List<Analysis> left = whole.analyses().stream().filter(one -> Reformatted.givingUp(one).isEmpty()).toList();
-        return left.stream().filter(one -> left.size() == 1 || !Members.of(one).isForeign() || Members.of(one).isOfOtherCluster())
-            .map(Analysis::cluster).toList();
     }
 
     // ---- the source ----

@@ -20,6 +20,10 @@ import kraftaudit.replay.state.Origin;
  */
 public record Rivals(Analysis kept, List<Analysis> foreign) {
     static Rivals of(Analysis analysis) {
+        return analysis.derived(Rivals.class, Rivals::find);
+    }
+
+    private static Rivals find(Analysis analysis) {
         Rivals sameId = withOneId(analysis);
         Analysis kept = hostOf(sameId.kept());
         Rivals own = kept == sameId.kept() ? sameId : withOneId(kept);

@@ -12,7 +12,7 @@ import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
-import kraftaudit.audit.remedy.members.Members;
+import kraftaudit.audit.remedy.members.KeptInstead;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Unread;
 import kraftaudit.audit.rules.start.MemberRows;
@@ -100,10 +100,10 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         if (copy.isEmpty()) {
             return "There is no metadata to recover from.";
         }
-        if (history().copy(copy.get()).isEmpty()) {
-            boolean isOld = recovery.givenUpIn().filter(pair -> pair.old() == history()).isPresent()
-                || Members.of(report.analysis()).rivals().twins().filter(both -> both.old().cluster() == history()).isPresent();
-            return "the " + (isOld ? "NEW" : "OLD") + " log, not this one";
+        Optional<KeptInstead> instead = KeptInstead.of(report.analysis());
+        if (instead.isPresent()) {
+            boolean isNew = instead.get().reason() == KeptInstead.Reason.NEW_WITH_MORE_TOPICS;
+            return "the " + (isNew ? "NEW" : "OLD") + " log, not this one";
         }
         String owner = Copies.owners(report.analysis(), List.of(copy.get()));
         String warning = signsOfMore().isEmpty() ? "" : "Do NOT recover yet, because there may be later records (see below). ";

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.Reformatted;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.print.Times;
+import kraftaudit.audit.remedy.members.KeptInstead;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
@@ -56,11 +56,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         LastChange last = LastChange.of(report.analysis());
         CommittedVoters voters = CommittedVoters.inDetail(report.analysis());
         Nodes nodes = Nodes.of(report.analysis());
-        Members members = Members.of(report.analysis());
-        CaptureHistory wanted = members.rivals().toBringBack().map(Analysis::cluster)
-            .orElse(members.isOfOtherCluster() ? history : members.keptHistory());
-        RecoverFrom from = wanted != history ? RecoverFrom.insteadOfMistaken(wanted)
-            : RecoverFrom.of(history, recovery, nodes::brief);
+        RecoverFrom from = RecoverFrom.of(history, recovery, KeptInstead.of(report.analysis()), nodes::brief);
         Readiness kip1262 = Readiness.of(CheckedLog.undated(report));
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(report.analysis()), nodes::brief);
         Undecided undecided = records.with(undecidedRules,

@@ -1,20 +1,17 @@
 package kraftaudit.audit.verdict.answers;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.facts.copies.BeyondCopies;
-import kraftaudit.audit.facts.copies.Copies;
-import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
-import kraftaudit.audit.facts.copies.Reformatted;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
+import kraftaudit.audit.remedy.members.KeptInstead;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
@@ -29,20 +26,17 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
     /** Up to this many copies are named one by one; of more, only the number is shown. */
     private static final int NAMED = 4;
 
-    /** The answer for a history that a plan gives up for an unrelated one. */
-    static RecoverFrom insteadOfMistaken(CaptureHistory own) {
-        return new RecoverFrom(own.copies().stream().max(Comparator.comparing(Copies::tip)).map(copy -> copy.id().name()),
-            "it has the history that a plan keeps; do NOT recover from this one, which began separately");
-    }
-
     /** A history that a plan gives up points to the other. {@code names} says what to call some nodes. */
-    public static RecoverFrom of(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names) {
-        if (recovery.givenUpIn().isPresent()) {
-            Reformatted pair = recovery.givenUpIn().get();
-            return pair.old() == history ? new RecoverFrom(Recovering.recovery(pair.anew()).recommended(), "it has the new "
-                + "history, which began when the quorum was formatted again and has more topics than the old one")
-                : new RecoverFrom(Optional.of(pair.holder().id().name()), "it has the old history; do NOT recover from the new "
-                + "one, which began when the quorum was formatted again");
+    public static RecoverFrom of(CaptureHistory history, Recovery recovery, Optional<KeptInstead> instead,
+            Function<List<Integer>, String> names) {
+        if (instead.isPresent()) {
+            return new RecoverFrom(instead.get().copy(), switch (instead.get().reason()) {
+                case NEW_WITH_MORE_TOPICS -> "it has the new history, which began when controllers were formatted again and "
+                    + "has more topics than the old one";
+                case BEFORE_FORMAT -> "it has the old history; do NOT recover from the new one, which began when the quorum was "
+                    + "formatted again";
+                case OWN -> "it has the history that a plan keeps; do NOT recover from this one, which began separately";
+            });
         }
         if (recovery.best().isEmpty()) {
             return new RecoverFrom(Optional.empty(), "no copy holds a record or a checkpoint");

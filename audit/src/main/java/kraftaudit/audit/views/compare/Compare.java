@@ -2,12 +2,14 @@ package kraftaudit.audit.views.compare;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
+import kraftaudit.audit.remedy.members.KeptInstead;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.Schemas;
@@ -21,12 +23,18 @@ public final class Compare {
 
     /** The same for an audited cluster, where text logs can show that a restore undid a branch. */
     public static Comparison compare(ClusterReport report, Schemas schemas) {
-        return compare(report.cluster(), schemas, Recovering.recovery(report.analysis(), report.wrongCheckpoints()));
+        return compare(report.cluster(), schemas, Recovering.recovery(report.analysis(), report.wrongCheckpoints()),
+            KeptInstead.of(report.analysis()));
     }
 
     public static Comparison compare(CaptureHistory history, Schemas schemas, Recovery recovery) {
+        return compare(history, schemas, recovery, Optional.empty());
+    }
+
+    private static Comparison compare(CaptureHistory history, Schemas schemas, Recovery recovery, Optional<KeptInstead> instead) {
         Forks forks = Forks.read(history, schemas);
-        return new Comparison(history, Pairs.of(history), forks.branches(), forks.clashes(), claimedTwice(history), recovery);
+        return new Comparison(history, Pairs.of(history), forks.branches(), forks.clashes(), claimedTwice(history), recovery,
+            instead);
     }
 
     private static List<Comparison.ClaimedTwice> claimedTwice(CaptureHistory history) {

@@ -81,7 +81,7 @@ public final class CompareCsv {
         int rank = 0;
         for (Recovery.Ranked copy : comparison.recovery().ranking()) {
             rank++;
-            copy(id, rank, copy, comparison.recovery());
+            copy(id, rank, copy, comparison);
         }
         comparison.pairs().forEach(pair -> pair(id, pair));
         comparison.branches().forEach(content -> branch(id, content));
@@ -93,13 +93,24 @@ public final class CompareCsv {
             .set(Cell.DETAIL, claim.directoryId())));
     }
 
-    private void copy(String id, int rank, Recovery.Ranked copy, Recovery recovery) {
-        boolean recommended = recovery.recommended().equals(Optional.of(copy.copy()));
+    private void copy(String id, int rank, Recovery.Ranked copy, Comparison comparison) {
         add(id, "COPY", copy.copy(), copy.role().name()).ends(copy.endOffset(), copy.lastEpoch())
-            .set(Cell.TYPE, recommended ? "recommended" : recovery.equals().contains(copy.copy()) ? "as good"
-                : copy.longerButOlder() ? "longer but older" : "")
+            .set(Cell.TYPE, standing(copy, comparison))
             .set(Cell.RANK, rank).set(Cell.LACKS_PROVEN, copy.lacksProven()).set(Cell.LACKS_UNPROVEN, copy.lacksUnproven())
             .set(Cell.DETAIL, copy.deadFrom().isPresent() ? "leaves the main branch at " + copy.deadFrom().getAsLong() : "");
+    }
+
+    private static String standing(Recovery.Ranked copy, Comparison comparison) {
+        if (comparison.instead().isPresent()) {
+            return "given up";
+        }
+        if (comparison.recovery().recommended().equals(Optional.of(copy.copy()))) {
+            return "recommended";
+        }
+        if (comparison.recovery().equals().contains(copy.copy())) {
+            return "as good";
+        }
+        return copy.longerButOlder() ? "longer but older" : "";
     }
 
     private void pair(String id, PairOfCopies pair) {

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Times;
+import kraftaudit.audit.remedy.members.KeptInstead;
 import kraftaudit.audit.views.audit.Documents;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.identity.DirectoryId;
@@ -97,7 +98,8 @@ public final class CompareDocuments {
     }
 
     /**
-     * @param recommended      null if no copy holds anything
+     * @param recommended      the best copy of this history; null if no copy holds anything
+     * @param givenUpFor       the copy to recover from instead, if a plan gives up this history
      * @param holdsAllProven   whether the recommended copy holds every proven record
      * @param lastProvenVoters null if nothing is proven
      * @param missingVoters    those of them that have no copy here
@@ -107,7 +109,7 @@ public final class CompareDocuments {
                                    OptionalInt majority,
                                    boolean majorityHere, List<Documents.VoterDocument> missingVoters,
                                    Optional<RestDocument> onlyObserversHold,
-                                   List<RankedDocument> ranking) {
+                                   List<RankedDocument> ranking, Optional<String> givenUpFor) {
     }
 
     /** Offsets {@code [from, to)} that only observers hold; those below {@code provenEnd} are proven. */
@@ -151,7 +153,7 @@ public final class CompareDocuments {
             comparison.claimed().stream().map(c -> new ClaimedDocument(c.nodeId(), c.oneDirectory(), c.claims().stream()
                 .map(claim -> new ClaimDocument(claim.copy(), claim.directoryId().map(DirectoryId::toString), claim.votes()))
                 .toList())).toList(),
-            recovery(comparison.recovery()));
+            recovery(comparison.recovery(), comparison.instead()));
     }
 
     private static PairDocument pair(PairOfCopies pair) {
@@ -190,7 +192,7 @@ public final class CompareDocuments {
             Times.iso(created.at().timestamp()), created.copy(), Documents.place(created.at().place()));
     }
 
-    private static RecoveryDocument recovery(Recovery recovery) {
+    private static RecoveryDocument recovery(Recovery recovery, Optional<KeptInstead> instead) {
         List<RankedDocument> ranking = new java.util.ArrayList<>();
         for (Recovery.Ranked copy : recovery.ranking()) {
             ranking.add(new RankedDocument(ranking.size() + 1, copy.copy(), copy.role().name(), epoch(copy.lastEpoch()),
@@ -205,6 +207,6 @@ public final class CompareDocuments {
             set.map(s -> OptionalInt.of(s.majority())).orElse(OptionalInt.empty()), recovery.majorityHere(),
             recovery.missing().stream().map(Documents::voter).toList(),
             recovery.rest().map(r -> new RestDocument(r.copies(), r.from(), r.to(), r.epoch(),
-                r.provenEnd())), ranking);
+                r.provenEnd())), ranking, instead.flatMap(KeptInstead::copy));
     }
 }

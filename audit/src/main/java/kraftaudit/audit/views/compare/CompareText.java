@@ -55,8 +55,9 @@ public final class CompareText {
             + English.count(cluster.copies().size(), "copy")
             + ", " + histories(cluster)
             + (cluster.conflict() ? ". The branches contradict each other, yet each has committed records." : ""));
-        AnswersText.answer(page, RecoverFrom.of(cluster, comparison.recovery(), ids -> Names.nodes("voter", ids)));
-        if (comparison.recovery().givenUpIn().isEmpty()) {
+        AnswersText.answer(page, RecoverFrom.of(cluster, comparison.recovery(), comparison.instead(),
+            ids -> Names.nodes("voter", ids)));
+        if (comparison.instead().isEmpty()) {
             RecoveryText.render(page, comparison);
         }
         page.heading("Where the copies agree and where they diverge");

@@ -3,6 +3,7 @@ package kraftaudit.audit.views.compare;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.facts.copies.Recovery;
+import kraftaudit.audit.remedy.members.KeptInstead;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.CaptureHistory;
 
@@ -14,10 +15,11 @@ import kraftaudit.replay.CaptureHistory;
  * @param branches what each branch holds after the lowest fork, the main branch first; empty if there is no fork
  * @param clashes  topics that two branches created under one name
  * @param claimed  node ids that several copies claim
- * @param recovery which copy is safest to recover from
+ * @param recovery which of these copies is safest to recover from
+ * @param instead  set if a plan gives up this history
  */
 public record Comparison(CaptureHistory cluster, List<PairOfCopies> pairs, List<BranchContent> branches, List<TopicClash> clashes,
-                         List<ClaimedTwice> claimed, Recovery recovery) {
+                         List<ClaimedTwice> claimed, Recovery recovery, Optional<KeptInstead> instead) {
     public Comparison {
         pairs = List.copyOf(pairs);
         branches = List.copyOf(branches);

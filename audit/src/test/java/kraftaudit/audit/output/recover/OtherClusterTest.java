@@ -28,6 +28,18 @@ class OtherClusterTest {
         return Ran.run("recover", copies.toString(), "--voters", voters, "--plan");
     }
 
+    /** Both histories name the kept copy in the text, and only that copy is recommended in CSV and JSON. */
+    private static void assertCompareKeeps(String kept, Path copies) {
+        assertEquals(List.of(kept, kept), compared(copies, "text", "Recover from: (\\w+)"));
+        assertEquals(List.of(kept), compared(copies, "csv", "COPY,(\\w+),\\S*,recommended"));
+        assertEquals(List.of(kept), compared(copies, "json", "givenUpFor\" ?: \"(\\w+)"));
+    }
+
+    private static List<String> compared(Path copies, String format, String pattern) {
+        return Pattern.compile(pattern).matcher(Ran.run("compare", "--format", format, copies.toString()).flat()).results()
+            .map(found -> found.group(1)).toList();
+    }
+
     @Test
     void theNewControllerIsEmptiedBeforeItGetsTheLogOfABroker() {
         Audits.assertInOrder(recover(PackedCaptures.ofScreens("controller-redeployed"), "10").flat(),
@@ -104,8 +116,7 @@ class OtherClusterTest {
         assertEquals(0, Ran.run("recover", "--from=" + kept, "--voters", "1", "--plan", "--stopped", copies.toString()).err()
             .length());
         Audits.assertHas(recover(copies, "1").flat(), "starts from the log of " + kept + " up to");
-        assertEquals(List.of(kept, kept), Pattern.compile("Recover from: (\\w+)")
-            .matcher(Ran.run("compare", copies.toString()).flat()).results().map(found -> found.group(1)).toList());
+        assertCompareKeeps(kept, copies);
         Audits.assertHas(Ran.run("audit", "--stopped", copies.toString()).flat(),
             "Recover from the " + (kept.equals("node1") ? "NEW" : "OLD") + " log, not this one");
     }
@@ -125,6 +136,7 @@ class OtherClusterTest {
         Audits.assertInOrder(Ran.run("audit", "--stopped", copies.toString()).flat(), said, "If it persists");
         Audits.assertHas(recover(copies, voters).flat(), "start from the log of " + kept + " up to");
         assertEquals(kept.equals("node1"), Ran.run("plan", "--stopped", copies.toString()).flat().contains(voters));
+        assertCompareKeeps(kept, copies);
     }
 
     /** The new log ends with a record of the old one, about a broker that it does not have. */

@@ -44,7 +44,8 @@ class SplitQuorumTest {
         Loss loss = plan(capture, cluster).loss();
         assertFalse(loss.none());
         assertEquals(Optional.of(MINORITY), loss.minority());
-        String reason = RecoverFrom.of(cluster, Recovering.recovery(cluster), ids -> Names.nodes("voter", ids)).reason();
+        String reason = RecoverFrom.of(cluster, Recovering.recovery(cluster), Optional.empty(),
+            ids -> Names.nodes("voter", ids)).reason();
         assertTrue(reason.startsWith("NOT YET: the last leader in this log had the votes of only 2 of the 5 voters"), reason);
     }
 
