@@ -18,8 +18,7 @@ import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.start.OffsetTable;
 import kraftaudit.audit.verdict.answers.Answers;
-import kraftaudit.audit.verdict.diagnosis.Diagnoser;
-import kraftaudit.audit.verdict.diagnosis.StepWords;
+import kraftaudit.audit.verdict.diagnosis.ScriptFolder;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.audit.views.audit.TriageTables;
 import kraftaudit.audit.views.audit.TriageText;
@@ -77,18 +76,18 @@ final class PlanFolder {
 
     /** The answers for a folder that is being written, or for none. If its usual name is taken, the commands name another. */
     static Answers answers(AuditReport report, Optional<Path> folder) {
-        return folder.map(written -> Answers.of(report, followsAnother(written)).withSteps(StepWords::afterWriting))
-            .orElseGet(() -> Answers.of(report, Files.exists(Path.of(Script.FOLDER))));
+        return Answers.of(report, folder.map(PlanFolder::writtenTo)
+            .orElseGet(() -> new ScriptFolder(Files.exists(Path.of(Script.FOLDER)), false)));
     }
 
-    /** Whether something lies beside this folder under the usual name, such as an earlier plan. */
-    private static boolean followsAnother(Path folder) {
-        return !folder.endsWith(Script.FOLDER) && Files.exists(folder.resolveSibling(Script.FOLDER));
+    /** The usual name is taken if something lies beside this folder under that name, such as an earlier plan. */
+    private static ScriptFolder writtenTo(Path folder) {
+        return new ScriptFolder(!folder.endsWith(Script.FOLDER) && Files.exists(folder.resolveSibling(Script.FOLDER)), true);
     }
 
     /** The printed commands name the folder, and could otherwise run the script of an earlier plan. */
     static String written(Path folder, AuditReport report, Answers answers) {
-        String name = Diagnoser.folder(report, answers.triage(), followsAnother(folder));
+        String name = writtenTo(folder).name(report, answers.triage());
         boolean otherName = answers.triage().script().isPresent() && !folder.endsWith(name);
         return "Written to " + folder + ". Follow " + folder.resolve("PLAN.md") + ", step by step."
             + (otherName ? " Its commands call this folder " + name + ", so copy it to the nodes under that name." : "");

@@ -27,6 +27,7 @@ import kraftaudit.audit.rules.nodefacts.NodeFact;
 import kraftaudit.audit.rules.nodefacts.NodeFacts;
 import kraftaudit.audit.verdict.diagnosis.Diagnoser;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.verdict.diagnosis.ScriptFolder;
 import kraftaudit.audit.verdict.diagnosis.Sources;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.reader.collect.RedactedCopy;
@@ -56,11 +57,10 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
 
     /** The answers of an audit. */
     public static Answers of(AuditReport report) {
-        return of(report, false);
+        return of(report, ScriptFolder.NOT_WRITTEN);
     }
 
-    /** @param nameIsTaken whether an earlier plan has the folder {@code fix}, so that the commands must name another one */
-    public static Answers of(AuditReport report, boolean nameIsTaken) {
+    public static Answers of(AuditReport report, ScriptFolder script) {
         boolean alone = report.clusters().size() == 1;
         List<ClusterAnswers> clusters = new ArrayList<>();
         List<Recovery> recoveries = new ArrayList<>();
@@ -76,7 +76,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             recoveries.add(recovery);
             doubts.put(cluster, Doubts.of(cluster, doubts.isEmpty() ? report.findings() : List.of(), recovery));
         }
-        Triage triage = Diagnoser.of(report, doubts::get, nameIsTaken);
+        Triage triage = Diagnoser.of(report, doubts::get, script);
         List<Reformatted> reformatted = Reformatted.among(report.clusters().stream().map(ClusterReport::cluster).toList());
         for (int i = 0; i < clusters.size(); i++) {
             clusters.set(i, clusters.get(i).under(triage, report.clusters().get(i), recoveries.get(i), reformatted));
@@ -150,12 +150,8 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
     }
 
     private Answers withCommands(UnaryOperator<Stream<String>> change) {
-        return withSteps(step -> new PlanStep(step.number(), step.action(), step.clusterId(), step.nodes(), step.text(),
-            change.apply(step.commands().stream()).toList()));
-    }
-
-    public Answers withSteps(UnaryOperator<PlanStep> change) {
-        List<PlanStep> plan = triage.plan().stream().map(change).toList();
+        List<PlanStep> plan = triage.plan().stream().map(step -> new PlanStep(step.number(), step.action(), step.clusterId(),
+            step.nodes(), step.text(), change.apply(step.commands().stream()).toList())).toList();
         return new Answers(headline, worst, clusters, shared, told,
             new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
                 triage.effects(), triage.recoveries(), triage.question()), nodeFacts, isOfRedactedCopy);

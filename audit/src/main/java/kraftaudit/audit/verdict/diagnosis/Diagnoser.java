@@ -1,9 +1,7 @@
 package kraftaudit.audit.verdict.diagnosis;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +11,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import kraftaudit.audit.Examined;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.analysis.Urgency;
@@ -32,13 +29,11 @@ import kraftaudit.audit.remedy.Script;
 import kraftaudit.audit.remedy.Task;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.remedy.repair.RestartModel;
-import kraftaudit.audit.remedy.repair.Traces;
 import kraftaudit.audit.remedy.tools.KafkaTools;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.start.MemberAdvice;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.nodes.NodeEnd;
 
@@ -50,43 +45,29 @@ public final class Diagnoser {
 
     private final AuditReport report;
     private final String folder;
+    private final boolean isWritten;
     private final List<PlanStep> steps = new ArrayList<>();
     private final Map<String, List<Task>> tasks = new LinkedHashMap<>();
     private final Set<Attachment> files = new LinkedHashSet<>();
     private final Map<String, List<Step>> effects = new HashMap<>();
     private final Map<String, Purpose.ChosenRecovery> recoveries = new HashMap<>();
 
-    private Diagnoser(AuditReport report, String folder) {
+    private Diagnoser(AuditReport report, String folder, boolean isWritten) {
         this.report = report;
         this.folder = folder;
+        this.isWritten = isWritten;
     }
 
-    /**
-     * @param further     for each cluster, what has to be said or done although it breaks no rule
-     * @param nameIsTaken whether an earlier plan is known to have the usual name for its folder
-     */
-    public static Triage of(AuditReport report, Function<ClusterReport, List<Assessment>> further, boolean nameIsTaken) {
+    /** @param further for each cluster, what has to be said or done although it breaks no rule */
+    public static Triage of(AuditReport report, Function<ClusterReport, List<Assessment>> further, ScriptFolder script) {
         Grouping grouping = new Grouping(report);
         report.clusters().forEach(cluster -> further.apply(cluster).forEach(assessment -> grouping.add(cluster, assessment)));
         grouping.addLooks();
         List<Group> groups = grouping.ranked();
-        Triage usual = new Diagnoser(report, Script.FOLDER).triage(groups, grouping.notes());
-        String folder = folder(report, usual, nameIsTaken);
-        return folder.equals(Script.FOLDER) ? usual : new Diagnoser(report, folder).triage(groups, grouping.notes());
-    }
-
-    /**
-     * What the commands of a plan call the folder of its script. After an earlier plan, the name is a checksum of the options and
-     * of the script, which has those of the files beside it.
-     */
-    public static String folder(AuditReport report, Triage triage, boolean nameIsTaken) {
-        List<CaptureHistory> clusters = report.clusters().stream().map(ClusterReport::cluster).toList();
-        if (triage.script().isEmpty() || !nameIsTaken && !Traces.showEarlierPlan(clusters)) {
-            return Script.FOLDER;
-        }
-        CRC32C digest = new CRC32C();
-        digest.update((triage.script().get() + clusters.get(0).options()).getBytes(StandardCharsets.UTF_8));
-        return Script.FOLDER + "-" + HexFormat.of().toHexDigits((int) digest.getValue());
+        Triage usual = new Diagnoser(report, Script.FOLDER, script.isWritten()).triage(groups, grouping.notes());
+        String folder = script.name(report, usual);
+        return folder.equals(Script.FOLDER) ? usual
+            : new Diagnoser(report, folder, script.isWritten()).triage(groups, grouping.notes());
     }
 
     private Triage triage(List<Group> groups, List<Finding> notes) {
@@ -191,7 +172,7 @@ public final class Diagnoser {
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
         Plan plan = Plan.of(Nodes.of(analysis), RestartModel.of(analysis).cluster(), Members.of(analysis).quorum(), worded,
             cluster.clusterId(), several ? "Cluster " + name + ": " : "", steps.size() + 1,
-            new StepWords.Commands(analysis.upgrade(), Pods.of(analysis), folder,
+            new StepWords.Commands(analysis.upgrade(), Pods.of(analysis), folder, isWritten,
                 ClusterEnd.of(analysis).in(NodeEnd.State.STARTING), ClusterEnd.of(analysis).in(NodeEnd.State.PERHAPS_STARTING),
                 silent, analysis.lossAccepted()));
         files.addAll(plan.files());

@@ -19,7 +19,6 @@ import kraftaudit.reader.settings.Release;
 /** Turns the ordered actions of a cluster into numbered steps that name their nodes. */
 public final class StepWords {
     private static final String VERIFIED = "verified.txt";
-    private static final String GENERATE = "Generate the repair script.";
 
     private final Nodes nodes;
     private final List<Action> plan;
@@ -28,6 +27,7 @@ public final class StepWords {
     private final Optional<Release> upgrade;
     private final Optional<Pods> pods;
     private final String folder;
+    private final boolean isWritten;
     private final Set<String> lossAccepted;
     private final List<Integer> onlyFenced;
 
@@ -36,14 +36,15 @@ public final class StepWords {
      *
      * @param upgrade the release that the audit asked about
      * @param folder  what they call the folder of the script
+     * @param isWritten whether that folder is written together with the plan
      * @param starting the nodes that are starting already
      * @param onlyFenced the brokers that count as down, although their processes may be paused or cut off
      * @param lossAccepted the partitions in which the operator has chosen the other way
      */
-    record Commands(Optional<Release> upgrade, Optional<Pods> pods, String folder, List<Integer> starting,
+    record Commands(Optional<Release> upgrade, Optional<Pods> pods, String folder, boolean isWritten, List<Integer> starting,
         List<Integer> perhapsStarting, List<Integer> onlyFenced, Set<String> lossAccepted) {
-        static final Commands USUAL = new Commands(Optional.empty(), Optional.empty(), Script.FOLDER, List.of(), List.of(),
-            List.of(), Set.of());
+        static final Commands USUAL = new Commands(Optional.empty(), Optional.empty(), Script.FOLDER, false, List.of(),
+            List.of(), List.of(), Set.of());
     }
 
     StepWords(Nodes nodes, List<Action> plan, int firstNumber, Commands commands) {
@@ -52,6 +53,7 @@ public final class StepWords {
         this.firstNumber = firstNumber;
         upgrade = commands.upgrade();
         folder = commands.folder();
+        isWritten = commands.isWritten();
         lossAccepted = commands.lossAccepted();
         onlyFenced = commands.onlyFenced();
         // Only pods that the plan stops need the script. A recovery has its own way of stopping and starting nodes.
@@ -64,7 +66,9 @@ public final class StepWords {
         Action action = plan.get(index);
         int number = firstNumber + index;
         List<String> commands = new ArrayList<>(action.commands());
-        if (action.type() == Type.WRITE_SCRIPT && !recovering) {
+        if (action.type() == Type.WRITE_SCRIPT && isWritten) {
+            commands.clear();
+        } else if (action.type() == Type.WRITE_SCRIPT && !recovering) {
             commands.addAll(writingScript(action).commands());
         }
         pods.ifPresent(known -> commands.addAll(onKubernetes(known, action)));
@@ -76,12 +80,6 @@ public final class StepWords {
             commands.add((recovering ? Script.ofRecovery(verdict) : Script.ofRepair(folder, verdict)) + " < " + VERIFIED);
         }
         return new PlanStep(number, action.type().name(), clusterId, action.nodes(), (prefix + text(action)).strip(), commands);
-    }
-
-    /** The same step for someone who has just written the folder of the script. */
-    public static PlanStep afterWriting(PlanStep step) {
-        return Type.of(step) != Type.WRITE_SCRIPT ? step : new PlanStep(step.number(), step.action(), step.clusterId(),
-            step.nodes(), step.text().replace(GENERATE, "The repair script has been written."), List.of());
     }
 
     /** The receipts are gathered in one file. On Kubernetes, the script passes that file to the pods itself. */
@@ -161,10 +159,7 @@ public final class StepWords {
         return switch (action.type()) {
             case KEEP_DOWN -> "Keep " + who + " stopped" + untilStart(action) + ". " + action.text();
             case SHUT_DOWN -> "Stop " + who + ". " + action.text();
-            case WRITE_SCRIPT -> !action.text().isEmpty() ? on(who, action)
-                : GENERATE + (who.isEmpty() || pods.isPresent() ? "" : " Copy its folder `" + folder + "` to " + who + ".")
-                + " The script backs up everything that it replaces or removes. Set the environment variable OLD to the "
-                + "folder for these backups. To preview a step, run the script with --dry-run.";
+            case WRITE_SCRIPT -> action.text().isEmpty() ? aboutScript(who) : on(who, action);
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")
                 + action.text();
             case RESTART -> action.text().isEmpty()
@@ -179,6 +174,13 @@ public final class StepWords {
             case STOP, CHECK, CHANGE_SETTING, RECOVER_QUORUM, PLACE_RECOVERED_LOG, WAIT, ADMINISTER,
                 RESTART_WITH_SETTING, FOLLOW_UP, RELEASE_CONTROLLERS, REPAIR_IN_TURN, REFETCH_METADATA -> on(who, action);
         };
+    }
+
+    private String aboutScript(String who) {
+        return (isWritten ? "The repair script has been written." : "Generate the repair script.")
+            + (who.isEmpty() || pods.isPresent() ? "" : " Copy its folder `" + folder + "` to " + who + ".")
+            + " The script backs up everything that it replaces or removes. Set the environment variable OLD to the folder for "
+            + "these backups. To preview a step, run the script with --dry-run.";
     }
 
     private static String on(String who, Action action) {
