@@ -297,9 +297,6 @@ final class AuditCommand extends CaptureCommand {
                     RedactedCopy.notice(audited.report().capture())
                         .ifPresent(notice -> redacted.add(capture.name() + ": " + notice));
                     return CaptureSummary.of(capture.name(), audited.report(), audited.code(), output().csvRaw());
-                } catch (Exception | Error failed) {
-                    writing.ifPresent(folder -> folder.discard(capture.folder()));
-                    throw failed;
                 }
             }, done -> {
                 if (output().progress()) {

@@ -48,8 +48,6 @@ import picocli.CommandLine.Option;
         "  kraft-audit check --since 2026-10-01 --until 2026-12-31 --output q4 /captures",
         "  kraft-audit check --each --max-age 26h /clusters"})
 final class CheckCommand extends CaptureCommand {
-    private static final String MANIFEST = "manifest.json";
-
     @Mixin
     private FormatOption format = new FormatOption();
 
@@ -154,9 +152,6 @@ final class CheckCommand extends CaptureCommand {
         List<Checked> all = new ArrayList<>();
         for (EachCapture.Named capture : EachCapture.find(input().paths(), true)) {
             checkedAlone(capture, settings).forEach(cluster -> all.add(cluster.in(capture.name())));
-            if (!manifests.containsKey(capture.folder() + MANIFEST)) {
-                folder.ifPresent(output -> output.discard(capture.folder()));
-            }
         }
         if (folder.isPresent()) {
             CheckDocument document = CheckDocument.of(all);
@@ -200,7 +195,7 @@ final class CheckCommand extends CaptureCommand {
         List<Checked> clusters = Checked.all(findings, verdicts);
         if (folder.isPresent() && !verdicts.isEmpty()) {
             int code = ExitCode.of(Checked.verdictOf(clusters), capture);
-            manifests.put(prefix + MANIFEST, CompliancePackage.writeVerdicts(verdicts, folder.get(), prefix, capture,
+            manifests.put(prefix + "manifest.json", CompliancePackage.writeVerdicts(verdicts, folder.get(), prefix, capture,
                 output().csvRaw(), code, facts.orElseThrow()));
         }
         return clusters;

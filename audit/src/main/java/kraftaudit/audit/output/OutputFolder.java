@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import kraftaudit.reader.archive.Access;
 import kraftaudit.reader.archive.TemporaryFolder;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -31,6 +33,7 @@ public final class OutputFolder implements AutoCloseable {
     private final TemporaryFolder beside;
     private final Path writing;
     private final List<String> names = new ArrayList<>();
+    private final Set<String> begun = ConcurrentHashMap.newKeySet();
 
     private OutputFolder(Path folder, Path top, boolean there, boolean overwrite, Access access, TemporaryFolder beside,
         Path writing) {
@@ -162,12 +165,14 @@ public final class OutputFolder implements AutoCloseable {
         return writing;
     }
 
-    /** Drops a folder of the output that could not be finished. Its name ends with {@code /}. */
-    public void discard(String unfinished) {
-        TemporaryFolder.deleteTree(writing.resolve(unfinished));
-        synchronized (names) {
-            names.removeIf(name -> name.startsWith(unfinished));
-        }
+    /** Begins a folder inside the output, which is left out unless it is finished. Its name ends with {@code /}. */
+    public void begin(String part) {
+        begun.add(part);
+    }
+
+    /** Keeps a folder that was begun. */
+    public void finish(String part) {
+        begun.remove(part);
     }
 
     /** Renames a folder inside the output. */
@@ -187,6 +192,10 @@ public final class OutputFolder implements AutoCloseable {
      * last one replaced.
      */
     public void commit() throws OutputRefused {
+        for (String part : begun) {
+            TemporaryFolder.deleteTree(writing.resolve(part));
+            names.removeIf(name -> name.startsWith(part));
+        }
         try {
             if (!there) {
                 beside.make(() -> Files.createDirectories(writing));

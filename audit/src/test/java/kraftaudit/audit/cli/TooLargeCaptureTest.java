@@ -44,9 +44,11 @@ class TooLargeCaptureTest {
     @ValueSource(booleans = {false, true})
     void aHalfWrittenReportIsNotInTheOutput(boolean overwrite, @TempDir Path folder) throws Exception {
         try (OutputFolder output = OutputFolder.open(folder, overwrite, List.of())) {
+            output.begin("captures/a/");
             output.write("captures/a/evidence.csv", "half");
+            output.begin("captures/ab/");
             output.write("captures/ab/evidence.csv", "whole");
-            output.discard("captures/a/");
+            output.finish("captures/ab/");
             output.commit();
         }
 

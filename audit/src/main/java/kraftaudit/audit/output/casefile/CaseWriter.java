@@ -47,6 +47,10 @@ import kraftaudit.replay.CaptureHistory;
 record CaseWriter(OutputFolder folder, String prefix, CaptureInput capture, RunFacts facts) {
     static final String MANIFEST = "manifest.json";
 
+    CaseWriter {
+        folder.begin(prefix);
+    }
+
     /** Text that is produced in parts. */
     interface Parts {
         void write(Consumer<String> out) throws IOException;
@@ -104,6 +108,7 @@ record CaseWriter(OutputFolder folder, String prefix, CaptureInput capture, RunF
         Manifest.Output manifest = write(MANIFEST, Json.write(manifest(verdict, exitCode, listed)));
         write("manifest.sha256", Stream.concat(Stream.of(manifest), listed.stream())
             .map(file -> file.sha256() + "  " + file.name() + "\n").collect(Collectors.joining()));
+        folder.finish(prefix);
         return manifest.sha256();
     }
 
