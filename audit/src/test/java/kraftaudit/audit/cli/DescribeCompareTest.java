@@ -261,7 +261,7 @@ class DescribeCompareTest {
         write("c1", WrittenLog.of("lead 1 + kraft 1 + voters 1 2 3 4; begin + mv 33 + end; noop 3").node("id", 1, 1));
         Ran text = run("compare", folder);
         assertTrue(text.flat().contains("One cluster id, 2 histories"), text.out());
-        assertTrue(text.flat().contains("ONLY HOLDER: The voters 1 of the history in broker have a different history here (c1)"),
+        assertTrue(text.flat().contains("ONLY HOLDER: The history in broker has lost voter 1 to the history in c1"),
             text.out());
         assertEquals(2, run("compare", "--format", "json", folder).json().get("unrelated").get(0).get("histories").size());
         assertEquals(2, run("compare", "--format", "csv", folder).csv().stream().filter(r -> r.get("kind").equals("HISTORY"))

@@ -35,7 +35,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
                     + "has more topics than the old one";
                 case BEFORE_FORMAT -> "it has the old history; do NOT recover from the new one, which began when the quorum was "
                     + "formatted again";
-                case OWN -> "it has the history that a plan keeps; do NOT recover from this one, which began separately";
+                case OWN -> "it has the history that a plan keeps; do NOT recover from the other history, which began separately";
             });
         }
         if (recovery.best().isEmpty()) {

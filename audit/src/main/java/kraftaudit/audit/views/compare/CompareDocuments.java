@@ -98,7 +98,7 @@ public final class CompareDocuments {
     }
 
     /**
-     * @param recommended      the best copy of this history; null if no copy holds anything
+     * @param recommended      null if no copy holds anything, or if a plan gives up this history
      * @param givenUpFor       the copy to recover from instead, if a plan gives up this history
      * @param holdsAllProven   whether the recommended copy holds every proven record
      * @param lastProvenVoters null if nothing is proven
@@ -200,8 +200,9 @@ public final class CompareDocuments {
                 copy.lacksUnproven(), copy.deadFrom(), copy.dead(), copy.longerButOlder()));
         }
         Optional<kraftaudit.replay.copy.VoterSet> set = recovery.lastProven().flatMap(s -> s.voters());
-        return new RecoveryDocument(recovery.recommended(), recovery.equals(),
-            recovery.best().map(Recovery.Ranked::holdsProven).orElse(false),
+        Optional<Recovery.Ranked> best = recovery.best().filter(any -> instead.isEmpty());
+        return new RecoveryDocument(best.map(Recovery.Ranked::copy), best.isPresent() ? recovery.equals() : List.of(),
+            best.map(Recovery.Ranked::holdsProven).orElse(false),
             recovery.provenEnd(), set.map(Documents::voters), recovery.present().size(),
             recovery.present().size() + recovery.missing().size(),
             set.map(s -> OptionalInt.of(s.majority())).orElse(OptionalInt.empty()), recovery.majorityHere(),

@@ -278,13 +278,21 @@ public final class CompareText {
                 + told.endOffset() + (told.voters().isEmpty() ? "" : ", voters " + English.list(told.voters())));
         }
         for (Comparison.Told told : shared.histories()) {
-            shared.histories().stream().filter(other -> other != told && !told.votersGoneTo(other).isEmpty()).forEach(other ->
-                page.line(Page.Mark.BAD, "ONLY HOLDER", 2, 6, ": The voters "
-                    + English.list(told.votersGoneTo(other)) + " of the history in " + String.join(", ", told.folders())
-                    + " have a different history here (" + String.join(", ", other.folders())
-                    + "). Their log was lost, or they were formatted again. The records up to "
-                    + told.endOffset() + " are only in " + String.join(", ", told.folders())
-                    + ", and the end of an observer's log does not prove that they were committed."));
+            shared.histories().stream().filter(other -> other != told && !told.votersGoneTo(other).isEmpty())
+                .forEach(other -> goneVoters(page, told, other));
+        }
+    }
+
+    private static void goneVoters(Page page, Comparison.Told told, Comparison.Told other) {
+        String holders = String.join(", ", told.folders());
+        List<Integer> gone = told.votersGoneTo(other);
+        String text = "The history in " + holders + " has lost " + Names.nodes("voter", gone) + " to the history in "
+            + String.join(", ", other.folders()) + ", as after formatting again.";
+        if (told.voters().stream().anyMatch(told.nodes()::contains)) {
+            page.line(2, 6, text);
+        } else {
+            page.line(Page.Mark.BAD, "ONLY HOLDER", 2, 6, ": " + text + " The records up to " + told.endOffset() + " are only in "
+                + holders + ", and the end of an observer's log does not prove that they were committed.");
         }
     }
 }
