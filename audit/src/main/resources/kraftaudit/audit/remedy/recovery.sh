@@ -139,7 +139,7 @@ must_be_disk() {
 
 # must_have_segments CONTENT...
 must_have_segments() {
-  is_begun || compare segments "$log" 'the metadata log has changed since it was copied: copy the node again, and run recover again' "$@"
+  is_begun || compare segments "$log" 'the metadata log has changed since it was copied: copy all nodes again, and run recover again' "$@"
 }
 
 must_not_have_run() {

@@ -109,8 +109,9 @@ public final class Planner {
             .orElseGet(() -> whole.analyses().stream().filter(one -> KeptInstead.of(one).isEmpty()).map(Analysis::cluster)
                 .toList());
         if (meant.size() != 1) {
-            throw RecoveryRefused.usage("the PATHs hold copies of " + all.size() + " clusters; give those of one, or name a copy "
-                + "with --from");
+            throw RecoveryRefused.usage("the PATHs hold copies of " + all.size()
+                    + " clusters or unrelated histories; give those of "
+                + "one, or name a copy with --from");
         }
         return plan(whole, meant.get(0), request);
     }

@@ -39,7 +39,21 @@ final class RecoveryTasks {
 
     /** @param cluster the id that the nodes have now */
     Task stop(String cluster, List<Integer> nodes) {
-        return on(cluster, nodes, List.of("stop_node", "save_settings"));
+        // A log that has grown makes the plan useless, and that has to show before any node is changed.
+        Stream<String> checks = plan.voters().stream().filter(voter -> nodes.contains(voter.voter().id()))
+            .flatMap(voter -> mustBeAsCopied(voter).map(line -> "[ \"$node\" != " + voter.voter().id() + " ] || " + line)
+                    .stream());
+        return on(cluster, nodes, Stream.concat(Stream.of("stop_node", "save_settings"), checks).toList());
+    }
+
+    /** Nothing of an abandoned history is used, however far it has gone on. */
+    private Optional<String> mustBeAsCopied(NewVoter voter) {
+        int id = voter.voter().id();
+        if (voter.fresh() || plan.circumstances().abandoned().contains(id)) {
+            return Optional.empty();
+        }
+        return Optional.of(Task.call("must_have_segments",
+            plan.preparation().segments().getOrDefault(id, List.of()).stream().map(Content::word).toArray()));
     }
 
     Task empty(OtherCluster other) {
@@ -54,12 +68,7 @@ final class RecoveryTasks {
         } else {
             lines.add("must_be_own_directory");
             voter.identity().ifPresent(kept -> lines.add(Task.call("must_be_disk", voter.voter().directoryId())));
-            // Nothing of an abandoned history is used, however far it has gone on.
-            if (!plan.circumstances().abandoned().contains(voter.voter().id())) {
-                lines.add(Task.call("must_have_segments",
-                    plan.preparation().segments().getOrDefault(voter.voter().id(), List.of())
-                    .stream().map(Content::word).toArray()));
-            }
+            mustBeAsCopied(voter).ifPresent(lines::add);
         }
         // A dynamic quorum knows a voter by its directory id, which older releases did not write.
         boolean newIdentity = voter.fresh() || plan.dynamic() && voter.identity().isEmpty();

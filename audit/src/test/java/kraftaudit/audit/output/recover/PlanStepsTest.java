@@ -235,6 +235,21 @@ final class PlanStepsTest {
         refuses(node, place, "is incomplete");
     }
 
+    @Slow
+    @Test
+    void aLogThatHasGrownIsRefusedWhenItsNodeStopsAndSoBeforeAnyLogIsReplaced() throws Exception {
+        recover("static-3.9", "1,2");
+        String stop = command("Make sure that none restarts automatically");
+        works(node(1, "node1"), stop);
+        works(node(2, "node2"), stop);
+        Files.writeString(folder.resolve("the nodes/node2/" + LOG + "/00000000000000000000.log"), "more",
+            StandardOpenOption.APPEND);
+
+        refuses(node(2, "node2"), stop, "copy all nodes again");
+        works(node(1, "node1"), command(PLACE));
+        works(node(1, "node1"), stop);
+    }
+
     /** A process that was killed has no command line any more while it still has its lock. */
     @Slow
     @Test
