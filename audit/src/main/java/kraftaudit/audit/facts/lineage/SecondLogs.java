@@ -1,12 +1,15 @@
 package kraftaudit.audit.facts.lineage;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.UnrelatedLogs;
+import kraftaudit.replay.nodes.NodeEnd;
 
 /** A node with an unrelated log is listed as a cluster of its own. This ties it to the history that is in use. */
 public final class SecondLogs {
@@ -38,5 +41,17 @@ public final class SecondLogs {
     public static Stream<Analysis> family(Analysis analysis) {
         return Stream.concat(Stream.of(analysis), analysis.neighbours().stream()
             .filter(other -> UnrelatedLogs.of(analysis.cluster(), other.cluster()).isPresent()));
+    }
+
+    /** The copies of a node that has none in this history, but in an unrelated one with its cluster id. */
+    public static List<NodeCopy> copiesElsewhere(Analysis analysis, int node) {
+        return !analysis.nodesWithId(node).isEmpty() ? List.of()
+            : family(analysis).flatMap(one -> one.nodesWithId(node).stream()).toList();
+    }
+
+    /** Whether a node that this history takes to be away has since fetched records of an unrelated log. */
+    public static boolean hasGoneOver(Analysis analysis, NodeEnd node) {
+        return node.state() != NodeEnd.State.UP && node.since() > 0
+            && copiesElsewhere(analysis, node.id()).stream().anyMatch(copy -> copy.lastTime() > node.since());
     }
 }

@@ -73,6 +73,9 @@ public final class NodeTable {
 
         /** What a controller does in the quorum, where its own history does not show that. Otherwise empty. */
         String note(int id);
+
+        /** Whether the node has gone on with another log, so that what this one says of it is out of date. */
+        boolean hasLeft(NodeEnd node);
     }
 
     public NodeTable(Analysis analysis, Membership membership) {
@@ -106,6 +109,9 @@ public final class NodeTable {
 
     /** Nodes with equal keys share a row. All nodes that are perhaps down get the same words, whatever they did before. */
     private List<Object> rowKey(NodeEnd node) {
+        if (membership.hasLeft(node)) {
+            return List.of();
+        }
         if (node.state() == NodeEnd.State.PERHAPS_DOWN) {
             return List.of(node.state());
         }
@@ -124,6 +130,9 @@ public final class NodeTable {
 
     /** Of several starts, the slowest stands for all. */
     private String words(List<NodeEnd> alike) {
+        if (membership.hasLeft(alike.get(0))) {
+            return "now with another metadata log";
+        }
         NodeEnd slowest = Collections.max(alike, Comparator.comparingLong(node -> node.startup()
             .map(start -> start.millisToGo().orElse(Long.MAX_VALUE)).orElse(0L)));
         LongSummaryStatistics times = alike.stream().mapToLong(NodeEnd::since).summaryStatistics();

@@ -9,6 +9,7 @@ import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.history.EndState;
 import kraftaudit.audit.facts.history.Histories;
+import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.nodes.QuorumEnd;
@@ -108,6 +109,9 @@ final class EndRules {
             int id = end.id();
             if (UnfinishedNodes.checkStart(input, end, verdict)) {
                 verdict.examined();
+                continue;
+            }
+            if (SecondLogs.hasGoneOver(analysis, end)) {
                 continue;
             }
             NodeHistory node = Histories.of(analysis).node(id);

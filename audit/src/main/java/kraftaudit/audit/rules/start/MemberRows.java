@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.nodes.NodeTable;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.members.Members;
@@ -15,6 +16,7 @@ import kraftaudit.replay.members.Member.Process;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.members.Quorum.Phase;
+import kraftaudit.replay.nodes.NodeEnd;
 
 /** What the table of nodes says about the members of the quorum. */
 public record MemberRows(Members members) implements NodeTable.Membership {
@@ -43,8 +45,7 @@ public record MemberRows(Members members) implements NodeTable.Membership {
     @Override
     public String strength() {
         if (members.isForeign()) {
-            return members.isOfOtherCluster() && members.rivals().toBringBack().filter(members.analysis()::equals).isPresent()
-                ? "replaced by that of the new cluster" : "separate from the cluster's own quorum";
+            return isReplaced() ? "replaced by that of the new cluster" : "separate from the cluster's own quorum";
         }
         Optional<Quorum> led = members.quorum().filter(quorum -> quorum.phase() == Phase.LED);
         if (led.isEmpty()) {
@@ -72,6 +73,18 @@ public record MemberRows(Members members) implements NodeTable.Membership {
         return members.quorum().flatMap(quorum -> quorum.find(id).filter(Member::isController).map(member -> note(quorum,
             member)))
             .orElse("");
+    }
+
+    @Override
+    public boolean hasLeft(NodeEnd node) {
+        Analysis analysis = members.analysis();
+        return isReplaced() && analysis.nodesWithId(node.id()).isEmpty() && members.rivals().claimedBy(analysis)
+                .contains(node.id())
+            || SecondLogs.hasGoneOver(analysis, node);
+    }
+
+    private boolean isReplaced() {
+        return members.isOfOtherCluster() && members.rivals().toBringBack().filter(members.analysis()::equals).isPresent();
     }
 
     private String note(Quorum quorum, Member member) {

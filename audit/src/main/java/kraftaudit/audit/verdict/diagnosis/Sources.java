@@ -157,7 +157,7 @@ public final class Sources {
 
     /** The files of such a node are examined with the history that it has now, so adding them would not help this one. */
     private boolean isInOtherHistory(int id) {
-        return analysis.nodesWithId(id).isEmpty() && SecondLogs.family(analysis).anyMatch(one -> !one.nodesWithId(id).isEmpty());
+        return !SecondLogs.copiesElsewhere(analysis, id).isEmpty();
     }
 
     private String request(String files, List<Integer> wanted, List<Integer> all, String role) {
@@ -225,7 +225,8 @@ public final class Sources {
         List<Integer> here = copies.stream().map(NodeCopy::id).toList();
         List<Integer> wanted = nodes.brokers().stream().filter(id -> !here.contains(id) && !hasNoFolders(id)
             && !Members.of(analysis).otherIds().hasPartitions(id)
-            || Stream.of(partly, listed, excerpts).anyMatch(incomplete -> incomplete.contains(id))).toList();
+            || Stream.of(partly, listed, excerpts).anyMatch(incomplete -> incomplete.contains(id)))
+            .filter(id -> !isInOtherHistory(id)).toList();
         boolean helps = trouble.isEmpty() || trouble.stream().anyMatch(this::needsFolders)
             || !Collections.disjoint(nodes.shutDown(), wanted);
         return ofNodes(Source.PARTITION_FOLDERS, nodes.brokers(), "broker", here, limits,
