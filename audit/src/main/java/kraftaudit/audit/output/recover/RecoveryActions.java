@@ -69,9 +69,7 @@ final class RecoveryActions {
         obstacles.stream().filter(action -> action.type() != Type.KEEP_DOWN).forEach(actions::add);
         prepare();
         stop(obstacles.stream().filter(action -> action.type() == Type.KEEP_DOWN).flatMap(action -> action.nodes().stream()));
-        recovery.preparation().givenUp().ifPresent(other -> actions.add(Action.of(Type.SAVE, other.nodes(),
-            "Move the files of cluster " + Names.clusterId(other.id()) + " out of the log directories, to OLD.")
-            .with(tasks.empty(other))));
+        recovery.preparation().givenUp().ifPresent(this::giveUp);
         recovery.voters().forEach(this::setUpVoter);
         actions.add(new Action(Type.VERIFY, List.of(), "", List.of(), voters.stream().map(tasks::isPlaced).toList()));
         if (tasks.blocksVoters()) {
@@ -135,6 +133,17 @@ final class RecoveryActions {
                 // The new voters cannot start on the recovered metadata before they have it.
                 .causing(voters.stream().<Step>map(Step.Block::new).toList()));
         actions.add(recovery.preparation().givenUp().map(other -> stop.with(tasks.stop(other.id(), other.nodes()))).orElse(stop));
+    }
+
+    private void giveUp(OtherCluster other) {
+        String cluster = "cluster " + Names.clusterId(other.id());
+        if (!other.left().isEmpty()) {
+            actions.add(Action.of(Type.STOP, other.left(), "Stop Kafka, and leave it stopped. It belongs to " + cluster + ", so "
+                + "the recovered quorum refuses it, but a running broker would still take messages. Its partitions go offline. "
+                + "Keep its log directories, in which `kafka-dump-log.sh` can read their messages."));
+        }
+        actions.add(Action.of(Type.SAVE, other.nodes(), "Move the files of " + cluster + " out of the log directories, to OLD.")
+            .with(tasks.empty(other)));
     }
 
     private void setUpVoter(NewVoter voter) {

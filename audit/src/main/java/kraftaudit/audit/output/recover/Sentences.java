@@ -3,7 +3,9 @@ package kraftaudit.audit.output.recover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.trouble.UnreadLog;
@@ -30,8 +32,7 @@ public final class Sentences {
         List<Integer> ids = plan.voters().stream().map(NewVoter::voter).map(Voter::id).toList();
         return (ids.size() == 1 ? "The new voter is controller %s. It starts" : "The new voters are controllers %s. They start")
             .formatted(English.and(ids))
-            + " from the log of %s%s up to offset %s (epoch %s%s). ".formatted(quote.apply(source.copy()),
-                source.chosen() ? ", as you chose," : "",
+            + " from the log of %s up to offset %s (epoch %s%s). ".formatted(quote.apply(source.copy()),
                 source.endOffset(), source.lastEpoch(), Times.local(source.timestamp()).map(time -> ", " + time).orElse(""))
             + releases(plan);
     }
@@ -71,7 +72,8 @@ public final class Sentences {
                 STOP THE CONTROLLERS NOW. Another history with this cluster id is on %s, as after formatting again. While
                 either quorum runs, one log can overwrite the other. Every change in that other history is LOST%s."""
                 .formatted(Names.nodes("node", circumstances.abandoned()),
-                    circumstances.lost().isEmpty() ? "" : ", and with it " + quote.apply(Names.theTopics(circumstances.lost()))));
+                    circumstances.lost().isEmpty() ? "" : ", and with it " + quote.apply(Names.theTopics(circumstances.lost())))
+                + namesakes(plan, quote));
         }
         if (circumstances.migrating()) {
             lines.add("""
@@ -230,5 +232,14 @@ public final class Sentences {
             return "waiting";
         }
         return change.status() == Status.PROVEN ? "yes" : "unknown";
+    }
+
+    /** A name that is still there afterwards could make the operator think that its messages are too. */
+    private static String namesakes(RecoveryPlan plan, UnaryOperator<String> quote) {
+        Set<String> kept = plan.circumstances().topicIds().stream().map(plan.preparation().topicNames()::get)
+            .collect(Collectors.toSet());
+        List<String> both = plan.circumstances().lost().stream().filter(kept::contains).toList();
+        return both.isEmpty() ? "" : " The kept log also has " + quote.apply(Names.theTopics(both))
+                + ", but with other messages.";
     }
 }

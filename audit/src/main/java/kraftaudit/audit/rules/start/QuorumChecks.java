@@ -104,7 +104,8 @@ final class QuorumChecks {
     static Optional<Problem> settings(Analysis analysis, BrokerCopy node, ServerSettings settings) {
         boolean refused = Optional.ofNullable(ClusterSettings.of(analysis).byId().get(node.id()))
             .filter(own -> !own.acceptance().refusals().isEmpty()).isPresent();
-        if (refused || Members.of(analysis).isRetired(node.id())) {
+        // A recovery gives every node the setting that names the new quorum.
+        if (refused || analysis.recovery().isPresent() || Members.of(analysis).isRetired(node.id())) {
             return Optional.empty();
         }
         if (!settings.isBroker() && !settings.isController() || !settings.has(VOTERS) && !settings.has(SERVERS)) {

@@ -32,7 +32,7 @@ class OtherClusterTest {
     private static void assertCompareKeeps(String kept, Path copies) {
         assertEquals(List.of(kept, kept), compared(copies, "text", "Recover from: (\\w+)"));
         assertEquals(List.of(kept), compared(copies, "csv", "COPY,(\\w+),\\S*,recommended"));
-        assertEquals(List.of(kept), compared(copies, "json", "givenUpFor\" ?: \"(\\w+)"));
+        assertEquals(List.of(kept, kept), compared(copies, "json", "(?:recommended|givenUpFor)\" ?: \"(\\w+)"));
     }
 
     private static List<String> compared(Path copies, String format, String pattern) {
@@ -197,6 +197,32 @@ class OtherClusterTest {
     void aBrokerOfTheOtherHistoryJoinsAStaticQuorum() {
         Audits.assertInOrder(recover(PackedCaptures.ofScreens("redeployed-static-new-topics"), "1,2,3").flat(),
             "from the log of node1 > On broker 6: Save the folders > start brokers 4, 5 and 6", "Never start");
+    }
+
+    /** The settings of brokers 4 and 5 lack the port of the only controller in the kept log, until the plan corrects them. */
+    @Test
+    void aRecoveryStartsTheBrokersOfBothRunningQuorums() {
+        Path copies = PackedCaptures.ofScreens("both-quorums-running");
+        Audits.assertInOrder(Ran.run("plan", copies.toString()).flat(), "copy them again > --from=node3 > also has the topic "
+            + "orders, but with other messages > On brokers 4, 5 and 6: Configure > start brokers 4, 5 and 6",
+                    "Change nothing yet");
+        assertFalse(Ran.run("compare", copies.toString()).flat().contains("ONLY HOLDER"));
+    }
+
+    @Test
+    void aBrokerThatHasGoneOverToTheOtherLogIsNotDownAndNotAskedFor() {
+        String report = Ran.run("audit", "--details", PackedCaptures.ofScreens("both-quorums-running").toString()).flat();
+        assertFalse(report.contains("is still down") || report.contains("log directories of broker 6"), report);
+        Audits.assertInOrder(Ran.run("audit", PackedCaptures.ofScreens("both-quorums-running").toString()).flat(),
+            "Broker 6 now with another metadata log > Broker 6 online", "stopped since");
+    }
+
+    @Test
+    void aBrokerOfTheClusterThatIsGivenUpIsStopped() {
+        Path copies = PackedCaptures.ofScreens("new-cluster-has-broker");
+        Audits.assertInOrder(recover(copies, "1").flat(),
+            "on nodes 1 and 4, and with it the topic smoke > On node 4: Stop Kafka > start brokers 2 and 3", "On node 4: Move");
+        Audits.assertHas(Ran.run("audit", copies.toString()).flat(), "Controller 1 now with another metadata log");
     }
 
     /** The copy of the leader ends 108 s before that of its follower, so the quorum went on after it was taken. */
