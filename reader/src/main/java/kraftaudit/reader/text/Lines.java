@@ -111,6 +111,11 @@ final class Lines {
         return position;
     }
 
+    /** A part of the current block. */
+    String part(int from, int length) {
+        return block.substring(from, from + length);
+    }
+
     /** The number of the last line that was read, from 1. */
     long number() {
         return number;

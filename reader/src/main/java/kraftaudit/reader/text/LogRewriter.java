@@ -26,11 +26,13 @@ public final class LogRewriter {
     public static final String MARKER = "(left out)";
 
     private static final int MOST_WRITERS = 10_000;
+    private static final int LONGEST_WHOLE = Lines.LONGEST - Lines.LONGEST / 16;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS");
 
     private final Supplier<Editor> editors;
     private final Consumer<String> out;
     private final Map<Writer, Stream> streams = new HashMap<>();
+    private final UsualHeads usualHeads = new UsualHeads();
     private Stream current;
     private Layout layout;
     private long number;
@@ -90,8 +92,30 @@ public final class LogRewriter {
         return Export.of(log.readNBytes(Export.SAMPLE)).isPresent();
     }
 
+    /** Fast path only: writes the next lines as long as they have Kafka's own layout, and returns the one after them. */
+    private String afterUsual(Lines lines) throws IOException {
+        while (current.writer() == Writer.PLAIN && current.parts().length() == 0) {
+            int start = lines.position();
+            Head head = lines.nextUsual(usualHeads);
+            if (head == null) {
+                break;
+            }
+            number = lines.number();
+            int length = lines.position() - start - 1;
+            out.accept(length < LONGEST_WHOLE ? usual(head, lines.part(start, UsualHeads.textAt(head.level())))
+                : edited(withoutCutEnd(lines.part(start, length))));
+        }
+        return lines.next();
+    }
+
+    private String usual(Head head, String margin) {
+        Editor editor = current.editor();
+        String message = editor.entry(number, head.origin(), head.level(), head.logger(), head.text(), true);
+        return editor.margin(margin) + message + " (" + editor.logger(head.logger()) + ")";
+    }
+
     private void rewrite(Lines lines) throws IOException {
-        for (String line = lines.next(); line != null; line = lines.next()) {
+        for (String line = afterUsual(lines); line != null; line = afterUsual(lines)) {
             number = lines.number();
             Wrapped wrapped = Wrapped.of(line);
             if (wrapped.writer().host().isEmpty()) {
@@ -189,7 +213,7 @@ public final class LogRewriter {
 
     /** A long line may have lost its middle, so its end could be a value without its key. */
     private String withoutCutEnd(String text) {
-        if (text.length() < Lines.LONGEST - Lines.LONGEST / 16) {
+        if (text.length() < LONGEST_WHOLE) {
             return text;
         }
         int logger = Heads.loggerAtEnd(text);

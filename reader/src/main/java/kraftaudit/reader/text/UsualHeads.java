@@ -36,13 +36,18 @@ final class UsualHeads {
         if (slot < 0) {
             return null;
         }
-        int text = from + LEVEL_AT + level.name().length() + 1;
+        int text = from + textAt(level);
         int textEnd = to - endings[slot].length;
         if (text >= textEnd || bytes[text] == ' ' || bytes[text] == ']') {
             return null;
         }
         return new Head(Entry.Origin.LOGGER, new Stamp(written, Stamp.NO_OFFSET, TIME_END), level, loggers[slot],
             latin1(bytes, text, textEnd), List.of());
+    }
+
+    /** The position of the message in a line. */
+    static int textAt(Level level) {
+        return LEVEL_AT + level.name().length() + 1;
     }
 
     private static Level level(byte[] bytes, int at) {
