@@ -22,6 +22,8 @@ public final class ValueFinder {
     public static final int DISTINCT = 8;
     static final int SHORTEST = 3;
     private static final int LONGEST_STEP = 16;
+    /** For up to this many values, one search of the JDK for each is faster than sampling. */
+    private static final int FEW = 3;
     private static final int SMALLEST_FILTER = 2048;
     private static final VarHandle FOUR_BYTES = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long SPREAD = 0x9e3779b97f4a7c15L;
@@ -39,6 +41,7 @@ public final class ValueFinder {
      * samples. A table of hashes rules out most of them.
      */
     private static final class Group {
+        private final List<String> values;
         /** Selects the three or four bytes of a sample. */
         private final int mask;
         private final int step;
@@ -46,6 +49,7 @@ public final class ValueFinder {
         private final Map<Integer, List<Match>> bySample = new HashMap<>();
 
         Group(List<String> values) {
+            this.values = values;
             int shortest = values.stream().mapToInt(String::length).min().orElseThrow();
             int width = shortest <= Integer.BYTES ? SHORTEST : Integer.BYTES;
             mask = -1 >>> Byte.SIZE * (Integer.BYTES - width);
@@ -67,6 +71,10 @@ public final class ValueFinder {
         }
 
         void addMatches(String text, byte[] bytes, List<Match> matches) {
+            if (values.size() <= FEW) {
+                values.forEach(value -> addMatchesOf(value, text, matches));
+                return;
+            }
             for (int at = next(bytes, 0); at >= 0; at = next(bytes, at + step)) {
                 for (Match part : bySample.getOrDefault((int) FOUR_BYTES.get(bytes, at) & mask, List.of())) {
                     if (isAt(text, at - part.position(), part.value())) {
@@ -76,12 +84,20 @@ public final class ValueFinder {
             }
         }
 
+        private static void addMatchesOf(String value, String text, List<Match> matches) {
+            for (int at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1)) {
+                if (isAt(text, at, value)) {
+                    matches.add(new Match(at, value));
+                }
+            }
+        }
+
         /** The next sample that a value may have; -1 if there is none. This loop is fast because it calls nothing. */
         private int next(byte[] bytes, int from) {
             for (int at = from; at <= bytes.length - Integer.BYTES; at += step) {
                 long hash = ((int) FOUR_BYTES.get(bytes, at) & mask) * SPREAD;
                 long word = filter[(int) (hash >>> Integer.SIZE) & filter.length - 1];
-                if (word != 0 && (bits(hash) & ~word) == 0) {
+                if ((bits(hash) & ~word) == 0) {
                     return at;
                 }
             }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ValueFinderTest {
@@ -16,9 +17,12 @@ class ValueFinderTest {
         ValueFinder all = new ValueFinder(values);
         for (String value : values) {
             ValueFinder alone = new ValueFinder(List.of(value));
+            ValueFinder amongAlike = new ValueFinder(Stream.of('a', 'X', 'Y', 'Z').map(first -> value.replace('a', first))
+                    .toList());
             for (int position = 0; position < 40; position++) {
                 String before = " ".repeat(position);
                 assertEquals(before + "*", alone.replaceAll(before + value, found -> "*"));
+                assertEquals(before + "*", amongAlike.replaceAll(before + value, found -> "*"));
                 assertEquals(before + "* *", all.replaceAll(before + value + " " + value, found -> "*"));
             }
         }
