@@ -110,8 +110,7 @@ public final class Planner {
                 .toList());
         if (meant.size() != 1) {
             throw RecoveryRefused.usage("the PATHs hold copies of " + all.size()
-                    + " clusters or unrelated histories; give those of "
-                + "one, or name a copy with --from");
+                + " clusters or unrelated histories; give those of one, or name a copy with --from");
         }
         return plan(whole, meant.get(0), request);
     }

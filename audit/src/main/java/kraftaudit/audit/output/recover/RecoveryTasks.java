@@ -41,8 +41,8 @@ final class RecoveryTasks {
     Task stop(String cluster, List<Integer> nodes) {
         // A log that has grown makes the plan useless, and that has to show before any node is changed.
         Stream<String> checks = plan.voters().stream().filter(voter -> nodes.contains(voter.voter().id()))
-            .flatMap(voter -> mustBeAsCopied(voter).map(line -> "[ \"$node\" != " + voter.voter().id() + " ] || " + line)
-                    .stream());
+            .flatMap(voter -> mustBeAsCopied(voter).stream()
+                .map(line -> "[ \"$node\" != " + voter.voter().id() + " ] || " + line));
         return on(cluster, nodes, Stream.concat(Stream.of("stop_node", "save_settings"), checks).toList());
     }
 

@@ -239,7 +239,7 @@ public final class Sentences {
         Set<String> kept = plan.circumstances().topicIds().stream().map(plan.preparation().topicNames()::get)
             .collect(Collectors.toSet());
         List<String> both = plan.circumstances().lost().stream().filter(kept::contains).toList();
-        return both.isEmpty() ? "" : " The kept log also has " + quote.apply(Names.theTopics(both))
-                + ", but with other messages.";
+        return both.isEmpty() ? ""
+            : " The kept log also has " + quote.apply(Names.theTopics(both)) + ", but with other messages.";
     }
 }

@@ -78,9 +78,9 @@ public record MemberRows(Members members) implements NodeTable.Membership {
     @Override
     public boolean hasLeft(NodeEnd node) {
         Analysis analysis = members.analysis();
-        return isReplaced() && analysis.nodesWithId(node.id()).isEmpty() && members.rivals().claimedBy(analysis)
-                .contains(node.id())
-            || SecondLogs.hasGoneOver(analysis, node);
+        boolean wasFormatted = isReplaced() && analysis.nodesWithId(node.id()).isEmpty()
+            && members.rivals().claimedBy(analysis).contains(node.id());
+        return wasFormatted || SecondLogs.hasGoneOver(analysis, node);
     }
 
     private boolean isReplaced() {
