@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.replay.cluster.Decision;
@@ -55,8 +56,12 @@ public final class Departures {
         }
         decision.partitions().forEach(this::note);
         for (Cause event : brokers.events()) {
-            Deque<Share> shares = recent.remove(event.node());
-            if (shares != null && event.type() != Cause.Type.UNFENCED) {
+            Deque<Share> shares = Objects.requireNonNullElseGet(recent.remove(event.node()), ArrayDeque::new);
+            // Kafka 3 can leave partitions with a broker whose new process registers before the old one is fenced.
+            if (event.type() == Cause.Type.RESTARTED) {
+                shares.addAll(in(state, event.node()));
+            }
+            if (!shares.isEmpty() && event.type() != Cause.Type.UNFENCED) {
                 fenced.put(List.of((long) event.node(), event.at().offset()), List.copyOf(shares));
             }
         }

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Departures;
@@ -96,9 +97,15 @@ public final class ClientOutages {
 
     /** A broker goes on serving while its controller stands still. */
     private boolean mayStopClients(Absence absence) {
-        return absence.cause() != CauseKind.STOPPED && !absence.isCausedByLeader()
+        return (absence.cause() != CauseKind.STOPPED || unrecordedStop(absence).isPresent()) && !absence.isCausedByLeader()
             && absence.notice().type() != Notice.Type.DIRECTORY_FAILED
             && absence.notice().type() != Notice.Type.CONTROLLED_SHUTDOWN;
+    }
+
+    /** When a broker finished a shutdown that no controller had answered, so that its partitions were not moved. */
+    private static Optional<Long> unrecordedStop(Absence absence) {
+        return absence.ending().filter(end -> end.kind() == Ending.Kind.STOPPED && absence.notice().type() == Notice.Type.FAILURE)
+            .map(end -> end.at().millis());
     }
 
     private boolean stoppedReplication(Absence absence) {
@@ -109,7 +116,7 @@ public final class ClientOutages {
     }
 
     private ClientOutage outage(Absence absence) {
-        Interval began = began(absence);
+        Interval began = unrecordedStop(absence).map(time -> new Interval(time, time)).orElseGet(() -> began(absence));
         long offset = analysis.cluster().main().map(main -> Watermarks.of(analysis.quorum(), main).logEnds().orZero(began.last()))
             .orElse(0L);
         Cause left = new Cause(Cause.Type.FENCED, absence.node(),

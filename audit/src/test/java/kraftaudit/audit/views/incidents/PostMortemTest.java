@@ -124,4 +124,14 @@ class PostMortemTest {
         CSVRecord row = run("incidents", "killed-then-frozen", "--format", "csv").csv().get(0);
         assertEquals(34_500, Long.parseLong(row.get("longest_client_outage_ms")), TOLERANCE_MS);
     }
+
+    /** The times are those of the broker's own lines "shut down completed" and "Kafka Server started". */
+    @Test
+    void aShutdownThatNoControllerAnsweredIsAnOutageAlsoForAPartitionWithoutARecord() throws Exception {
+        CSVRecord outage = run("changes", "stopped-without-controller", "--outages", "--format", "csv").csv().stream()
+            .filter(row -> row.get("partition").equals("single-0")).findFirst().orElseThrow();
+        assertEquals("LEADER_DOWN", outage.get("problem"));
+        assertEquals(millis("2027-01-06T05:48:57.416Z"), millis(outage.get("from")), TOLERANCE_MS);
+        assertEquals(millis("2027-01-06T05:49:47.354Z"), millis(outage.get("until")), TOLERANCE_MS);
+    }
 }
