@@ -46,10 +46,10 @@ final class RecoveryTasks {
         return on(cluster, nodes, Stream.concat(Stream.of("stop_node", "save_settings"), checks).toList());
     }
 
-    /** Nothing of an abandoned history is used, however far it has gone on. */
+    /** A history that is given up must not have grown either, because it could have topics by now that no plan has named. */
     private Optional<String> mustBeAsCopied(NewVoter voter) {
         int id = voter.voter().id();
-        if (voter.fresh() || plan.circumstances().abandoned().contains(id)) {
+        if (voter.fresh()) {
             return Optional.empty();
         }
         return Optional.of(Task.call("must_have_segments",
