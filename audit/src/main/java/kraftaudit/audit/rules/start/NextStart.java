@@ -244,7 +244,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             return problem.what();
         }
         String node = nodes.stream().filter(one -> one.id() >= 0 && one.id() == problem.node()).map(names).findFirst()
-            .orElse("the node of " + problem.where().copy());
+            .orElse(problem.node() >= 0 ? "node " + problem.node() : "the node of " + problem.where().copy());
         if (problem.effect().forbidsStart()) {
             return "do not start " + node + ": " + problem.what();
         }
