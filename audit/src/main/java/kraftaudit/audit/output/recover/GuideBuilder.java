@@ -58,6 +58,9 @@ final class GuideBuilder {
 
     private List<Part> before() {
         List<Part> before = new ArrayList<>(firstThought());
+        if (!recovery.preparation().obstacles().diagnoses().isEmpty()) {
+            before.add(words("The steps take the warnings above into account. Start a node only when a step says so."));
+        }
         if (recovery.loss().conflict() || !recovery.circumstances().abandoned().isEmpty()) {
             before.add(words("If the controllers were running when you copied them, do not begin with these steps: the script "
                 + "refuses a log that has grown since. Stop the controllers, copy them again, and repeat `recover` with the new "
