@@ -3,6 +3,7 @@ package kraftaudit.reader.node;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
@@ -83,5 +84,10 @@ public record NodeCopy(List<Disk> disks, Optional<FileReading<ServerSettings>> s
     public long lastTime() {
         return disks.get(0).scan().stream().flatMap(scan -> scan.segments().stream()).flatMap(segment -> segment.runs().stream())
                 .mapToLong(Run::lastTimestamp).reduce(-1, (earlier, later) -> later);
+    }
+
+    /** The partition folders of all its log directories. */
+    public Stream<PartitionFolder> folders() {
+        return disks().stream().flatMap(disk -> disk.contents().folders().stream());
     }
 }

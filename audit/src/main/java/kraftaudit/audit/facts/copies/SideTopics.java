@@ -10,12 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.WipedMetadata;
 import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.lineage.UnrelatedLogs;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -39,18 +43,41 @@ public record SideTopics(Branch side, List<String> names) {
         return order == 0 ? Optional.empty() : Optional.of(two.get(order > 0 ? 0 : 1));
     }
 
-    /** Of two unrelated histories, the one that a plan keeps. It is the usual one if both have equally many topics. */
-    public static Analysis kept(Analysis usual, Analysis other) {
-        return larger(List.of(usual, other), SideTopics::namesIn).orElse(usual);
+    /** The one that a plan keeps, of an old history and one that began when controllers were formatted again. */
+    public static Analysis kept(Analysis old, Analysis anew) {
+        return inUse(anew) > namesIn(old).size() ? anew : old;
     }
 
-    /**
-     * All topics of a history, sorted. Unrelated logs have no topic in common, even if the names are the same. A topic that is
-     * known only by its id does not count, because it can belong to a log that has overwritten this one.
-     */
+    /** How many topics a new history has, apart from those that the copies show to be empty. Tools create such topics again. */
+    public static long inUse(Analysis anew) {
+        Map<Optional<DirectoryId>, List<PartitionFolder>> folders = anew.nodes().stream().flatMap(NodeCopy::folders)
+            .collect(Collectors.groupingBy(PartitionFolder::topicId));
+        Set<Optional<DirectoryId>> used = anew.entitiesAtEnd(Kind.PARTITION)
+            .filter(partition -> !isEmpty(partition, folders.getOrDefault(partition.topic().id(), List.of())))
+            .map(partition -> partition.topic().id()).collect(Collectors.toSet());
+        return ownTopics(anew).filter(topic -> used.contains(topic.id()) || !folders.containsKey(topic.id())).count();
+    }
+
+    private static boolean isEmpty(Entity partition, List<PartitionFolder> ofTopic) {
+        List<PartitionFolder.Extent> logs = ofTopic.stream().filter(folder -> folder.name().number() == partition.partition())
+            .map(PartitionFolder::log).toList();
+        return !logs.isEmpty() && logs.stream().allMatch(log -> log.exact() && log.end() == 0);
+    }
+
+    /** All topics of a history, sorted. Unrelated logs have no topic in common, even if the names are the same. */
     public static List<String> namesIn(Analysis history) {
-        return history.derivedForPeriod(AllTopics.class, one ->
-            new AllTopics(one.entitiesAtEnd(Kind.TOPIC).filter(Entity::isNamed).map(Entity::name).sorted().toList())).names();
+        return history.derivedForPeriod(AllTopics.class, one -> new AllTopics(ownTopics(one).map(Entity::name).sorted().toList()))
+            .names();
+    }
+
+    /** A log that has begun to overwrite this one leaves its topics here: whole, or known only by their ids. */
+    private static Stream<Entity> ownTopics(Analysis history) {
+        Set<DirectoryId> fetched = history.neighbours().stream()
+            .filter(other -> UnrelatedLogs.of(history.cluster(), other.cluster()).filter(logs -> !logs.splices().isEmpty())
+                .isPresent())
+            .flatMap(other -> other.entitiesAtEnd(Kind.TOPIC)).flatMap(topic -> topic.id().stream()).collect(Collectors.toSet());
+        return history.entitiesAtEnd(Kind.TOPIC).filter(topic -> topic.isNamed() && topic.id().filter(fetched::contains)
+                .isEmpty());
     }
 
     private record AllTopics(List<String> names) {

@@ -13,6 +13,7 @@ import kraftaudit.audit.remedy.repair.BatchEncoder;
 import kraftaudit.audit.remedy.repair.RepairRecords;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.LeaderEpochs;
+import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
@@ -63,7 +64,7 @@ record Corrections(boolean abortsTransaction, OptionalLong nextProducerId, List<
         before.end().stream().flatMap(state -> state.entities(Kind.PARTITION))
             .forEach(partition -> seen.put(key(partition), partition.partitionState().leaderEpoch()));
         Stream.concat(Stream.of(before), before.neighbours().stream()).flatMap(cluster -> cluster.nodes().stream())
-            .flatMap(node -> node.disks().stream()).flatMap(disk -> disk.contents().folders().stream())
+            .flatMap(NodeCopy::folders)
             .filter(folder -> folder.topicId().isPresent())
             .forEach(folder -> seen.merge(List.of(folder.topicId().get(), folder.name().number()), lastEpoch(folder), Math::max));
         List<Raise> raises = new ArrayList<>();

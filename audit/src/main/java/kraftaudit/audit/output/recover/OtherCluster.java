@@ -29,7 +29,7 @@ record OtherCluster(String id, List<Integer> nodes, List<Integer> left, List<Str
         List<NodeCopy> copies = other.nodes().stream()
             .filter(node -> wanted.contains(node.id()) && !request.gone().contains(node.id())).toList();
         for (NodeCopy copy : copies) {
-            if (copy.disks().stream().flatMap(disk -> disk.contents().folders().stream()).anyMatch(folder ->
+            if (copy.folders().anyMatch(folder ->
                 folder.topicId().flatMap(id -> recovered.end().flatMap(end -> end.topicWithId(id))).isPresent())) {
                 throw RecoveryRefused.input("node " + copy.id() + " has another cluster id, but still holds partitions of this "
                     + "cluster; stop it, move its __cluster_metadata-0 aside, put the id " + recovered.cluster().clusterIds()

@@ -240,7 +240,8 @@ public final class ConcernWords {
     private Told otherClusterIds(List<Integer> ids) {
         OtherClusterIds other = members.otherIds();
         List<String> why = new ArrayList<>(ids.stream().limit(2)
-            .map(id -> IncidentWords.sentence(members.name(List.of(id)) + " holds " + other.holdings(id))).toList());
+            .map(id -> members.name(List.of(id)) + " holds " + new ForeignDisk(members, id).words())
+            .map(IncidentWords::sentence).toList());
         why.add(ids.stream().anyMatch(other::hasData)
             ? "Do not edit the id of a node with data: Kafka discards what does not fit the quorum's metadata."
             : "Editing the id is not enough, because the node was formatted with other voters too.");

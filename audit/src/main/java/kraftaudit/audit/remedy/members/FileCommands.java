@@ -29,8 +29,9 @@ record FileCommands(Members members, Member member) {
     boolean movesPartitions() {
         Machine machine = members.machines().of(member.id()).orElseThrow();
         boolean isStranger = member.has(Trait.CLONE) || !Nodes.of(members.analysis()).brokers().contains(member.id());
-        if (members.otherIds().hasData(member.id())) {
-            return !members.otherIds().hasLastReplica(member.id());
+        ForeignDisk disk = new ForeignDisk(members, member.id());
+        if (disk.hasOtherData()) {
+            return !disk.hasLastReplica();
         }
         return member.role() != Role.CONTROLLER && isStranger && machine.hasRecords();
     }

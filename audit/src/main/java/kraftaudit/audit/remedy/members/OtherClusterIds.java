@@ -1,23 +1,14 @@
 package kraftaudit.audit.remedy.members;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
-import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.reader.node.PartitionFolder;
-import kraftaudit.replay.state.ClusterState;
-import kraftaudit.replay.state.Entity;
-import kraftaudit.replay.state.Kind;
-import kraftaudit.replay.state.PartitionState;
 
 /** Which cluster id is the quorum's, and what the nodes hold that have another one. */
 public final class OtherClusterIds {
@@ -75,7 +66,7 @@ public final class OtherClusterIds {
      */
     public boolean wasEdited(int node) {
         return includes(node) && machines.of(node).filter(machine -> machine.history() == analysis && machine.hasRecords())
-            .filter(machine -> folders(machine.copy()).allMatch(folder -> folder.topicId()
+            .filter(machine -> machine.copy().folders().allMatch(folder -> folder.topicId()
                 .flatMap(id -> analysis.end().flatMap(end -> end.topicWithId(id))).isPresent()))
             .flatMap(Machine::log).filter(log -> analysis.cluster().main().orElseThrow().copies().contains(log.id().name()))
             .isPresent();
@@ -84,62 +75,6 @@ public final class OtherClusterIds {
     /** Whether a node has another id, and the copies have partitions of it. */
     public boolean hasPartitions(int node) {
         return includes(node) && BrokerCopy.hasPartitions(machines.of(node).orElseThrow().copy());
-    }
-
-    /** Such as {@code a metadata log that ends at offset 30 and 1 partition (orders-0)}. */
-    String holdings(int node) {
-        Machine machine = machines.of(node).orElseThrow();
-        List<String> parts = new ArrayList<>();
-        if (machine.hasRecords()) {
-            parts.add("a metadata log" + (machine.logEnd() > 0 ? " that ends at offset " + machine.logEnd() : ""));
-        }
-        List<String> partitions = partitions(machine.copy());
-        if (!partitions.isEmpty()) {
-            parts.add(Names.count(partitions.size(), "partition") + " (" + Names.some(partitions.stream()) + ")");
-        }
-        return parts.isEmpty() ? "no record and no partition" : English.and(parts);
-    }
-
-    private static List<String> partitions(NodeCopy copy) {
-        return folders(copy).map(folder -> folder.file().ownName()).sorted().toList();
-    }
-
-    private static Stream<PartitionFolder> folders(NodeCopy copy) {
-        return copy.disks().stream().flatMap(disk -> disk.contents().folders().stream());
-    }
-
-    /**
-     * Whether a node holds a partition of this cluster of which no other broker has an in-sync replica. Its metadata log or the
-     * topic id of the folder shows whose it is.
-     */
-    boolean hasLastReplica(int node) {
-        Machine machine = machines.of(node).orElseThrow();
-        boolean hasOwnHistory = machine.history() == analysis && machine.hasRecords();
-        return dependingOn(node).stream()
-            .anyMatch(partition -> hasOwnHistory || folders(machine.copy()).anyMatch(folder -> isOf(folder, partition)));
-    }
-
-    private static boolean isOf(PartitionFolder folder, Entity partition) {
-        return folder.topicId().isPresent() && folder.topicId().equals(partition.topic().id())
-            && folder.name().number() == partition.partition();
-    }
-
-    /** The partitions that have no in-sync replica on any broker with the right id. */
-    List<Entity> dependingOn(int node) {
-        return analysis.entitiesAtEnd(Kind.PARTITION)
-            .filter(partition -> isLastReplica(partition.partitionState(), node)).toList();
-    }
-
-    /** Whether every partition folder of a node is shown to be of a topic that this cluster does not have. */
-    boolean hasOnlyForeignPartitions(int node) {
-        Optional<ClusterState> whole = analysis.end().filter(end -> !end.isPartial());
-        return folders(machines.of(node).orElseThrow().copy()).allMatch(folder -> whole.isPresent()
-            && folder.topicId().filter(id -> whole.get().topicWithId(id).isEmpty()).isPresent());
-    }
-
-    /** A replica on another node with a wrong id does not count, because that node is formatted too. */
-    private boolean isLastReplica(PartitionState partition, int node) {
-        return partition.replicas().has(node) && partition.isr().stream().allMatch(this::includes);
     }
 
     /** Each id with its nodes, such as {@code A on nodes 1 and 2, B on node 3}. */

@@ -1,5 +1,6 @@
 package kraftaudit.audit.remedy.members;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,11 +33,12 @@ public record ReplacedCluster(Members members, Analysis old) {
 
     /** A sentence on the topics that the quorum lacks. */
     public String topics() {
+        boolean hasNamesakes = !Collections.disjoint(SideTopics.namesIn(old), Set.copyOf(SideTopics.namesIn(members.analysis())));
         return "Only cluster " + id(old) + ", on " + Names.nodes("node", Rivals.ids(old)) + ", has "
-            + Names.theTopics(SideTopics.namesIn(old)) + ".";
+            + (hasNamesakes ? "the old messages of " : "") + Names.theTopics(SideTopics.namesIn(old)) + ".";
     }
 
-    /** The diagnosis if the old cluster has more topics. Its plan formats none of that cluster's nodes. */
+    /** The diagnosis if a plan keeps the old cluster. Its plan formats none of that cluster's nodes. */
     public Assessment broughtBack() {
         List<Integer> holders = Rivals.ids(old);
         List<Integer> voters = members.quorum().orElseThrow().voters();
@@ -48,7 +50,7 @@ public record ReplacedCluster(Members members, Analysis old) {
             + members.name(anew) + Names.verb(anew.size(), "was", "were") + " formatted for a new cluster") + " " + topics())
             .as(Assessment.Role.CAUSE_OF_ALL).about(holders).blaming(new Blame(CauseKind.SETTING, anew))
             .because("The new cluster has the id " + id(members.analysis()) + ", and "
-                + (own.isEmpty() ? "no topics." : "only " + Names.theTopics(own) + ", which a recovery gives up."))
+                + (own.isEmpty() ? "no topics." : Names.theTopics(own) + " of its own, which a recovery gives up."))
             .needs(Action.of(Action.Type.HOLD, "Do not format or empty " + refused + ", and do not edit any cluster id."))
             .needs(elsewhere.isEmpty() ? List.of() : List.of(Action.of(Action.Type.CHECK, "Look for "
                 + Names.controllers(elsewhere) + " of cluster " + id(old) + ". If that quorum still exists, point " + refused

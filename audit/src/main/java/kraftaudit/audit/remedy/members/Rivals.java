@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.SideTopics;
@@ -46,8 +47,15 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
 
     /** Either of those other histories, if a plan recovers it in place of the kept one. */
     public Optional<Analysis> toBringBack() {
-        return withMostTopics(Stream.concat(perhapsReplaced().stream(), twins().map(TwoHistories::anew).stream()))
-            .filter(other -> SideTopics.kept(kept, other) == other);
+        return withMostTopics(Stream.concat(perhapsReplaced().filter(this::outweighs).stream(),
+            twins().map(TwoHistories::anew).filter(anew -> SideTopics.kept(kept, anew) == anew).stream()));
+    }
+
+    /** With equally many topics, only a common name shows that the other history is the old one, and not a stranger's. */
+    private boolean outweighs(Analysis replaced) {
+        List<String> topics = SideTopics.namesIn(replaced);
+        long own = SideTopics.inUse(kept);
+        return topics.size() > own || topics.size() == own && !Collections.disjoint(topics, Set.copyOf(SideTopics.namesIn(kept)));
     }
 
     private static Optional<Analysis> withMostTopics(Stream<Analysis> histories) {

@@ -49,8 +49,8 @@ public final class RouteSteps {
     private final Route route;
     private final KafkaTools tools;
     private final EditedSettings settings;
-    /** A step names only the shell variables that no earlier one has used. */
-    private final Set<Variable> variables = new LinkedHashSet<>();
+    /** A step names only the shell variables that no earlier one has used on the same nodes. */
+    private final Map<List<Integer>, Set<Variable>> variables = new LinkedHashMap<>();
     private final List<Action> actions = new ArrayList<>();
     private Type slot = Type.CHECK;
     private boolean hasElected;
@@ -84,7 +84,8 @@ public final class RouteSteps {
 
     /** A sentence that names all shell variables; empty if there are none. */
     String legend() {
-        return KafkaCommand.legend(List.of(new KafkaCommand("", List.copyOf(variables)))).strip();
+        return KafkaCommand.legend(List.of(new KafkaCommand("", variables.values().stream().flatMap(Set::stream).toList())))
+                .strip();
     }
 
     /**
@@ -97,7 +98,15 @@ public final class RouteSteps {
         boolean addsVoter = wanted.size() > 1 && !members.listings().voters().containsAll(wanted) && !route.recovers();
         return settings.failures().stream().filter(failure -> isAlone || failure.isNew()).findFirst()
             .map(EditedSettings.Failure::clause)
-            .or(() -> addsVoter ? new Credentials(members).preventElection() : Optional.empty());
+            .or(() -> addsVoter ? new Credentials(members).preventElection() : Optional.empty())
+            .or(this::emptiedPartitions);
+    }
+
+    private Optional<String> emptiedPartitions() {
+        List<String> emptied = route.moves(Kind.SET_ASIDE).stream()
+            .flatMap(move -> new ForeignDisk(members, move.member().id()).renamedLastReplicas().stream()).toList();
+        return emptied.isEmpty() ? Optional.empty() : Optional.of("the steps would bring " + Names.partitions(emptied.stream())
+            + " back empty: a last in-sync replica has been renamed to *-stray, and only a recovery restores such a folder");
     }
 
     private void inform(Action action) {
@@ -106,9 +115,10 @@ public final class RouteSteps {
 
     /** The directory id differs from step to step, so it is explained each time. */
     private Action explained(Step step) {
+        Set<Variable> known = variables.computeIfAbsent(step.action().nodes(), any -> new LinkedHashSet<>());
         List<Variable> fresh = step.commands().stream().flatMap(command -> command.variables().stream()).distinct()
-            .filter(variable -> !variables.contains(variable) || variable == Variable.DIRECTORY_ID).toList();
-        variables.addAll(fresh);
+            .filter(variable -> !known.contains(variable) || variable == Variable.DIRECTORY_ID).toList();
+        known.addAll(fresh);
         return step.action().run(step.commands().stream().map(command -> new KafkaCommand(command.line(), fresh)).toList());
     }
 
@@ -334,25 +344,30 @@ public final class RouteSteps {
         FileCommands files = new FileCommands(members, move.member());
         String what = files.movesPartitions() ? "Move everything out of its log directories. The cluster has not assigned "
             + "these partitions to this node, so their messages will remain only in OLD." : "Move its metadata aside.";
-        if (members.otherIds().hasData(move.member().id())) {
-            what = "It holds " + members.otherIds().holdings(move.member().id()) + ". " + (files.movesPartitions()
-                ? moveEverything(move.member().id())
+        ForeignDisk disk = new ForeignDisk(members, move.member().id());
+        if (disk.hasOtherData()) {
+            what = "It holds " + disk.words() + ". " + (files.movesPartitions() ? moveEverything(disk)
                 : "Move only its metadata aside, because this cluster has no other in-sync replica of some partitions.");
+        } else if (disk.mayHaveRenamed()) {
+            what = "If it has folders named *-stray, stop here, and repeat the audit with its complete log directories, because "
+                + Names.partitions(disk.dependingOnIt().stream().map(Entity::name)) + " would come up empty. " + what;
         }
         return new Step(Action.of(Type.REPAIR_FILES, move.nodes(), "On " + name(move, move.nodes()) + ", while it is stopped: "
             + what), files.setAside());
     }
 
-    private String moveEverything(int node) {
-        String text = "If the wrong disk is mounted, mount the right one and repeat the audit. Otherwise move everything out of "
-            + "its log directories, and keep it";
-        List<String> missing = members.otherIds().dependingOn(node).stream().map(Entity::name).toList();
+    private String moveEverything(ForeignDisk disk) {
+        String text = (members.otherIds().includes(disk.node())
+            ? "If the wrong disk is mounted, mount the right one and repeat the audit. Otherwise move"
+            : "These steps give up the topics of the other log, so their messages will remain only in OLD. Move")
+            + " everything out of its log directories, and keep it";
+        List<String> missing = disk.dependingOnIt().stream().map(Entity::name).toList();
         if (!missing.isEmpty()) {
             return "This cluster has no other in-sync replica of " + Names.some(missing.stream()) + ", and the copies do not "
                 + "show that data on this node. If it is there, stop here, and repeat the audit with the complete log "
                 + "directories: these steps would bring it back empty. " + text + ".";
         }
-        return text + (members.otherIds().hasOnlyForeignPartitions(node) ? ": this cluster will not use that data." : ".");
+        return text + (disk.hasOnlyForeignPartitions() ? ": this cluster will not use that data." : ".");
     }
 
     private Action configure(Move move, Member member) {

@@ -16,6 +16,7 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.members.Quorum;
 
 /**
  * Controllers that were formatted again have begun another log with the old cluster id. Either log overwrites the other on every
@@ -55,18 +56,31 @@ public record TwoHistories(Analysis old, Analysis anew) {
                 .about(controllers.isEmpty() ? Purpose.Simple.OWN : recovery).tool("recover", recovery.options() + " --plan"));
     }
 
-    /** The diagnosis if the old log still has its controllers, and the new one has more topics. */
-    public Assessment keepingNew() {
+    /**
+     * The other log with this cluster id, if a broker that has followed it cannot simply be formatted again. Only a recovery
+     * restores the folders that it has renamed. That is worth an outage if one is a last replica, and costs none without a
+     * leader.
+     */
+    public static Optional<TwoHistories> withRenamedFolders(Members members) {
+        boolean isLed = members.quorum().filter(quorum -> quorum.phase() == Quorum.Phase.LED).isPresent();
+        return members.machines().ids().stream().filter(id -> !members.otherIds().includes(id))
+            .map(id -> new ForeignDisk(members, id))
+            .filter(held -> isLed ? !held.renamedLastReplicas().isEmpty() : held.renamed().findAny().isPresent()).findFirst()
+            .map(held -> new TwoHistories(members.analysis(), members.machines().of(held.node()).orElseThrow().history()));
+    }
+
+    /** The diagnosis if the old log still has its controllers. */
+    public Assessment besideOldQuorum() {
         List<Integer> controllers = Ids.union(QuorumSigns.atEnd(old).voters(), QuorumSigns.atEnd(anew).voters());
         return assess("Stop " + Names.controllers(controllers) + " now: they have two different metadata logs with this cluster "
             + "id.", controllers, Recovering.recovery(old.cluster()).recommended().orElseThrow(),
-            Members.of(old).addresses().asVoters(controllers, Members.of(anew).addresses()));
+            Members.of(old).addresses().asVoters(controllers, Members.of(SideTopics.kept(old, anew)).addresses()));
     }
 
     /** A sentence on the topics that are given up with the new log. */
     public String topicsOfNew() {
         return "Only the log of " + Names.nodes("node", Rivals.ids(anew)) + " has " + Names.theTopics(SideTopics.namesIn(anew))
-            + ".";
+            + ", which the plan gives up.";
     }
 
     /** Where the old log has begun to overwrite the new one with records that make no sense there. */

@@ -153,8 +153,13 @@ public final class MemberAdvice {
         Optional<TwoHistories> twins = members.rivals().twins();
         Optional<Analysis> larger = members.rivals().toBringBack();
         if (larger.isPresent()) {
-            return twins.filter(both -> both.anew() == larger.get()).map(TwoHistories::keepingNew)
+            return twins.filter(both -> both.anew() == larger.get()).map(TwoHistories::besideOldQuorum)
                 .or(() -> replaced.map(ReplacedCluster::broughtBack));
+        }
+        Optional<TwoHistories> renamed = TwoHistories.withRenamedFolders(members);
+        if (renamed.isPresent()) {
+            return Optional.of(renamed.get().besideOldQuorum().noting(List.of("A broker that followed the new log has renamed "
+                + "the old partition folders to *-stray. The recovery restores them.")));
         }
         Quorum quorum = members.quorum().orElseThrow();
         ConcernWords words = new ConcernWords(members);

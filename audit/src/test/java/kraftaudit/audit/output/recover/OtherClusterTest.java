@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.verdict.diagnosis.Audits;
+import kraftaudit.reader.archive.TemporaryFolder;
 import kraftaudit.replay.WrittenCopies;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -231,5 +232,54 @@ class OtherClusterTest {
         Audits.assertInOrder(recover(PackedCaptures.ofScreens("stale-copy-makes-majority-2"), "1,2,3").flat(),
             "controllers 1 and 2 are old > MAY BE LOST > no current copy of controllers 1 and 2",
                     "No metadata that was committed");
+    }
+
+    @Test
+    void aLastReplicaThatWasRenamedGetsItsNameBackBeforeItsBrokerStarts() {
+        String copies = PackedCaptures.ofScreens("last-replica-renamed").toString();
+        Audits.assertInOrder(Ran.run("plan", copies).flat(), "renamed the old partition folders > --from=node1 > with it the "
+            + "topics right-a and right-b > Save the folders > Restore the original folder name of single-0 > "
+            + "start brokers 4 and 5", "kafka-storage.sh format");
+        Audits.assertInOrder(Ran.run("plan", copies, "--voters", "1,2,3").flat(), "no safe plan > bring single-0 back empty",
+            "kafka-storage.sh format");
+    }
+
+    /** Without the folder of single-0, broker 4 has every message that can be saved. */
+    @Test
+    void aBrokerWithoutALastReplicaRejoinsWithoutAnOutageAndKeepsTheOtherTopicsInOld(@TempDir Path copies) throws IOException {
+        Samples.copy(PackedCaptures.ofScreens("last-replica-renamed"), copies);
+        try (Stream<Path> folders = Files.list(copies.resolve("node5/data"))) {
+            TemporaryFolder.deleteTree(folders.filter(folder -> folder.getFileName().toString().startsWith("single-0"))
+                .findFirst().orElseThrow());
+        }
+        Audits.assertInOrder(Ran.run("plan", copies.toString()).flat(),
+                "right-a and right-b, which the plan gives up > On broker "
+            + "5, while it is stopped > no other in-sync replica of single-0 > remain only in OLD. Move everything > "
+            + "Start broker 5", "kraft-audit recover");
+    }
+
+    @Test
+    void theScriptRefusesALogThatIsGivenUpIfItHasGrown(@TempDir Path folder) throws IOException {
+        Path output = folder.resolve("recovered");
+        Ran.run("recover", PackedCaptures.ofScreens("last-replica-renamed").toString(), "--voters", "1,2,3", "--accept-loss",
+            "--output", output.toString());
+        Audits.assertHas(Files.readString(output.resolve("fix.sh")), "[ \"$node\" != 3 ] || must_have_segments");
+    }
+
+    @Test
+    void emptyTopicsDoNotOutweighTheOldMessages() {
+        Path copies = PackedCaptures.ofScreens("topics-created-again");
+        Audits.assertInOrder(Ran.run("audit", copies.toString()).flat(),
+            "has the old messages of the topics orders and payments > Do not format or empty nodes 2 and 3 > --from=node2",
+            "kafka-storage.sh format");
+        assertCompareKeeps("node2", copies);
+    }
+
+    @Test
+    void topicsThatANewLogHasFetchedFromTheOldOneAreNotItsOwn() {
+        Path copies = PackedCaptures.ofScreens("standalone-fetched-topics");
+        Audits.assertInOrder(Ran.run("audit", copies.toString()).flat(), "Do not start node 1 > Add it to the voters",
+            "Only the log of");
+        assertFalse(recover(copies, "1,2,3").flat().contains("orders and payments"));
     }
 }

@@ -17,6 +17,8 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Kind;
@@ -29,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * No plan of an audit ends with fewer topics than the copies could have saved, and each {@code recover} command in it runs as it
- * is printed.
+ * is printed. Empty topics alone are no reason to give up a side that has messages.
  */
 class MostTopicsLawTest {
     static Stream<String> captures() throws IOException {
@@ -46,7 +48,7 @@ class MostTopicsLawTest {
         for (Analysis analysis : histories(copies)) {
             for (Branch branch : analysis.cluster().branches()) {
                 if (branch.isMain() || Split.of(analysis.cluster(), branch).isPresent()) {
-                    int topics = topics(analysis, branch);
+                    int topics = hasOnlyEmptySegments(analysis) ? 0 : topics(analysis, branch);
                     branch.holders().forEach(copy -> byCopy.merge(copy, topics, Math::max));
                     analysis.cluster().clusterIds().forEach(id -> byClusterId.merge(id, topics, Math::max));
                 }
@@ -84,5 +86,11 @@ class MostTopicsLawTest {
             fold.advance(Long.MAX_VALUE, Change.Listener.NONE);
             return fold.state().count(Kind.TOPIC);
         }
+    }
+
+    private static boolean hasOnlyEmptySegments(Analysis analysis) {
+        List<PartitionFolder> folders = analysis.nodes().stream().flatMap(NodeCopy::folders).toList();
+        return !analysis.neighbours().isEmpty() && !folders.isEmpty()
+            && folders.stream().allMatch(folder -> folder.log().exact() && folder.log().end() == 0);
     }
 }
