@@ -34,8 +34,9 @@ public record ReplacedCluster(Members members, Analysis old) {
     /** A sentence on the topics that the quorum lacks. */
     public String topics() {
         boolean hasNamesakes = !Collections.disjoint(SideTopics.namesIn(old), Set.copyOf(SideTopics.namesIn(members.analysis())));
+        String messages = members.rivals().isNewer(old) ? "its own messages in " : "the old messages of ";
         return "Only cluster " + id(old) + ", on " + Names.nodes("node", Rivals.ids(old)) + ", has "
-            + (hasNamesakes ? "the old messages of " : "") + Names.theTopics(SideTopics.namesIn(old)) + ".";
+            + (hasNamesakes ? messages : "") + Names.theTopics(SideTopics.namesIn(old)) + ".";
     }
 
     /** The diagnosis if a plan keeps the old cluster. Its plan formats none of that cluster's nodes. */
@@ -50,7 +51,7 @@ public record ReplacedCluster(Members members, Analysis old) {
             + members.name(anew) + Names.verb(anew.size(), "was", "were") + " formatted for a new cluster") + " " + topics())
             .as(Assessment.Role.CAUSE_OF_ALL).about(holders).blaming(new Blame(CauseKind.SETTING, anew))
             .because("The new cluster has the id " + id(members.analysis()) + ", and "
-                + (own.isEmpty() ? "no topics." : Names.theTopics(own) + " of its own, which a recovery gives up."))
+                + (own.isEmpty() ? "no topics." : "only " + Names.theTopics(own) + " of its own, which a recovery gives up."))
             .needs(Action.of(Action.Type.HOLD, "Do not format or empty " + refused + ", and do not edit any cluster id."))
             .needs(elsewhere.isEmpty() ? List.of() : List.of(Action.of(Action.Type.CHECK, "Look for "
                 + Names.controllers(elsewhere) + " of cluster " + id(old) + ". If that quorum still exists, point " + refused

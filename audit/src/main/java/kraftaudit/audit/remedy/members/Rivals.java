@@ -51,10 +51,18 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
             twins().map(TwoHistories::anew).filter(anew -> SideTopics.kept(kept, anew) == anew).stream()));
     }
 
+    /** Whether another history began after the kept one, as a cluster does that a recovery has given up. */
+    boolean isNewer(Analysis other) {
+        return birth(other) > birth(kept);
+    }
+
     /** With equally many topics, only a common name shows that the other history is the old one, and not a stranger's. */
     private boolean outweighs(Analysis replaced) {
         List<String> topics = SideTopics.namesIn(replaced);
         long own = SideTopics.inUse(kept);
+        if (own > 0 && isNewer(replaced)) {
+            return false;
+        }
         return topics.size() > own || topics.size() == own && !Collections.disjoint(topics, Set.copyOf(SideTopics.namesIn(kept)));
     }
 
