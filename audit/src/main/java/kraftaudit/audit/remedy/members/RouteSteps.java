@@ -3,8 +3,8 @@ package kraftaudit.audit.remedy.members;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,13 +44,14 @@ public final class RouteSteps {
     private static final String IN_SYNC = " Go on when its replicas are back in sync.";
     private static final Set<Kind> URGENT = Set.of(Kind.SAVE, Kind.STOP_TWIN, Kind.STOP, Kind.VERIFY, Kind.VERIFY_DISK,
         Kind.VERIFY_PROCESS);
+    private static final Set<Variable> PATHS_ON_NODE = Set.of(Variable.OLD, Variable.CONFIG, Variable.DATA);
 
     private final Members members;
     private final Route route;
     private final KafkaTools tools;
     private final EditedSettings settings;
-    /** A step names only the shell variables that no earlier one has used on the same nodes. */
-    private final Map<List<Integer>, Set<Variable>> variables = new LinkedHashMap<>();
+    /** A step names only the shell variables that no earlier one has used, or for a path, not on the same nodes. */
+    private final Map<Variable, Set<List<Integer>>> variables = new LinkedHashMap<>();
     private final List<Action> actions = new ArrayList<>();
     private Type slot = Type.CHECK;
     private boolean hasElected;
@@ -84,7 +85,7 @@ public final class RouteSteps {
 
     /** A sentence that names all shell variables; empty if there are none. */
     String legend() {
-        return KafkaCommand.legend(List.of(new KafkaCommand("", variables.values().stream().flatMap(Set::stream).toList())))
+        return KafkaCommand.legend(List.of(new KafkaCommand("", List.copyOf(variables.keySet()))))
                 .strip();
     }
 
@@ -115,11 +116,14 @@ public final class RouteSteps {
 
     /** The directory id differs from step to step, so it is explained each time. */
     private Action explained(Step step) {
-        Set<Variable> known = variables.computeIfAbsent(step.action().nodes(), any -> new LinkedHashSet<>());
         List<Variable> fresh = step.commands().stream().flatMap(command -> command.variables().stream()).distinct()
-            .filter(variable -> !known.contains(variable) || variable == Variable.DIRECTORY_ID).toList();
-        known.addAll(fresh);
+            .filter(variable -> isNew(variable, step.action().nodes()) || variable == Variable.DIRECTORY_ID).toList();
+        fresh.forEach(variable -> variables.computeIfAbsent(variable, any -> new HashSet<>()).add(step.action().nodes()));
         return step.action().run(step.commands().stream().map(command -> new KafkaCommand(command.line(), fresh)).toList());
+    }
+
+    private boolean isNew(Variable variable, List<Integer> nodes) {
+        return !variables.containsKey(variable) || PATHS_ON_NODE.contains(variable) && !variables.get(variable).contains(nodes);
     }
 
     /** What averts a danger comes first in a plan, what prepares an election before its starts, and the rest after them. */
@@ -336,8 +340,11 @@ public final class RouteSteps {
         String who = name(move, move.nodes());
         boolean areDown = move.before().ids(member -> member.process() == Process.DOWN).containsAll(move.nodes());
         String them = move.nodes().size() == 1 ? "it" : "them";
+        List<Integer> brokers = Ids.common(move.nodes(), move.before().ids(member -> !member.isController()));
+        String order = areDown || brokers.isEmpty() || brokers.size() == move.nodes().size() ? ""
+            : " Begin with " + name(move, brokers) + ", because a broker without its controller needs five minutes to stop.";
         return Action.of(Type.SHUT_DOWN, move.nodes(), (areDown ? "Keep " + who + " stopped" : "Stop " + who)
-            + ", and make sure that nothing restarts " + them + "." + RouteSummary.outage(move));
+            + ", and make sure that nothing restarts " + them + "." + order + RouteSummary.outage(move));
     }
 
     private Step setAside(Move move) {

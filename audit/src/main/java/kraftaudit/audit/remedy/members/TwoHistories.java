@@ -47,8 +47,8 @@ public record TwoHistories(Analysis old, Analysis anew) {
             .as(Assessment.Role.CAUSE_OF_ALL).about(controllers)
             .because("The new metadata log has the same cluster id as the old one, so Kafka cannot tell them apart. As the new "
                 + "log grows, it replaces the old metadata on the other nodes.")
-            .needs(Action.of(Action.Type.STOP, controllers, "Stop Kafka now. If it was running when you copied these files, copy "
-                + "them again, and use the new copies in the next steps."))
+            .needs(Action.of(Action.Type.STOP, controllers, "Stop Kafka now. If nodes were running when you copied them, stop "
+                + "the brokers too, which takes their partitions offline. Then copy them again, and use the new copies."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
                 + larger.map(copy -> Copies.owners(anew, List.of(copy)) + " and ").orElse("") + owner + "."))
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the " + source + cut

@@ -243,9 +243,13 @@ public final class MemberAdvice {
         int urgent = (int) actions.stream().map(Action::type)
             .takeWhile(type -> type == Action.Type.SHUT_DOWN || type == Action.Type.SAVE).count();
         ReplacedCluster.of(members).ifPresent(old -> actions.add(urgent, note("Decide which cluster you want. The steps keep the "
-            + "one with " + Names.theTopics(SideTopics.namesIn(members.analysis()))
-                    + ". If its controllers were formatted again by "
-            + "mistake, follow this command's plan instead.").tool("recover", old.recovery().options() + " --plan")));
+            + "one of " + members.name(quorum.voters()) + ", with " + Names.theTopics(SideTopics.namesIn(members.analysis()))
+            + ". If its controllers were formatted again by mistake, follow this command's plan instead.")
+            .tool("recover", old.recovery().options() + " --plan")));
+        if (members.rivals().twins().isPresent()) {
+            actions.add(urgent, note("If the other quorum was running when you copied it, it can have more topics by now. Copy "
+                + "its nodes again, and repeat the audit before you go on."));
+        }
         alternative(members, quorum, route).ifPresent(other -> actions.add(urgent, other));
         if (!route.moves(Kind.CONFIGURE, Kind.DEMOTE, Kind.AUTHORIZE).isEmpty()) {
             Installer.of(members).ifPresent(installer -> actions.add(urgent, note(installer.warning())));

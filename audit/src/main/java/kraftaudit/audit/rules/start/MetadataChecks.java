@@ -35,8 +35,8 @@ final class MetadataChecks {
             + "messages, so keep them all, including those named *-stray."),
         Action.of(Type.CHECK, "Look for the old __cluster_metadata-0 on every node and in backups. With it, "
             + "`kraft-audit recover --plan` shows how to bring the topics back."),
-        Action.of(Type.CHECK, "If you find no old log anywhere, move the folders of these topics out of the log "
-            + "directories and repeat the audit. "
+        Action.of(Type.CHECK, "If you find no old log anywhere, or have given it up on purpose, move the folders of these "
+            + "topics out of the log directories and repeat the audit. "
             + "You cannot restore the topics in that case, but you can read their messages with `kafka-dump-log.sh` "
             + "and produce them again.")};
 

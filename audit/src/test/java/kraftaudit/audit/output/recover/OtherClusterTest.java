@@ -252,10 +252,9 @@ class OtherClusterTest {
             TemporaryFolder.deleteTree(folders.filter(folder -> folder.getFileName().toString().startsWith("single-0"))
                 .findFirst().orElseThrow());
         }
-        Audits.assertInOrder(Ran.run("plan", copies.toString()).flat(),
-                "right-a and right-b, which the plan gives up > On broker "
-            + "5, while it is stopped > no other in-sync replica of single-0 > remain only in OLD. Move everything > "
-            + "Start broker 5", "kraft-audit recover");
+        Audits.assertInOrder(Ran.run("plan", copies.toString()).flat(), "right-a and right-b, which the plan gives up > Begin "
+            + "with broker 5 > Copy its nodes again > On broker 5, while it is stopped > no other in-sync replica of single-0 > "
+            + "remain only in OLD. Move everything > Start broker 5", "kraft-audit recover");
     }
 
     @Test
@@ -281,5 +280,11 @@ class OtherClusterTest {
         Audits.assertInOrder(Ran.run("audit", copies.toString()).flat(), "Do not start node 1 > Add it to the voters",
             "Only the log of");
         assertFalse(recover(copies, "1,2,3").flat().contains("orders and payments"));
+    }
+
+    @Test
+    void afterARecoveryTheAuditDoesNotBringBackTheClusterThatWasGivenUp() {
+        String plan = Ran.run("plan", PackedCaptures.ofScreens("new-cluster-given-up").toString()).flat();
+        Audits.assertInOrder(plan, "Node 4 cannot join > The steps keep the one of controller 1", "formatted for a new cluster");
     }
 }

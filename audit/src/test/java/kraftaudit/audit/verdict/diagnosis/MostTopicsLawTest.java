@@ -1,11 +1,11 @@
 package kraftaudit.audit.verdict.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +45,12 @@ class MostTopicsLawTest {
         Path copies = Captures.unpacked(Path.of("..", archive));
         Map<String, Integer> byCopy = new HashMap<>();
         Map<String, Integer> byClusterId = new HashMap<>();
+        int most = 0;
         for (Analysis analysis : histories(copies)) {
             for (Branch branch : analysis.cluster().branches()) {
                 if (branch.isMain() || Split.of(analysis.cluster(), branch).isPresent()) {
-                    int topics = hasOnlyEmptySegments(analysis) ? 0 : topics(analysis, branch);
+                    int topics = topics(analysis, branch);
+                    most = hasOnlyEmptySegments(analysis) ? most : Math.max(most, topics);
                     branch.holders().forEach(copy -> byCopy.merge(copy, topics, Math::max));
                     analysis.cluster().clusterIds().forEach(id -> byClusterId.merge(id, topics, Math::max));
                 }
@@ -57,7 +59,6 @@ class MostTopicsLawTest {
         if (Set.copyOf(byCopy.values()).size() < 2) {
             return;
         }
-        int most = Collections.max(byCopy.values());
         for (JsonNode step : Audits.audit(copies.toString()).path("plan")) {
             for (JsonNode printed : step.path("commands")) {
                 String command = printed.asText();
@@ -65,9 +66,9 @@ class MostTopicsLawTest {
                     Ran ran = Ran.run(Stream.of((command.replaceFirst(".*?kraft-audit ", "") + " --format json").split(" "))
                         .map(word -> word.equals("COPIES") ? copies.toString() : word).toArray(String[]::new));
                     assertEquals(0, ran.code(), command + ": " + ran.err());
-                    assertEquals(most, byCopy.get(ran.json().path("source").path("copy").asText()), command);
+                    assertTrue(byCopy.get(ran.json().path("source").path("copy").asText()) >= most, command);
                 } else if (command.contains(" format --config ")) {
-                    assertEquals(most, byClusterId.get(step.path("clusterId").asText()), command);
+                    assertTrue(byClusterId.get(step.path("clusterId").asText()) >= most, command);
                 }
             }
         }
