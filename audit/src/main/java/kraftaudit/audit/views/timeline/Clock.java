@@ -1,8 +1,9 @@
 package kraftaudit.audit.views.timeline;
 
+import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import kraftaudit.reader.batch.Sorted;
+import java.util.stream.IntStream;
 import kraftaudit.replay.LogClock;
 
 /**
@@ -73,9 +74,19 @@ public final class Clock {
         return to[after - 1] + part * (to[after] - to[after - 1]);
     }
 
-    /** Index of the first value above this one. */
+    /** Index of the first value above this one. The chart asks several times for each pixel, so this is a plain loop. */
     private static int after(long[] sorted, double value) {
-        return Sorted.first(sorted.length, i -> sorted[i] > value);
+        int low = 0;
+        int high = sorted.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (sorted[middle] > value) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
     }
 
     /** Collects the timestamps of records in any order. */
@@ -96,7 +107,15 @@ public final class Clock {
             for (int i = 1; i < times.length; i++) {
                 times[i] = Math.max(times[i - 1], times[i]);
             }
-            return new Clock(timeByOffset.keySet().stream().mapToLong(Long::longValue).toArray(), times);
+            long[] offsets = timeByOffset.keySet().stream().mapToLong(Long::longValue).toArray();
+            // Of the records with the same time, the first and the last say everything. Fewer are quicker to search.
+            int[] kept = IntStream.range(0, times.length)
+                .filter(i -> i == 0 || i == times.length - 1 || times[i - 1] < times[i + 1]).toArray();
+            return new Clock(at(kept, offsets), at(kept, times));
+        }
+
+        private static long[] at(int[] indexes, long[] values) {
+            return Arrays.stream(indexes).mapToLong(i -> values[i]).toArray();
         }
     }
 }

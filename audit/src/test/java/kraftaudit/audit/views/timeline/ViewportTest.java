@@ -125,6 +125,24 @@ class ViewportTest {
     }
 
     @Test
+    void theRecordsOfABatchShareTheirTime() {
+        long start = 1_700_000_000_000L;
+        Clock.Builder builder = new Clock.Builder();
+        for (int offset = 0; offset < 30; offset++) {
+            builder.add(offset, start + offset / 10 * 1000);
+        }
+        Clock clock = builder.build();
+        for (int offset = 0; offset < 30; offset++) {
+            assertEquals(start + offset / 10 * 1000, clock.timeAt(offset));
+            assertTrue(clock.isKnown(offset));
+        }
+        assertEquals(0, clock.offsetAt(start - 1));
+        assertEquals(19, clock.offsetAt(start + 1000));
+        assertEquals(19.5, clock.offsetAt(start + 1500));
+        assertEquals(29, clock.offsetAt(start + 2000));
+    }
+
+    @Test
     void theClockNeverRunsBackwards() {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
