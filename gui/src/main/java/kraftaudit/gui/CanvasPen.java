@@ -7,7 +7,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.image.PixelWriter;
 import javafx.scene.image.WritableImage;
@@ -39,7 +38,7 @@ final class CanvasPen implements Pen {
 
     private final GraphicsContext gc;
     private final Palette palette;
-    private final Map<Look, Paint> fills = new EnumMap<>(Look.class);
+    private final Map<Look, Paint> patterns = new EnumMap<>(Look.class);
     private final Color background;
     private final List<Written> written = new ArrayList<>();
 
@@ -84,7 +83,7 @@ final class CanvasPen implements Pen {
 
     /** Made on first use: a pattern is an image, and most pens draw only one sign of the legend. */
     private Paint fillOf(Look look) {
-        return fills.computeIfAbsent(look, any -> look.isDotted() ? pattern(look) : color(palette.fill(look)));
+        return look.isDotted() ? patterns.computeIfAbsent(look, this::pattern) : color(palette.fill(look));
     }
 
     /** The dots as an image of twice the size, so that they stay sharp on high-resolution screens. */
@@ -262,7 +261,11 @@ final class CanvasPen implements Pen {
     }
 
     private static double[] everyOther(double[] values, int first) {
-        return IntStream.range(0, values.length / 2).mapToDouble(i -> values[2 * i + first]).toArray();
+        double[] chosen = new double[values.length / 2];
+        for (int i = 0; i < chosen.length; i++) {
+            chosen[i] = values[2 * i + first];
+        }
+        return chosen;
     }
 
     @Override

@@ -18,6 +18,7 @@ import kraftaudit.reader.batch.Sorted;
 record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
     static final double BAR_ROW = 22;
     static final double MARK_ROW = 14;
+    static final double NARROWEST_LETTER = Widths.of("i", Picture.LABEL_SIZE);
     /** A narrower outage is widened. */
     private static final double NARROW = 5;
     /** At least {@code CROWD} bars in a row that are narrower than {@code DENSE} become one. */
@@ -25,15 +26,10 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
     private static final double DENSE = 12;
     private static final double LEAST_BAND = 8;
     private static final double PADDING = 6;
-    private static final double NARROWEST_LETTER = Widths.of("i", Picture.LABEL_SIZE);
 
-    private record Placed(double left, double right, Figure figure) {
+    private record Placed(double left, double right, Figure figure, Symbol symbol) {
         double width() {
             return right - left;
-        }
-
-        Symbol symbol() {
-            return figure.symbol();
         }
     }
 
@@ -42,7 +38,7 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
         List<Placed> placed = new ArrayList<>();
         for (int i = order.nextReaching(0, viewport.from()); i < order.count() && order.from(i) <= viewport.to();
              i = order.nextReaching(i + 1, viewport.from())) {
-            placed.add(new Placed(x(order.from(i)), x(order.to(i)), order.figure(i)));
+            placed.add(new Placed(x(order.from(i)), x(order.to(i)), order.figure(i), order.symbol(i)));
         }
         return placed;
     }

@@ -31,6 +31,7 @@ public final class Lane {
     private final Clock clock;
     private final List<Item> items;
     private final Map<Item, Figure> figures;
+    private final List<Figure> figuresByOffset;
     private final Optional<LogChart> chart;
     private final Order byOffset;
     private final Order byTime;
@@ -71,6 +72,7 @@ public final class Lane {
         sorted.sort(Comparator.comparingLong(Item::offsetFrom)
             .thenComparing(Comparator.comparingLong(Item::offsetTo).reversed()));
         this.items = List.copyOf(sorted);
+        this.figuresByOffset = hasFigures() ? sorted.stream().flatMap(item -> figure(item).stream()).toList() : List.of();
         this.byOffset = new Order(this, Axis.OFFSET);
         this.byTime = new Order(this, Axis.TIME);
     }
@@ -111,6 +113,11 @@ public final class Lane {
     /** The value behind an item of such a lane. */
     public Optional<Figure> figure(Item item) {
         return hasFigures() ? Optional.ofNullable(figures.get(item)) : Optional.empty();
+    }
+
+    /** The values behind its items, in their order. */
+    List<Figure> figures() {
+        return figuresByOffset;
     }
 
     boolean shows(Class<? extends Figure> type) {
@@ -243,6 +250,7 @@ public final class Lane {
         private final Item[] items;
         /** Empty unless the lane has figures. Looking one up by its item would take too long for each frame. */
         private final Figure[] figures;
+        private final Symbol[] symbols;
         private final double[] from;
         private final double[] to;
         /** The greatest end in each block, in each block of blocks, and so on. */
@@ -257,6 +265,7 @@ public final class Lane {
                     .thenComparing(Comparator.comparingDouble((Item item) -> lane.to(item, axis)).reversed()));
             }
             figures = lane.hasFigures() ? Arrays.stream(items).map(lane.figures::get).toArray(Figure[]::new) : new Figure[0];
+            symbols = Arrays.stream(figures).map(Figure::symbol).toArray(Symbol[]::new);
             from = new double[items.length];
             to = new double[items.length];
             byte[] weight = new byte[items.length];
@@ -304,6 +313,10 @@ public final class Lane {
             return figures[index];
         }
 
+        Symbol symbol(int index) {
+            return symbols[index];
+        }
+
         double from(int index) {
             return from[index];
         }
@@ -334,9 +347,19 @@ public final class Lane {
             return items.length;
         }
 
-        /** Index of the first item at or after {@code start} that begins at or after a place. */
+        /** Index of the first item at or after {@code start} that begins at or after a place. It is usually close by. */
         int firstFrom(int start, double place) {
-            return start + Sorted.first(from.length - start, i -> from[start + i] >= place);
+            int first = start;
+            int step = 1;
+            while (step > 0) {
+                if (first + step <= from.length && from[first + step - 1] < place) {
+                    first += step;
+                    step *= 2;
+                } else {
+                    step /= 2;
+                }
+            }
+            return first;
         }
 
         /** Index of the first item with the greatest weight in {@code [start, end)}; {@code start} if the range is empty. */

@@ -206,14 +206,15 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     /** Covers the records above the lower bound of the last high watermark, so that no bar there looks like a fact. */
     private void doubt(Pen pen, double y, double height) {
         for (Lane lane : timeline.lanes()) {
-            lane.chart().ifPresent(chart -> {
+            if (lane.chart().isPresent()) {
+                LogChart chart = lane.chart().get();
                 long first = chart.committedEnd();
                 double from = Math.max(0, viewport.x(timeline.place(viewport.axis(), first)));
                 double to = Math.min(viewport.width(), viewport.x(chart.log().until().on(viewport.axis())));
                 if (to > from && first < chart.log().until().offset()) {
                     pen.doubt(gutter + from, y, to - from, height);
                 }
-            });
+            }
         }
     }
 
@@ -357,8 +358,12 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             double left = Math.max(x1, gutter) + 5;
             double room = Math.min(x2, gutter + viewport.width()) - left - 4;
             double baseline = top + bar / 2 + 4;
+            boolean isLoud = look == Look.LOST || look == Look.DAMAGE || look == Look.DEAD_BRANCH;
+            if (!isLoud && room + 6 < FigureBrush.NARROWEST_LETTER) {
+                return;
+            }
             String text = item.kind() == Kind.VOTERS ? item.label().replace("{", "").replace("}", "") : item.label();
-            if (look == Look.LOST || look == Look.DAMAGE || look == Look.DEAD_BRANCH) {
+            if (isLoud) {
                 loud(text, left, room, baseline, nextLeft);
                 return;
             }

@@ -50,8 +50,7 @@ public final class QuorumView {
     public static List<Symbol> symbols(Timeline timeline, Layout layout) {
         Stream<Symbol> ofFigures = Stream
             .concat(lanes(layout), timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class)))
-            .filter(Lane::hasFigures).flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
-            .map(Figure::symbol);
+            .flatMap(lane -> lane.figures().stream()).map(Figure::symbol);
         Stream<Symbol> ofOthers = used(layout).flatMap(look -> look.symbol().stream());
         Stream<Symbol> ofStalls = StallBars.of(timeline).stream().map(stall -> Symbol.STALL);
         Stream<Symbol> ofChart = Spell.between(timeline, 0, Double.MAX_VALUE).stream().map(Spell::symbol);

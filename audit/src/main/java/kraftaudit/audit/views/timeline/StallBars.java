@@ -1,6 +1,7 @@
 package kraftaudit.audit.views.timeline;
 
 import java.util.List;
+import java.util.Optional;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.replay.quorum.watermark.Stall;
 
@@ -14,19 +15,17 @@ final class StallBars {
 
     static List<Stall> of(Timeline timeline) {
         return timeline.lanes().stream().filter(lane -> lane.shows(ChangeFigure.class))
-            .flatMap(lane -> lane.items().stream().flatMap(mark -> ((ChangeFigure) lane.figure(mark).orElseThrow()).stall()
-                .stream())).toList();
+            .flatMap(lane -> lane.figures().stream()).map(mark -> ((ChangeFigure) mark).stall()).filter(Optional::isPresent)
+            .map(Optional::get).toList();
     }
 
     static void draw(Pen pen, Timeline timeline, Viewport viewport, double gutter, double y, double height) {
-        double end = timeline.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS))
-            .flatMapToDouble(lane -> lane.items().stream().mapToDouble(bar -> lane.to(bar, viewport.axis()))).max().orElse(0);
         boolean byTime = viewport.axis() == Axis.TIME;
         for (Stall stall : of(timeline)) {
             double left = Math.max(0, viewport.x(byTime ? stall.record().timestamp() : stall.record().offset()));
             double until = byTime ? stall.until() : timeline.clock().offsetAt(stall.until() - 1) + 1;
             // The lane of a stall that has not ended goes on after the last record.
-            double right = Math.min(viewport.width(), viewport.x(stall.isOngoing() ? end : until));
+            double right = Math.min(viewport.width(), viewport.x(stall.isOngoing() ? end(timeline, viewport.axis()) : until));
             if (right >= left) {
                 Symbol.STALL.draw(pen, gutter + left, y + MARGIN, Math.max(LEAST_WIDTH, right - left), height - 2 * MARGIN);
             }
@@ -37,5 +36,10 @@ final class StallBars {
                     Standing.STALLED.word(), words);
             }
         }
+    }
+
+    private static double end(Timeline timeline, Axis axis) {
+        return timeline.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS))
+            .flatMapToDouble(lane -> lane.items().stream().mapToDouble(bar -> lane.to(bar, axis))).max().orElse(0);
     }
 }

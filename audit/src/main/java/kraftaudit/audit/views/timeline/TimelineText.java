@@ -68,8 +68,7 @@ public final class TimelineText {
             + (shown == Axis.OFFSET ? "log offsets " + timeline.offsetFrom() + " to " + (timeline.offsetTo() - 1)
                 : Times.shown(timeline.timeFrom()) + " to " + Times.shown(timeline.timeTo())
                 + ", according to the leaders' clocks"));
-        timeline.lanes().stream().filter(Lane::hasFigures)
-            .flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
+        timeline.lanes().stream().flatMap(lane -> lane.figures().stream())
             .filter(BreakFigure.class::isInstance).forEach(mark -> page.line(0, 2, mark.title() + "."));
         page.blank();
         Set<Look> used = EnumSet.noneOf(Look.class);

@@ -1,9 +1,12 @@
 package kraftaudit.audit.views.timeline;
 
+import java.util.stream.IntStream;
+
 /** How wide a text is, roughly enough to decide whether it fits. The result does not depend on the fonts of the machine. */
 final class Widths {
     private static final String NARROW = " .,:;'|!iljtfrI()[]{}·-/";
     private static final String WIDE = "mwMW@%…";
+    private static final double[] OF_ASCII = IntStream.range(0, 128).mapToDouble(Widths::of).toArray();
 
     private Widths() {
     }
@@ -13,10 +16,13 @@ final class Widths {
         double width = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            width += NARROW.indexOf(c) >= 0 ? 0.35 : WIDE.indexOf(c) >= 0 ? 0.95 : Character.isUpperCase(c) || c > 0x2000 ? 0.72
-                : 0.58;
+            width += c < OF_ASCII.length ? OF_ASCII[c] : of(c);
         }
         return width * size;
+    }
+
+    private static double of(int c) {
+        return NARROW.indexOf(c) >= 0 ? 0.35 : WIDE.indexOf(c) >= 0 ? 0.95 : Character.isUpperCase(c) || c > 0x2000 ? 0.72 : 0.58;
     }
 
     /** As many of the first words as fit, with an ellipsis; empty if the first one does not. */
