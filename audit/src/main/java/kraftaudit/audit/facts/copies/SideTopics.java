@@ -17,7 +17,6 @@ import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.lineage.UnrelatedLogs;
 import kraftaudit.replay.state.Change;
@@ -45,23 +44,29 @@ public record SideTopics(Branch side, List<String> names) {
 
     /** The one that a plan keeps, of an old history and one that began when controllers were formatted again. */
     public static Analysis kept(Analysis old, Analysis anew) {
-        return inUse(anew) > namesIn(old).size() ? anew : old;
+        int ofOld = namesIn(old).size();
+        return (ofOld == 0 ? namesIn(anew).size() : inUse(anew)) > ofOld ? anew : old;
     }
 
     /** How many topics a new history has, apart from those that the copies show to be empty. Tools create such topics again. */
     public static long inUse(Analysis anew) {
-        Map<Optional<DirectoryId>, List<PartitionFolder>> folders = anew.nodes().stream().flatMap(NodeCopy::folders)
-            .collect(Collectors.groupingBy(PartitionFolder::topicId));
-        Set<Optional<DirectoryId>> used = anew.entitiesAtEnd(Kind.PARTITION)
-            .filter(partition -> !isEmpty(partition, folders.getOrDefault(partition.topic().id(), List.of())))
-            .map(partition -> partition.topic().id()).collect(Collectors.toSet());
-        return ownTopics(anew).filter(topic -> used.contains(topic.id()) || !folders.containsKey(topic.id())).count();
+        return anew.derivedForPeriod(InUse.class, SideTopics::countInUse).topics();
     }
 
-    private static boolean isEmpty(Entity partition, List<PartitionFolder> ofTopic) {
-        List<PartitionFolder.Extent> logs = ofTopic.stream().filter(folder -> folder.name().number() == partition.partition())
-            .map(PartitionFolder::log).toList();
-        return !logs.isEmpty() && logs.stream().allMatch(log -> log.exact() && log.end() == 0);
+    private record InUse(long topics) {
+    }
+
+    private record PartitionId(Optional<DirectoryId> topic, int number) {
+    }
+
+    private static InUse countInUse(Analysis history) {
+        Map<PartitionId, Boolean> isEmpty = history.nodes().stream().flatMap(NodeCopy::folders).collect(Collectors.toMap(
+            folder -> new PartitionId(folder.topicId(), folder.name().number()),
+            folder -> folder.log().exact() && folder.log().end() == 0, Boolean::logicalAnd));
+        Map<Optional<DirectoryId>, Boolean> byTopic = history.entitiesAtEnd(Kind.PARTITION)
+            .map(partition -> new PartitionId(partition.topic().id(), partition.partition()))
+            .collect(Collectors.toMap(PartitionId::topic, id -> isEmpty.getOrDefault(id, false), Boolean::logicalAnd));
+        return new InUse(ownTopics(history).filter(topic -> !byTopic.getOrDefault(topic.id(), false)).count());
     }
 
     /** All topics of a history, sorted. Unrelated logs have no topic in common, even if the names are the same. */
@@ -76,8 +81,8 @@ public record SideTopics(Branch side, List<String> names) {
             .filter(other -> UnrelatedLogs.of(history.cluster(), other.cluster()).filter(logs -> !logs.splices().isEmpty())
                 .isPresent())
             .flatMap(other -> other.entitiesAtEnd(Kind.TOPIC)).flatMap(topic -> topic.id().stream()).collect(Collectors.toSet());
-        return history.entitiesAtEnd(Kind.TOPIC).filter(topic -> topic.isNamed() && topic.id().filter(fetched::contains)
-                .isEmpty());
+        return history.entitiesAtEnd(Kind.TOPIC).filter(Entity::isNamed)
+            .filter(topic -> topic.id().filter(fetched::contains).isEmpty());
     }
 
     private record AllTopics(List<String> names) {
