@@ -58,7 +58,7 @@ final class GuideBuilder {
 
     private List<Part> before() {
         List<Part> before = new ArrayList<>(firstThought());
-        if (!recovery.preparation().obstacles().diagnoses().isEmpty()) {
+        if (!Sentences.dangers(recovery).isEmpty()) {
             before.add(words("The steps take the warnings above into account. Start a node only when a step says so."));
         }
         if (recovery.loss().conflict() || !recovery.circumstances().abandoned().isEmpty()) {

@@ -208,9 +208,14 @@ public final class Sentences {
             warnings.add("UNTESTED ON THIS KAFKA RELEASE: the metadata log has record types or a feature level that kraft-audit "
                 + "does not know.");
         }
-        plan.preparation().obstacles().diagnoses().stream().filter(one -> one.urgency().compareTo(Urgency.LOST) <= 0)
-            .forEach(one -> warnings.add(one.urgency().label() + ": " + one.summary()));
+        warnings.addAll(dangers(plan));
         return warnings;
+    }
+
+    /** What a start would do without the steps of the plan. */
+    static List<String> dangers(RecoveryPlan plan) {
+        return plan.preparation().obstacles().diagnoses().stream().filter(one -> one.urgency().compareTo(Urgency.LOST) <= 0)
+            .map(one -> one.urgency().label() + ": " + one.summary()).toList();
     }
 
     /** The lost changes as rows of a table, the first {@code most} of them. */

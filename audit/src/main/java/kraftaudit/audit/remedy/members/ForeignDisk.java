@@ -66,9 +66,9 @@ record ForeignDisk(Members members, int node) {
 
     /** The partitions that have no in-sync replica on a broker that keeps its metadata. */
     List<Entity> dependingOnIt() {
-        return members.analysis().entitiesAtEnd(Kind.PARTITION).filter(partition -> partition.partitionState().replicas()
-                .has(node)
-            && partition.partitionState().isr().stream().allMatch(this::isFormatted)).toList();
+        return members.analysis().entitiesAtEnd(Kind.PARTITION)
+            .filter(partition -> partition.partitionState().replicas().has(node))
+            .filter(partition -> partition.partitionState().isr().stream().allMatch(this::isFormatted)).toList();
     }
 
     /** Whether every partition folder is shown to be of a topic that this cluster does not have. */
@@ -78,8 +78,8 @@ record ForeignDisk(Members members, int node) {
 
     private List<String> lastReplicasAmong(Stream<PartitionFolder> folders) {
         Map<Optional<DirectoryId>, Set<Integer>> numbers = folders.filter(folder -> folder.topicId().isPresent())
-                .collect(Collectors
-            .groupingBy(PartitionFolder::topicId, Collectors.mapping(folder -> folder.name().number(), Collectors.toSet())));
+            .collect(Collectors.groupingBy(PartitionFolder::topicId,
+                Collectors.mapping(folder -> folder.name().number(), Collectors.toSet())));
         return numbers.isEmpty() ? List.of() : dependingOnIt().stream()
             .filter(partition -> numbers.getOrDefault(partition.topic().id(), Set.of()).contains(partition.partition()))
             .map(Entity::name).toList();

@@ -50,7 +50,7 @@ public final class RouteSteps {
     private final Route route;
     private final KafkaTools tools;
     private final EditedSettings settings;
-    /** A step names only the shell variables that no earlier one has used, or for a path, not on the same nodes. */
+    /** The nodes on which each shell variable has been used. A step explains a variable once, and a path once on each node. */
     private final Map<Variable, Set<List<Integer>>> variables = new LinkedHashMap<>();
     private final List<Action> actions = new ArrayList<>();
     private Type slot = Type.CHECK;
@@ -85,8 +85,7 @@ public final class RouteSteps {
 
     /** A sentence that names all shell variables; empty if there are none. */
     String legend() {
-        return KafkaCommand.legend(List.of(new KafkaCommand("", List.copyOf(variables.keySet()))))
-                .strip();
+        return KafkaCommand.legend(List.of(new KafkaCommand("", List.copyOf(variables.keySet())))).strip();
     }
 
     /**
