@@ -5,7 +5,6 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 import kraftaudit.KraftAudit;
@@ -37,7 +40,8 @@ public final class Tenfold {
     private static final double LIMIT = 15;
     /** Below these, the figures of the small capture are mostly noise. */
     private static final double FEWEST_SECONDS = 0.1;
-    private static final double FEWEST_MIB = 16;
+    private static final double FEWEST_MIB = 8;
+    private static final int MEMORY_SAMPLES = 20;
     private static final Set<String> WITHOUT_CAPTURE = Set.of("gui", "explain", "rules", "schema", "completion", "man");
 
     private Tenfold() {
@@ -56,7 +60,7 @@ public final class Tenfold {
     private record Input(String name, int count, Generator generator) {
     }
 
-    /** The processor time, and the most memory that survived a collection. */
+    /** The processor time, and the most memory that was in use after a full collection. */
     private record Cost(double seconds, double mib) {
     }
 
@@ -103,7 +107,7 @@ public final class Tenfold {
         Path small = input.generator().capture(input.count());
         Path large = input.generator().capture(10 * input.count());
         // The first run loads and compiles the classes.
-        costOf(question, small);
+        ask(question, small);
         Cost few = costOf(question, small);
         Cost many = costOf(question, large);
         double longer = many.seconds() / Math.max(FEWEST_SECONDS, few.seconds());
@@ -112,17 +116,35 @@ public final class Tenfold {
         return longer <= LIMIT && more <= LIMIT;
     }
 
+    /** The memory has a run of its own, because the collections would count as processor time. */
     private static Cost costOf(Question question, Path capture) throws Exception {
-        try (TemporaryFolder scratch = TemporaryFolder.ofOwner(capture.getParent(), "scratch")) {
-            System.gc();
-            MemoryPoolMXBean old = ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()).findFirst().orElseThrow();
-            old.resetPeakUsage();
-            long usedBefore = old.getUsage().getUsed();
-            Duration before = processorTime();
-            question.ask(capture, scratch.path());
-            return new Cost(processorTime().minus(before).toMillis() / 1000.0, old.getPeakUsage().getUsed() - usedBefore >> 20);
+        long usedBefore = usedAfterCollection();
+        Duration before = processorTime();
+        ask(question, capture);
+        long millis = processorTime().minus(before).toMillis();
+        LongAccumulator most = new LongAccumulator(Math::max, usedBefore);
+        ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
+        try {
+            sampler.scheduleWithFixedDelay(() -> most.accumulate(usedAfterCollection()), 0, 1 + millis / MEMORY_SAMPLES,
+                TimeUnit.MILLISECONDS);
+            ask(question, capture);
+        } finally {
+            sampler.shutdown();
+            sampler.awaitTermination(1, TimeUnit.MINUTES);
         }
+        return new Cost(millis / 1000.0, most.get() - usedBefore >> 20);
+    }
+
+    private static void ask(Question question, Path capture) throws Exception {
+        try (TemporaryFolder scratch = TemporaryFolder.ofOwner(capture.getParent(), "scratch")) {
+            question.ask(capture, scratch.path());
+        }
+    }
+
+    private static long usedAfterCollection() {
+        System.gc();
+        return ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getType() == MemoryType.HEAP)
+            .mapToLong(pool -> pool.getCollectionUsage().getUsed()).sum();
     }
 
     private static Duration processorTime() {
