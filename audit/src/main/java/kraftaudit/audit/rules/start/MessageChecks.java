@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.nodes.Nodes;
@@ -135,7 +136,7 @@ final class MessageChecks {
     }
 
     private void setsAside() {
-        Map<Why, List<Replica>> byCause = rows.where(MessageChecks::leadsBadly).stream().flatMap(one -> spare(one).stream())
+        Map<Why, List<Replica>> byCause = spares().stream()
             .collect(Collectors.groupingBy(Replica::why, TreeMap::new, Collectors.toList()));
         byCause.forEach(this::startsEmpty);
         Set<Replica> told = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -168,8 +169,42 @@ final class MessageChecks {
         String summary = "Do not start " + Nodes.of(analysis).name(List.of(node.id())) + ": " + which + " would come up empty "
             + "and lose " + count(spare) + ".";
         found.add(Problem.of(RuleId.N05, Effect.LOSES, node, loss + ", because " + cause,
-            DiskCommands.forEach(Type.REPAIR_FILES, node, spare, repair, this::takeBack)).affecting(spare)
+            takingBack(spare, repair)).affecting(spare)
             .assessed(assessment -> assessment.saying(summary).because(IncidentWords.sentence(cause))));
+    }
+
+    /** The folders of other topics that have taken the name of a folder that has to get it back. The repair moves them to OLD. */
+    static List<Replica> namesakes(Analysis analysis, BrokerRows rows) {
+        MessageChecks checks = new MessageChecks(analysis, rows);
+        return checks.inTheWayOf(checks.spares());
+    }
+
+    private List<Replica> spares() {
+        return rows.where(MessageChecks::leadsBadly).stream().flatMap(one -> spare(one).stream()).toList();
+    }
+
+    private List<Replica> inTheWayOf(List<Replica> spare) {
+        Set<String> names = spare.stream().filter(one -> !one.folderName().equals(one.partition())).map(Replica::partition)
+            .collect(Collectors.toSet());
+        return rows.where(one -> names.contains(one.folderName()) && isOfOtherTopic(one));
+    }
+
+    private static boolean isOfOtherTopic(Replica replica) {
+        return replica.why() == Why.UNKNOWN_TOPIC || replica.why() == Why.TOPIC_DELETED;
+    }
+
+    private Action takingBack(List<Replica> spare, String words) {
+        List<Replica> namesakes = inTheWayOf(spare);
+        Set<String> leaving = namesakes.stream().map(Replica::place).collect(Collectors.toSet());
+        return DiskCommands.forEach(Type.REPAIR_FILES, node, Stream.concat(namesakes.stream(), spare.stream()).toList(),
+            words + (namesakes.isEmpty() ? "" : ". A folder of another topic with the same name is first moved to OLD"),
+            (commands, one) -> {
+                if (leaving.contains(one.place())) {
+                    commands.moveOut(one.folderName());
+                } else {
+                    takeBack(commands, one);
+                }
+            });
     }
 
     private Optional<ReplicaLog> log(Replica replica) {

@@ -51,7 +51,7 @@ final class MetadataChecks {
         } else if (analysis.last().offset() < 0) {
             return gone(analysis, node, held);
         } else if (analysis.recovery().filter(AssumedRecovery::wentBack).isPresent()) {
-            return lostByRecovery(node, held);
+            return lostByRecovery(node, held, MessageChecks.namesakes(analysis, rows));
         }
         WipedMetadata wipe = WipedMetadata.of(analysis, held);
         List<Replica> unknown = wipe.unknown();
@@ -128,9 +128,10 @@ final class MetadataChecks {
     }
 
     /** Partitions that were created or moved after the end of a recovered log. Up to 3.6, Kafka deletes their folders. */
-    private static Optional<Problem> lostByRecovery(BrokerCopy node, List<Replica> held) {
+    private static Optional<Problem> lostByRecovery(BrokerCopy node, List<Replica> held, List<Replica> movedOut) {
+        Set<String> saved = movedOut.stream().map(Replica::place).collect(Collectors.toSet());
         Set<Why> unwanted = Set.of(Why.UNKNOWN_TOPIC, Why.TOPIC_DELETED, Why.UNKNOWN_PARTITION, Why.NOT_ASSIGNED);
-        List<Replica> lost = held.stream().filter(one -> unwanted.contains(one.why())).toList();
+        List<Replica> lost = held.stream().filter(one -> unwanted.contains(one.why()) && !saved.contains(one.place())).toList();
         if (lost.isEmpty()) {
             return Optional.empty();
         }

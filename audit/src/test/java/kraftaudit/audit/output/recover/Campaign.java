@@ -383,6 +383,7 @@ public final class Campaign {
         cluster.start(1);
         cluster.start(12);
         cluster.createTopicOn("solo", 12);
+        cluster.produce("solo", "of the namesake");
         cluster.stop(12);
         cluster.run(12, "ls -d $DATA/solo-0.*-stray");
         FollowedPlan plan = recover(List.of(1, 11, 12), "1", "--accept-loss", "--from", "node11");

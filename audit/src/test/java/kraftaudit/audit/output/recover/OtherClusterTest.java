@@ -287,4 +287,11 @@ class OtherClusterTest {
         String plan = Ran.run("plan", PackedCaptures.ofScreens("new-cluster-given-up").toString()).flat();
         Audits.assertInOrder(plan, "Node 4 cannot join > The steps keep the one of controller 1", "formatted for a new cluster");
     }
+
+    @Test
+    void aNamesakeGivesWayToTheFolderThatGetsItsNameBack(@TempDir Path copies) throws IOException {
+        Samples.copy(PackedCaptures.ofScreens("last-replica-renamed"), copies);
+        Files.move(copies.resolve("node5/data/right-a-0"), copies.resolve("node5/data/single-0"));
+        Audits.assertHas(recover(copies, "1,2,3").flat(), "A folder of another topic with the same name is first moved to OLD");
+    }
 }
