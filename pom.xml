@@ -40,7 +40,7 @@
     <!-- The version of kraft-audit. The modules, the launcher and the scripts all read it from here. -->
     <revision>0.8.0</revision>
 
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -59,31 +59,31 @@
     <exec.mainClass>kraftaudit.simulation.Campaign</exec.mainClass>
     <exec.classpathScope>test</exec.classpathScope>
 
-    <jackson.version>2.23.0</jackson.version>
+    <!-- Not Jackson 3: the library runs on the Jackson 2 of Spark, and the tests hand JSON to Kafka's classes. -->
+    <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-io.version>2.20.0</commons-io.version>
-    <xz.version>1.12</xz.version>
-    <zstd.version>1.6.0-2</zstd.version>
-    <javafx.version>21.0.12</javafx.version>
-    <atlantafx.version>2.0.1</atlantafx.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <xz.version>1.13</xz.version>
+    <zstd.version>1.6.0-3</zstd.version>
+    <javafx.version>26.0.2</javafx.version>
+    <atlantafx.version>3.0.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
 
     <kafka.version>4.4.0</kafka.version>
     <!-- The last release with the record layouts of 3.0 to 3.2, of which the schemas alone are taken. -->
     <kafka.old.version>3.2.3</kafka.old.version>
-    <log4j.version>2.25.4</log4j.version>
+    <log4j.version>2.26.1</log4j.version>
     <jmh.version>1.37</jmh.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <junit.version>5.14.5</junit.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <junit.version>6.1.3</junit.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
     <testfx.version>4.0.18</testfx.version>
-    <monocle.version>17.0.10</monocle.version>
   </properties>
 
   <dependencyManagement>
@@ -278,11 +278,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <!-- We only copy and unpack. What these libraries bring along, mostly for HTML reports, would be a third of the files
                that the first run downloads. The versions are the plugin's own. -->
           <dependencies>
@@ -314,32 +314,32 @@
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <!-- The benchmarks' code is made by the script that runs them. -->
@@ -370,11 +370,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Kafka's jars share packages between them, which the module path forbids; the borders are checked
                  when the main code is compiled. -->
@@ -397,11 +397,34 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>required-versions</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Writes the version into the poms that are installed or deployed. Maven 3 would leave the placeholder in them. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <id>resolve-version</id>
@@ -523,7 +546,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>

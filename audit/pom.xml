@@ -10,6 +10,10 @@
   <artifactId>audit</artifactId>
   <name>kraft-audit audit</name>
 
+  <properties>
+    <fix.jar>${project.build.outputDirectory}/kraftaudit/audit/remedy/repair/fix.jar</fix.jar>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kraftaudit</groupId>
@@ -38,16 +42,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- The version, for reports. -->
-        <directory>src/main/filtered</directory>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -88,24 +82,51 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The commit, which the version option prints; a source archive without a repository has none. Plugins for this name
-           the commit of another checkout when they run in a linked worktree, or complain about a detached one. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <!-- The version and the commit; a source archive without a repository has no commit. Plugins for this name the commit
+               of another checkout when they run in a linked worktree, or complain about a detached one. -->
           <execution>
-            <id>commit</id>
-            <phase>initialize</phase>
+            <id>version</id>
+            <phase>process-resources</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target xmlns:if="ant:if">
                 <available file="${maven.multiModuleProjectDirectory}/.git" property="repository" />
                 <exec if:set="repository" executable="git" outputproperty="commit" failifexecutionfails="false">
                   <arg line="rev-parse --short=9 HEAD" />
                 </exec>
+                <copy todir="${project.build.outputDirectory}" overwrite="true">
+                  <fileset dir="${project.basedir}/src/main/filtered" />
+                  <filterchain>
+                    <expandproperties />
+                  </filterchain>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+          <!-- A plan's fix.jar runs on Kafka's nodes during an outage, with the Java that Kafka has there. So these sources
+               are compiled once more for Java 17, the oldest that runs Kafka 4. -->
+          <execution>
+            <id>repair-program</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/fix" file="${fix.jar}" />
+                <mkdir dir="${project.build.directory}/fix" />
+                <javac srcdir="${project.basedir}/src/main/java:${project.basedir}/../reader/src/main/java" sourcepath=""
+                       includesfile="${project.basedir}/src/main/fix-sources.txt" destdir="${project.build.directory}/fix"
+                       classpathref="maven.compile.classpath" release="17" encoding="UTF-8" debug="true"
+                       includeantruntime="false" createMissingPackageInfoClass="false" />
+                <!-- Without compression and with a fixed time, so that the bytes do not depend on the machine. -->
+                <zip destfile="${fix.jar}" basedir="${project.build.directory}/fix" compress="false" filesonly="true"
+                     modificationtime="2026-01-01T00:00" />
               </target>
             </configuration>
           </execution>

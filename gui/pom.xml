@@ -63,12 +63,9 @@
           <systemPropertyVariables>
             <slf4j.provider>kraftaudit.audit.raft.KafkaLogging</slf4j.provider>
             <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
-            <glass.platform>Monocle</glass.platform>
-            <monocle.platform>Headless</monocle.platform>
-            <headless.geometry>1600x900-32</headless.geometry>
+            <glass.platform>Headless</glass.platform>
             <prism.order>sw</prism.order>
             <testfx.robot>glass</testfx.robot>
-            <testfx.headless>true</testfx.headless>
             <java.awt.headless>true</java.awt.headless>
             <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
@@ -142,12 +139,6 @@
           <groupId>org.testfx</groupId>
           <artifactId>testfx-junit5</artifactId>
           <version>${testfx.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.testfx</groupId>
-          <artifactId>openjfx-monocle</artifactId>
-          <version>${monocle.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

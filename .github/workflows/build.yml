@@ -1,4 +1,4 @@
-# The same commands as on any other machine. The packages are built with the oldest Java that runs them.
+# The same command as on any other machine.
 name: build
 on: [push, pull_request]
 permissions:
@@ -7,17 +7,17 @@ jobs:
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 120
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - { java: 17, command: .ci/run }
-          - { java: 25, command: mvn -B verify }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
-      - run: ${{ matrix.command }}
+      - name: Install Maven 3.10, because the runner's own can be older
+        working-directory: ${{ runner.temp }}
+        run: |
+          mvn -B -q dependency:copy -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
+          tar -xzf apache-maven-3.10.3-bin.tar.gz
+          echo "$PWD/apache-maven-3.10.3/bin" >>"$GITHUB_PATH"
+      - run: .ci/run

@@ -13,7 +13,7 @@
     <dependency>
       <groupId>org.pitest</groupId>
       <artifactId>pitest-command-line</artifactId>
-      <version>1.30.2</version>
+      <version>1.31.0</version>
     </dependency>
     <dependency>
       <groupId>org.pitest</groupId>
@@ -23,7 +23,7 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <version>1.14.5</version>
+      <version>6.1.3</version>
     </dependency>
   </dependencies>
 
@@ -31,7 +31,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
       </plugin>
     </plugins>
   </build>

@@ -1,5 +1,5 @@
 @echo off
-rem Starts kraft-audit on Java 17 or newer: JAVA_HOME, else the PATH.
+rem Starts kraft-audit on Java 25 or newer: JAVA_HOME, else the PATH.
 setlocal
 set "home=%~dp0.."
 rem Advice is printed with the name that works here.
@@ -13,12 +13,12 @@ if not defined JAVA_HOME goto search
 set "JAVA_HOME=%JAVA_HOME:"=%"
 set "PATH=%JAVA_HOME%\bin;%PATH%"
 if exist "%JAVA_HOME%\bin\java.exe" goto search
->&2 echo kraft-audit: JAVA_HOME is "%JAVA_HOME%", which has no bin\java.exe; Java 17 or newer is needed
+>&2 echo kraft-audit: JAVA_HOME is "%JAVA_HOME%", which has no bin\java.exe; Java 25 or newer is needed
 exit /b 70
 :search
 for %%J in (java.exe) do set "java=%%~$PATH:J"
 if defined java goto found
->&2 echo kraft-audit: no java on the PATH and no JAVA_HOME; Java 17 or newer is needed
+>&2 echo kraft-audit: no java on the PATH and no JAVA_HOME; Java 25 or newer is needed
 exit /b 70
 :found
 
@@ -28,13 +28,12 @@ for %%J in ("%java%") do set "release=%%~dpJ..\release"
 if exist "%release%" for /f "usebackq tokens=1,2 delims==" %%K in ("%release%") do if "%%K"=="JAVA_VERSION" set "version=%%L"
 if not defined version for /f "tokens=2,3" %%K in ('java.exe -version 2^>^&1') do if "%%K"=="version" set "version=%%L"
 rem Without an answer Java may speak for itself.
-set "major=17"
 if not defined version goto run
 rem The quotes go only now: within the loops above, Wine cannot remove them.
 set "version=%version:"=%"
 for /f "delims=.-+" %%M in ("%version%") do set "major=%%M"
-if %major% geq 17 goto run
->&2 echo kraft-audit: "%java%" is Java %version%; Java 17 or newer is needed
+if %major% geq 25 goto run
+>&2 echo kraft-audit: "%java%" is Java %version%; Java 25 or newer is needed
 exit /b 70
 
 :run
@@ -57,11 +56,9 @@ rem Output is UTF-8. The console keeps its code page for what runs next.
 set "page="
 for /f "tokens=2 delims=:." %%P in ('chcp') do set "page=%%P"
 chcp 65001 >nul
-rem From Java 24 on, native libraries need permission.
-set "native="
-set "drawing="
-if %major% geq 24 set "native=--enable-native-access=ALL-UNNAMED"
-if %major% geq 24 set "drawing=--enable-native-access=com.github.luben.zstd_jni,javafx.graphics --sun-misc-unsafe-memory-access=allow"
+rem Native libraries need permission.
+set "native=--enable-native-access=ALL-UNNAMED"
+set "drawing=--enable-native-access=com.github.luben.zstd_jni,javafx.graphics"
 if /i "%~1"=="gui" goto window
 rem The user's own options win. Java does not start with two collectors.
 set "tuning=-XX:+UseSerialGC -XX:TieredStopAtLevel=1"

@@ -196,7 +196,7 @@ public final class AnswerBenchmark {
     private static long processorTime() {
         return Thread.getAllStackTraces().keySet().stream()
             .filter(thread -> thread.getName().matches("query|JavaFX Application.*|ForkJoinPool.commonPool.*"))
-            .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId())).sum();
+            .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId())).sum();
     }
 
     private void time(String what, Runnable action) throws Exception {

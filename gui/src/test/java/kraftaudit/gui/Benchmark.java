@@ -139,7 +139,7 @@ public final class Benchmark {
         long time = 0;
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             if (thread.getName().startsWith("QuantumRenderer")) {
-                time += THREADS.getThreadCpuTime(thread.getId());
+                time += THREADS.getThreadCpuTime(thread.threadId());
             }
         }
         return time;

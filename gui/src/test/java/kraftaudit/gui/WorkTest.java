@@ -292,7 +292,7 @@ class WorkTest {
         assertTrue(TimelineWindow.obstacle("Linux", "", Map.of()).orElseThrow().startsWith("there is no display"));
         assertEquals(1, TimelineWindow.obstacle("Linux", "", Map.of()).orElseThrow().lines().count());
         assertTrue(TimelineWindow.obstacle("Linux", "", Map.of("DISPLAY", ":0")).isEmpty());
-        assertTrue(TimelineWindow.obstacle("Linux", "Monocle", Map.of()).isEmpty());
+        assertTrue(TimelineWindow.obstacle("Linux", "Headless", Map.of()).isEmpty());
         assertTrue(TimelineWindow.obstacle("Mac OS X", "", Map.of()).isEmpty());
     }
 }

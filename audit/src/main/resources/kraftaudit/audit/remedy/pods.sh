@@ -10,7 +10,7 @@
 # kafka-0..59 stands for sixty pods. The work is done in a repair pod with the image, the user and the volumes of the Kafka pod.
 # Its manifest is pods/POD.json, which you can edit. The script reads these variables:
 #
-#     IMAGE      another image for the repair pods, if Kafka's has no Java 17
+#     IMAGE      another image for the repair pods, if Kafka's has no Java 25
 #     DATA       the log directories, with commas between them, if Kafka's container does not run
 #     OPERATOR   NAMESPACE/NAME of the deployment of an operator that is busy or down; it is scaled to 0 until the start
 #     FIX        the folder of the plan, if it is not called fix
@@ -116,9 +116,15 @@ note() {
 # A container that does not run cannot be asked, but stopping it costs no service either.
 must_have_java() {
   [ -n "$seen" ] || { echo "The Java of $1 was not checked, because its container does not answer." >&2; return; }
-  said=$(k exec "$1" -c "$container" -- sh -c 'java -version 2>&1 || :') || no 'kubectl failed. Run this again'
+  has_java "$1" "$container" ||
+    no "the image of $1 has no Java 25. Set IMAGE to one that has, such as eclipse-temurin:25-jre. No pod was stopped yet"
+}
+
+# has_java POD CONTAINER
+has_java() {
+  said=$(k exec "$1" -c "$2" -- sh -c 'java -version 2>&1 || :') || no 'kubectl failed. Run this again'
   release=$(echo "$said" | sed -n 's/.* version "\([0-9][0-9]*\).*/\1/p')
-  [ "${release:-0}" -ge 17 ] || no "the image of $1 has no Java 17. Set IMAGE to one that has. No pod was stopped yet"
+  [ "${release:-0}" -ge 25 ]
 }
 
 # With OrderedReady, a StatefulSet creates no pod after one that is not ready. Their volumes are there, and laid out like the others.
@@ -334,6 +340,8 @@ collect() {
   done
   for pod in $pods; do
     open "$pod"
+    has_java "$pod-repair" repair || no "$pod-repair has no Java 25. Delete that pod, and name an image that has it, such as \
+eclipse-temurin:25-jre, in pods/$pod.json. Then collect this pod and the remaining ones"
     send "$pod" /tmp/lib "$LIB"/*.jar
     set --
     while IFS= read -r path; do set -- "$@" "$path"; done <"pods/$pod.paths"

@@ -205,7 +205,7 @@ class CompliancePackageTest {
         Locale locale = Locale.getDefault();
         TimeZone zone = TimeZone.getDefault();
         try {
-            Locale.setDefault(new Locale("ar", "EG"));
+            Locale.setDefault(Locale.of("ar", "EG"));
             TimeZone.setDefault(TimeZone.getTimeZone("Pacific/Kiritimati"));
             SortedMap<String, byte[]> there = written("there", copy);
             assertEquals(FILES, there.keySet());

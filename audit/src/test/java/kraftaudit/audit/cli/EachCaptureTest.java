@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -130,8 +128,7 @@ class EachCaptureTest {
     @Test
     void jsonFitsItsSchema() throws Exception {
         JsonNode document = each("--format", "json").json();
-        assertEquals(Set.of(), JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-            .getSchema(Ran.run("schema", "captures").out())
+        assertEquals(Set.of(), Schema.of(Ran.run("schema", "captures").out())
             .validate(document));
         JsonNode broken = null;
         for (JsonNode capture : document.get("captures")) {

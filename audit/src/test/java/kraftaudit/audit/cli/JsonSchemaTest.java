@@ -7,16 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,18 +54,18 @@ class JsonSchemaTest {
         }
     }
 
-    private static JsonSchema schema(String name) throws IOException {
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(Files.readString(published(name)));
+    private static Schema schema(String name) throws IOException {
+        return Schema.of(Files.readString(published(name)));
     }
 
     /** Checks one document, or one on each line. */
     static void assertFits(String name, String documents) throws IOException {
-        JsonSchema schema = schema(name);
+        Schema schema = schema(name);
         List<JsonNode> all = JSON.readerFor(JsonNode.class).<JsonNode>readValues(documents).readAll();
         assertFalse(all.isEmpty(), name);
         for (JsonNode document : all) {
             assertEquals("schemaVersion", document.fieldNames().next());
-            assertEquals(Set.of(), new TreeSet<>(schema.validate(document).stream().map(Object::toString).toList()), name);
+            assertEquals(Set.of(), schema.validate(document), name);
         }
     }
 

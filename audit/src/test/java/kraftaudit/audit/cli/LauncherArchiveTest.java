@@ -22,9 +22,9 @@ class LauncherArchiveTest extends LauncherProject {
         run(project, Map.of(), "./kraft-audit");
         Path archive = archive();
         Outcome outcome = run(project, Map.of(), "./kraft-audit");
-        assertTrue(outcome.out().contains("[-XX:SharedArchiveFile=" + archive + "]"), outcome.out());
+        assertTrue(outcome.out().contains("[-XX:AOTCache=" + archive + "]"), outcome.out());
         Files.writeString(archive, "");
-        assertFalse(run(project, Map.of(), "./kraft-audit").out().contains("SharedArchiveFile"));
+        assertFalse(run(project, Map.of(), "./kraft-audit").out().contains("AOTCache"));
     }
 
     /** Java ignores the archive without them, and would warn if they were asked for beside a heap of more than 32 GiB. */
@@ -41,15 +41,15 @@ class LauncherArchiveTest extends LauncherProject {
         Path before = archive();
         Files.writeString(project.resolve("audit/target/launcher.version"), "the next version\n");
         String after = run(project, Map.of(), "./kraft-audit").out();
-        assertTrue(after.contains("[-XX:SharedArchiveFile=") && !after.contains(before.toString()), after);
+        assertTrue(after.contains("[-XX:AOTCache=") && !after.contains(before.toString()), after);
     }
 
     @Test
     void archivesThatNoBuildUsesAreRemoved() throws Exception {
         run(project, Map.of(), "./kraft-audit");
         Path replaced = archive();
-        Path recent = Files.writeString(replaced.resolveSibling("launcher.1-1.jsa"), "");
-        Path old = Files.writeString(replaced.resolveSibling("launcher.2-2.jsa"), "");
+        Path recent = Files.writeString(replaced.resolveSibling("launcher.1-1.aot"), "");
+        Path old = Files.writeString(replaced.resolveSibling("launcher.2-2.aot"), "");
         Files.setLastModifiedTime(old, FileTime.fromMillis(0));
         Files.writeString(replaced.resolveSibling("launcher.version"), "the next version\n");
         run(project, Map.of(), "./kraft-audit");
@@ -61,14 +61,15 @@ class LauncherArchiveTest extends LauncherProject {
         run(project, Map.of(), "./kraft-audit");
         Files.setLastModifiedTime(Files.writeString(archive(), "of the old jar"), FileTime.from(Instant.now().minusSeconds(60)));
         run(project, Map.of(), "./kraft-audit");
-        assertEquals("rehearsed", Files.readString(archive()));
+        assertEquals("trained\n", Files.readString(archive()));
         assertEquals(1, builds());
     }
 
     @Test
-    void aPackageArchivesTheClassesOfItsOwnList() throws Exception {
+    void aPackageArchivesTheClassesOfItsOwnListForTheWindow() throws Exception {
         write(project.resolve("gui/src/package/lib/launcher.classes"), "listed");
-        run(project, Map.of("XDG_CACHE_HOME", folder.toString()), "./gui/src/package/bin/kraft-audit", "audit");
+        Files.createDirectories(project.resolve("gui/src/package/window"));
+        run(project, Map.of("XDG_CACHE_HOME", folder.toString()), "./gui/src/package/bin/kraft-audit", "gui");
         try (Stream<Path> cached = Files.list(folder.resolve("kraft-audit"))) {
             assertEquals("listed", Files.readString(cached.findFirst().orElseThrow()));
         }
@@ -77,13 +78,13 @@ class LauncherArchiveTest extends LauncherProject {
     @Test
     void askingACheckoutForTheVersionGetsTheArchiveReady() throws Exception {
         assertTrue(run(project, Map.of("KRAFT_AUDIT_WAIT_FOR_CACHE", ""), "./kraft-audit", "--version").out()
-            .contains("[-XX:SharedArchiveFile="));
+            .contains("[-XX:AOTCache="));
     }
 
     /** The one archive in the build's folder; its name tells the Java and the place that it is for. */
     private Path archive() throws IOException {
         try (Stream<Path> files = Files.list(project.toRealPath().resolve("audit/target"))) {
-            List<Path> archives = files.filter(file -> file.toString().endsWith(".jsa")).toList();
+            List<Path> archives = files.filter(file -> file.toString().endsWith(".aot")).toList();
             assertEquals(1, archives.size(), archives::toString);
             return archives.get(0);
         }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LauncherFirstStartTest extends LauncherProject {
     private static final String PACKAGE = "./gui/src/package/bin/kraft-audit";
-    private static final String USES_ARCHIVE = "[-XX:SharedArchiveFile=";
+    private static final String USES_ARCHIVE = "[-XX:AOTCache=";
 
     private final Map<String, String> environment = new HashMap<>();
     private Path cache;
@@ -169,7 +169,7 @@ class LauncherFirstStartTest extends LauncherProject {
         awaitBackground();
         assertEquals(1, dumps());
         Files.setLastModifiedTime(project.resolve("gui/src/package/lib/launcher.classes"), FileTime.fromMillis(0));
-        age(".jsa", Duration.ofDays(2));
+        age(".aot", Duration.ofDays(2));
         audit();
         assertOneArchiveAfter(2);
     }
@@ -226,9 +226,9 @@ class LauncherFirstStartTest extends LauncherProject {
     private void assertOneArchiveAfter(int builds) throws Exception {
         awaitBackground();
         assertEquals(builds, dumps());
-        assertEquals(List.of(cached(".jsa")), cached());
-        assertEquals("listed", Files.readString(cached(".jsa")));
-        assertTrue(audit().out().contains(USES_ARCHIVE + cached(".jsa") + "]"));
+        assertEquals(List.of(cached(".aot")), cached());
+        assertEquals("trained\n", Files.readString(cached(".aot")));
+        assertTrue(audit().out().contains(USES_ARCHIVE + cached(".aot") + "]"));
     }
 
     private int dumps() throws IOException {

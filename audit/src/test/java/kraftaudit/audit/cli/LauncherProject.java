@@ -63,7 +63,7 @@ abstract class LauncherProject {
                 for argument in "$@"; do
                     case $argument in
                         -Xshare:dump) dump=1 ;;
-                        -XX:AOTCacheOutput=*) printf trained >"${argument#*=}"; exit 0 ;;
+                        -XX:AOTCacheOutput=*) dump "${argument#*=}" <<<trained ;;
                         -XX:DumpLoadedClassList=*) printf rehearsed >"${argument#*=}"; exit 0 ;;
                         -XX:SharedArchiveFile=*) if [ -n "$dump" ]; then dump "${argument#*=}"; fi ;;
                     esac
@@ -73,7 +73,7 @@ abstract class LauncherProject {
                 if [ -n "${FAKE_READS_INPUT:-}" ]; then cat; fi
                 exit ${FAKE_EXIT:-0}
                 """);
-        write(folder.resolve("jdk/release"), "IMPLEMENTOR=\"Nobody\"\nJAVA_VERSION=\"17.0.15\"\n");
+        write(folder.resolve("jdk/release"), "IMPLEMENTOR=\"Nobody\"\nJAVA_VERSION=\"25.0.3\"\n");
         script(tools.resolve("mvn"), """
                 #!/usr/bin/env bash
                 printf 'called %s\\n' "$*" >>"$FAKE_CALLS"

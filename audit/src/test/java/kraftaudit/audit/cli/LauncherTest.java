@@ -145,7 +145,7 @@ class LauncherTest extends LauncherProject {
     void theUsersOptionsWin() throws Exception {
         run(project, Map.of(), "./kraft-audit");
         Map<String, String> replaced = Map.of("-XX:+UseG1GC", "GC]", "-XX:TieredStopAtLevel=4", "Tiered", "-Xmn1g", "-Xmn",
-            "-Xshare:off", "SharedArchiveFile", "-Xlog:gc", "-Xlog");
+            "-Xshare:off", "AOTCache", "-Xlog:gc", "-Xlog");
         for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
             String usual = run(project, Map.of(variable, "-Xmx1g"), "./kraft-audit", "audit").out();
             for (Map.Entry<String, String> option : replaced.entrySet()) {
@@ -164,8 +164,7 @@ class LauncherTest extends LauncherProject {
     }
 
     @Test
-    void takesTheAotCacheOfJava25() throws Exception {
-        write(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
+    void takesAnAotCache() throws Exception {
         run(project, Map.of(), "./kraft-audit");
         String out = run(project, Map.of(), "./kraft-audit", "audit").out();
         assertTrue(out.contains("[-XX:AOTCache=") && !out.contains("SharedArchiveFile"), out);
@@ -251,11 +250,11 @@ class LauncherTest extends LauncherProject {
         Path jdk = folder.resolve("jdk");
         assertMissing("JAVA_HOME is " + folder + "/no, which has no bin/java", Map.of("JAVA_HOME", folder + "/no"));
         assertMissing("no java on the PATH and no JAVA_HOME", Map.of("JAVA_HOME", ""));
-        write(jdk.resolve("release"), "JAVA_VERSION=\"11.0.2\"\n");
-        assertMissing(jdk + "/bin/java is Java 11.0.2", Map.of());
+        write(jdk.resolve("release"), "JAVA_VERSION=\"21.0.9\"\n");
+        assertMissing(jdk + "/bin/java is Java 21.0.9", Map.of());
         write(jdk.resolve("release"), "JAVA_VERSION=\"1.8.0_292\"\n");
         assertMissing("is Java 1.8.0_292", Map.of());
-        write(jdk.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        write(jdk.resolve("release"), "JAVA_VERSION=\"26\"\n");
         Files.delete(tools.resolve("mvn"));
         assertMissing("there is no Maven (mvn) on the PATH", Map.of());
     }

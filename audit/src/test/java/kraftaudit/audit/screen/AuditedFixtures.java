@@ -12,7 +12,7 @@ import kraftaudit.reader.archive.Archives;
 
 /** The audit of each fixture without options. A test process works it out once, unless it runs short of memory. */
 public final class AuditedFixtures {
-    private static final Map<Path, SoftReference<Optional<Screen>>> AUDITS = new HashMap<>();
+    private static final Map<Path, SoftReference<List<Screen>>> AUDITS = new HashMap<>();
 
     private AuditedFixtures() {
     }
@@ -23,11 +23,11 @@ public final class AuditedFixtures {
      * @param fixture a folder that no test changes
      */
     public static synchronized Optional<Screen> of(Path fixture) throws ArchiveRefused {
-        Optional<Screen> audit = AUDITS.containsKey(fixture) ? AUDITS.get(fixture).get() : null;
+        List<Screen> audit = AUDITS.containsKey(fixture) ? AUDITS.get(fixture).get() : null;
         if (audit == null) {
-            audit = Screen.of(List.of(fixture), List.of(), new Archives(ArchiveLimits.DEFAULT));
+            audit = Screen.of(List.of(fixture), List.of(), new Archives(ArchiveLimits.DEFAULT)).stream().toList();
             AUDITS.put(fixture, new SoftReference<>(audit));
         }
-        return audit;
+        return audit.stream().findFirst();
     }
 }

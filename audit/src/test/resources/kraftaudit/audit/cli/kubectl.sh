@@ -4,7 +4,7 @@
 printf '%s\n' "${*//$'\n'/ }" >>calls
 [ "$(wc -l <calls)" -ne "${FAIL:-0}" ] || { echo 'Error from server: request timed out' >&2; exit 1; }
 case "$*" in
-  exec*'java -version'*) echo "openjdk version \"${JAVA:-17.0.9}\" 2023-10-17" ;;
+  exec*'java -version'*) echo "openjdk version \"${JAVA:-25.0.3}\" 2026-04-21" ;;
   exec*) set -- "${@//\/proc\//$PWD/proc/}"; exec sh -c "${*: -1}" ;;
   *'-o name pod/'*) pod=${*: -1}; [ -e deleted ] || [[ " $PODS " != *" ${pod#pod/} "* ]] || echo "$pod" ;;
   *'-o name persistentvolumeclaim/'*) [[ ${*: -1} != *-k-[0-2] ]] || echo "${*: -1}" ;;

@@ -84,7 +84,7 @@ class FileNamesTest {
         26-1.checkpoint                                      | offset of 2 digits where Kafka writes 20
         00000000000000000026-1.checkpoint                    | epoch of 1 digit where Kafka writes 10
         26-1.checkpoint.deleted                              | offset of 2 digits where Kafka writes 20
-        00000000000000000026-0000000001-1.checkpoint         | '-1' between id and .checkpoint
+        00000000000000000026-0000000001-1.checkpoint         | '''-1'' between id and .checkpoint'
         00000000000000000026-0000000001.checkpoint.part      | Kafka puts '-' and random digits between id and .checkpoint.part
         00000000000000000026-2147483648.checkpoint           | the offset does not fit in 64 bits, or the epoch in 32 bits
         99999999999999999999-0000000001.checkpoint           | the offset does not fit in 64 bits, or the epoch in 32 bits

@@ -164,7 +164,7 @@ class LayoutTest {
     }
 
     private static Function<LogEvent, String> text(String pattern) {
-        return PatternLayout.newBuilder().withPattern(pattern).withDisableAnsi(false).build()::toSerializable;
+        return PatternLayout.newBuilder().setPattern(pattern).setDisableAnsi(false).build()::toSerializable;
     }
 
     private static void assertReadBack(String name, Function<LogEvent, String> layout, boolean hasTraces) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.remedy.Action;
@@ -180,6 +183,17 @@ class FixScriptTest {
         Files.writeString(folder.resolve("fix/fix.sh"), script.substring(0, script.indexOf("# ---- What they are made of")));
         assertTrue(fix(1, REPAIR + " || echo failed").endsWith("failed\n"));
         assertFalse(Files.exists(block(1)));
+    }
+
+    /** The major version of a class file for Java 17 is 61 (The Java Virtual Machine Specification, table 4.1-A). */
+    @Test
+    void theProgramRunsOnTheOldestJavaOfKafka4() throws IOException {
+        try (ZipFile jar = new ZipFile(folder.resolve("fix/fix.jar").toFile())) {
+            assertTrue(jar.size() > 0);
+            for (ZipEntry entry : jar.stream().toList()) {
+                assertEquals(61, ByteBuffer.wrap(jar.getInputStream(entry).readAllBytes()).getShort(6), entry.getName());
+            }
+        }
     }
 
     /** The clients' acknowledged messages were on no disk from offset 828 of clicks-2. */

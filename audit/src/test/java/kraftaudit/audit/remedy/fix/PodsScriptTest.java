@@ -68,9 +68,19 @@ class PodsScriptTest {
 
     @Test
     void anOldJavaIsFoundBeforeAnyPodIsStopped() throws Exception {
-        refuses("JAVA=11.0.21", "k-0", "has no Java 17");
-        assertEquals(0, stop("JAVA=11.0.21 IMAGE=newer", "sh", "k-0").code());
+        refuses("JAVA=21.0.9", "k-0", "has no Java 25");
+        assertEquals(0, stop("JAVA=21.0.9 IMAGE=newer", "sh", "k-0").code());
         assertEquals("newer", inManifest("image"));
+    }
+
+    /** The Java of a container that has crashed cannot be asked before the stop. */
+    @Test
+    void anOldJavaInARepairPodIsNamedBeforeItCollects() throws Exception {
+        assertEquals(0, stop("", "sh", "k-0").code());
+        Shell ran = Shell.run("sh", folder, Map.of("SET", "StatefulSet/k", "PODS", "k-0", "JAVA", "21.0.9"),
+            ": >audit-1.jar; PATH=$PWD/bin:$PATH LIB=. sh pods.sh collect k-0");
+        assertTrue(ran.code() != 0 && ran.printed().contains("k-0-repair has no Java 25"), ran::printed);
+        assertTrue(Files.notExists(folder.resolve("pods/k-0.tar")));
     }
 
     @Test

@@ -7,20 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.cli.Schema;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.rules.AuditReport;
@@ -37,15 +37,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** SARIF output fits the schema that OASIS published, and says the same as the report. */
 class SarifTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final JsonSchema SCHEMA = schema();
+    private static final Schema SCHEMA = schema();
 
-    private static JsonSchema schema() {
-        InputStream published = SarifTest.class.getResourceAsStream("/schema/sarif-schema-2.1.0.json");
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(published);
+    private static Schema schema() {
+        try (InputStream published = SarifTest.class.getResourceAsStream("/schema/sarif-schema-2.1.0.json")) {
+            return Schema.of(new String(published.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException unread) {
+            throw new UncheckedIOException(unread);
+        }
     }
 
     private static Set<String> faults(JsonNode document) {
-        return new TreeSet<>(SCHEMA.validate(document).stream().map(Object::toString).toList());
+        return SCHEMA.validate(document);
     }
 
     private static AuditReport report(Path folder) throws Exception {

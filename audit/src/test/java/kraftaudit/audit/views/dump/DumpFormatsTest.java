@@ -7,9 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -17,7 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import kraftaudit.audit.cli.Schema;
 import kraftaudit.audit.print.Product;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Damaging;
@@ -42,8 +39,8 @@ class DumpFormatsTest {
     @TempDir
     Path folder;
 
-    private static JsonSchema schema() throws IOException {
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(
+    private static Schema schema() throws IOException {
+        return Schema.of(
             Files.readString(Samples.all()
                     .resolveSibling("audit/src/main/resources/kraftaudit/audit/views/audit/dump.schema.json")));
     }
@@ -128,22 +125,20 @@ class DumpFormatsTest {
     @MethodSource("kraftaudit.written.Samples#share")
     void linesFitTheirSchema(String name) throws IOException {
         Path sample = Samples.folder(name);
-        JsonSchema schema = schema();
+        Schema schema = schema();
         for (String option : List.of("--status", "--hex")) {
             for (JsonNode line : Dumped.json(option, sample).all()) {
-                assertEquals(Set.of(), new TreeSet<>(schema.validate(line).stream().map(Object::toString).toList()),
-                    line.toString());
+                assertEquals(Set.of(), schema.validate(line), line.toString());
             }
         }
     }
 
     @Test
     void oddLinesFitTheirSchemaAndOthersDoNot() throws IOException {
-        JsonSchema schema = schema();
+        Schema schema = schema();
         for (String option : List.of("--csv-raw", "--hex", "--show-secrets")) {
             for (JsonNode line : Dumped.json(option, everything()).all()) {
-                assertEquals(Set.of(), new TreeSet<>(schema.validate(line).stream().map(Object::toString).toList()),
-                    line.toString());
+                assertEquals(Set.of(), schema.validate(line), line.toString());
             }
         }
         for (JsonNode line : Dumped.json(everything()).all()) {

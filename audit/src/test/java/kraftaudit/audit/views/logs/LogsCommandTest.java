@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +25,7 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.cli.Schema;
 import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.written.Samples;
@@ -231,8 +230,7 @@ class LogsCommandTest {
     @Test
     void theFormatsAreThoseDocumented() throws Exception {
         for (String capture : List.of("disk-full", "new-broker-other-id", "out-of-memory")) {
-            assertEquals(Set.of(), JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                .getSchema(Ran.run("schema", "logs").out())
+            assertEquals(Set.of(), Schema.of(Ran.run("schema", "logs").out())
                 .validate(Ran.run("logs", "--format", "json", LOGS.resolve(capture).toString()).json()));
         }
     }
