@@ -108,10 +108,10 @@ final class LanesInView {
                 lines.add(moved(line, y, line.height()));
             }
         }
-        Line last = lines.isEmpty() ? null : lines.get(lines.size() - 1);
+        Line last = lines.isEmpty() ? null : lines.getLast();
         if (last != null && last.row().isEmpty() && !last.folded()) {
             // A heading without its rows.
-            lines.remove(lines.size() - 1);
+            lines.removeLast();
         }
         return new Layout(lines, lines.stream().mapToDouble(line -> line.y() + line.height()).max().orElse(0));
     }

@@ -137,14 +137,14 @@ public record LeaderLists(CaptureHistory history, Branch branch) {
         if (copy.epochs().isEmpty() || copy.scan().quorumState().isEmpty()) {
             return OptionalLong.empty();
         }
-        long lastRecord = copy.epochs().get(copy.epochs().size() - 1).lastTimestamp();
+        long lastRecord = copy.epochs().getLast().lastTimestamp();
         try {
             Optional<Instant> noted = CollectedNotes.quorumStateWritten(copy.scan());
             long state = noted.isPresent() ? noted.get().toEpochMilli()
                 : Files.getLastModifiedTime(copy.scan().quorumState().get().file().path()).toMillis();
             // Copying can give the files any time, so quorum-state has to be older than the last segment too.
             long segment = noted.isPresent() ? lastRecord
-                : Files.getLastModifiedTime(segments.get(segments.size() - 1).file().path()).toMillis();
+                : Files.getLastModifiedTime(segments.getLast().file().path()).toMillis();
             return state + FILE_TIME_MS < Math.min(lastRecord, segment) ? OptionalLong.of(state) : OptionalLong.empty();
         } catch (IOException noTimes) {
             return OptionalLong.empty();

@@ -124,7 +124,7 @@ public final class Analysis {
                 generations.add(new Analysis(one.history(), schemas, profiles.apply(one.history()), progress, nodes,
                     Optional.empty(), company, logged.apply(one), one.logs()));
             }
-            all.add(generations.get(generations.size() - 1));
+            all.add(generations.getLast());
         }
         return List.copyOf(all);
     }

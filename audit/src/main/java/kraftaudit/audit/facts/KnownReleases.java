@@ -23,7 +23,7 @@ public final class KnownReleases {
         if (reached.isEmpty()) {
             return List.of();
         }
-        Release last = reached.get(reached.size() - 1);
+        Release last = reached.getLast();
         boolean exact = highestLevel(last) == level || reached.size() == ALL.size();
         return exact ? List.of(last) : List.of(last, ALL.get(reached.size()));
     }

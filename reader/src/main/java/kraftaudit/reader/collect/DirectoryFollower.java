@@ -306,7 +306,7 @@ final class DirectoryFollower {
             if (segment != first && !continues(copy, log, segment)) {
                 return Result.RESTARTED;
             }
-            boolean active = segment == segments.get(segments.size() - 1);
+            boolean active = segment == segments.getLast();
             // What a busy node appends in the meantime is left for the next round.
             long length = Files.size(files.apply(segment));
             Optional<Read> read;

@@ -66,8 +66,8 @@ public record Sightings(List<Watch> watches, SortedMap<Integer, Long> termEnds) 
     /** Adds a round. A single earlier one, as from cron, has watched nothing and is dropped. */
     Sightings after(Instant round, Map<Integer, Long> endedTerms) {
         List<Watch> next = new ArrayList<>(watches);
-        boolean goesOn = !next.isEmpty() && next.get(next.size() - 1).isContinuedAt(round);
-        Instant from = goesOn ? next.remove(next.size() - 1).from() : round;
+        boolean goesOn = !next.isEmpty() && next.getLast().isContinuedAt(round);
+        Instant from = goesOn ? next.removeLast().from() : round;
         next.removeIf(watch -> watch.from().equals(watch.until()));
         next.add(new Watch(from, round));
         SortedMap<Integer, Long> ends = new TreeMap<>(termEnds);

@@ -110,7 +110,7 @@ public final class FolderLines {
         List<ListedFolder.File> filled = indexes.stream().filter(index -> index.length() >= TimeEntry.LENGTH).toList();
         if (!filled.isEmpty() && PLAIN.matcher(folder.getFileName().toString()).matches()) {
             filled.forEach(index -> timeEntry("tail", index.name(), index.length() - TimeEntry.LENGTH));
-            timeEntry("head", filled.get(filled.size() - 1).name(), 0);
+            timeEntry("head", filled.getLast().name(), 0);
         }
     }
 

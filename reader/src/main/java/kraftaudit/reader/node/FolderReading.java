@@ -157,7 +157,7 @@ final class FolderReading {
         listed.smallFiles().forEach(this::small);
         for (ListedFolder.File own : listed.files()) {
             SegmentHeaders.segment(own.name()).ifPresent(base -> {
-                if (!segments.isEmpty() && segments.get(segments.size() - 1) == base) {
+                if (!segments.isEmpty() && segments.getLast() == base) {
                     return;
                 }
                 exact = segments.isEmpty() && own.length() == 0;
@@ -214,7 +214,7 @@ final class FolderReading {
             if (found && clean && name.mark() == FolderName.Mark.NONE) {
                 checkTimeIndex(base);
             }
-            return found || !exact || halfWritten && base != segments.get(segments.size() - 1);
+            return found || !exact || halfWritten && base != segments.getLast();
         } catch (IOException unreadable) {
             unread(SegmentHeaders.name(base, ".log"));
             exact = false;
@@ -262,7 +262,7 @@ final class FolderReading {
             epochs.forEach(start -> end = Math.max(end, start.startOffset()));
             epochs.stream().filter(start -> start.startOffset() < end).forEach(start -> lastEpoch = start.epoch());
         }
-        long start = Math.min(end, Math.max(segments.isEmpty() ? 0 : segments.get(0), offsets.logStart(key)));
+        long start = Math.min(end, Math.max(segments.isEmpty() ? 0 : segments.getFirst(), offsets.logStart(key)));
         flaws.sort(Comparator.comparing(Flaw::file));
         return new PartitionFolder(file, name, topicId, epochs, segments,
             new PartitionFolder.Extent(start, end, exact, lastEpoch), highWatermark, flaws, tail);

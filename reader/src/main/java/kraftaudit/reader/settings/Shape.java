@@ -43,7 +43,7 @@ public record Shape(String separators, List<String> entries) {
     private static final Shape WORD = single("[a-z0-9_.$/-]+");
     /** Logged settings have the word "class" before the name. */
     private static final Shape CLASS = single("(class )?[a-z0-9_.$]+");
-    private static final Shape WORDS = list(WORD.entries.get(0));
+    private static final Shape WORDS = list(WORD.entries.getFirst());
     /** A space is only taken for a part of a path if the path goes on after it. */
     private static final Shape PATHS = list("[^ =#;]+", "[^=#;]*[^ =#;/]/[^ =#;]*");
     private static final Shape LISTENERS = list(NAME + "://" + ADDRESS);
@@ -98,7 +98,7 @@ public record Shape(String separators, List<String> entries) {
     private static Shape ofType(String key) {
         List<Definition> definitions = Definitions.all().stream().filter(definition -> definition.name().equals(key)).toList();
         Definition.Type type = definitions.isEmpty() ? SettingKeys.type(key).orElse(Definition.Type.LIST)
-            : definitions.get(definitions.size() - 1).type();
+            : definitions.getLast().type();
         List<String> choices = definitions.stream().flatMap(definition -> definition.limit("in").stream())
             .flatMap(allowed -> Stream.of(allowed.toLowerCase(Locale.ROOT).split(","))).distinct().toList();
         if (!choices.isEmpty()) {

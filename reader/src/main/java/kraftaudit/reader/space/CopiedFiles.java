@@ -131,7 +131,7 @@ final class CopiedFiles implements FolderFiles {
         for (int i = 0; i < bases.size(); i++) {
             segments += length(i);
         }
-        String active = bases.isEmpty() ? "0" : SegmentHeaders.name(bases.get(bases.size() - 1), ".");
+        String active = bases.isEmpty() ? "0" : SegmentHeaders.name(bases.getLast(), ".");
         long indexes = 0;
         long deleted = 0;
         long cleaned = 0;

@@ -33,12 +33,12 @@ final class OpenTransactions {
      * @return empty if the files do not tell
      */
     static OptionalLong lastStableOffset(Path folder, List<Long> bases, long snapshot) {
-        if (bases.isEmpty() || snapshot < bases.get(bases.size() - 1)) {
+        if (bases.isEmpty() || snapshot < bases.getLast()) {
             return OptionalLong.empty();
         }
         try {
             Map<Long, Long> open = read(folder.resolve(SegmentHeaders.name(snapshot, ".snapshot")));
-            try (SegmentHeaders headers = new SegmentHeaders(folder, bases.get(bases.size() - 1))) {
+            try (SegmentHeaders headers = new SegmentHeaders(folder, bases.getLast())) {
                 headers.skipTowards(snapshot);
                 while (!open.isEmpty() && !headers.isAtEnd()) {
                     Optional<SegmentHeaders.Header> next = headers.next();

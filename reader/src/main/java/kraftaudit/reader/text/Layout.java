@@ -127,7 +127,7 @@ final class Layout {
         Map<Shape, Long> found = new LinkedHashMap<>();
         for (Example example : examples) {
             List<Part> parts = example.before();
-            Shape before = shape(parts.subList(0, parts.size() - 1), Set.of(), parts.get(parts.size() - 1).spaced());
+            Shape before = shape(parts.subList(0, parts.size() - 1), Set.of(), parts.getLast().spaced());
             found.computeIfAbsent(before, first -> {
                 Form form = new Form(before, new Shape("", before.fields()));
                 return examples.stream().filter(one -> one.isReadAs(form.parse(one.line()))).count();

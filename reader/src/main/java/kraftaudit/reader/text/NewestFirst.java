@@ -58,7 +58,7 @@ final class NewestFirst implements Line.Source {
             if (entries.isEmpty() || stamps.apply(line).isKnown()) {
                 entries.add(new ArrayList<>());
             }
-            entries.get(entries.size() - 1).add(line);
+            entries.getLast().add(line);
         }
         if (entries.stream().mapToInt(this::upsideDown).sum() > 0) {
             entries.forEach(Collections::reverse);
@@ -76,7 +76,7 @@ final class NewestFirst implements Line.Source {
             return 0;
         }
         boolean endComesFirst = isEnd(entry.get(1));
-        boolean endComesLast = isEnd(entry.get(entry.size() - 1));
+        boolean endComesLast = isEnd(entry.getLast());
         return Boolean.compare(endComesFirst, endComesLast);
     }
 

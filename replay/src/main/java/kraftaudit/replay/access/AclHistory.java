@@ -96,7 +96,7 @@ public final class AclHistory implements Observer {
             networks = now;
         }
         if (changed) {
-            begin(decision.last().offset() + 1, decision.last(), stages.get(stages.size() - 1).blind());
+            begin(decision.last().offset() + 1, decision.last(), stages.getLast().blind());
         }
     }
 

@@ -42,7 +42,7 @@ public final class Stages {
         this.from = from;
         this.until = until;
         stages = new ArrayList<>(history.stages());
-        stages.add(new Stage(end.offset() + 2, end, true, false, stages.get(stages.size() - 1).networks()));
+        stages.add(new Stage(end.offset() + 2, end, true, false, stages.getLast().networks()));
         first = index(from);
         last = until.map(this::index).orElse(first);
         unreadFrom = firstWith(coverage, Coverage.Reason.NOT_UNDERSTOOD);
@@ -64,7 +64,7 @@ public final class Stages {
         if (point.time() < 0) {
             return index;
         }
-        Stage end = stages.get(stages.size() - 1);
+        Stage end = stages.getLast();
         if (point.highWatermark() >= end.highWatermark() - 1 && point.time() > end.began().timestamp() + SECOND) {
             return stages.size() - 1;
         }

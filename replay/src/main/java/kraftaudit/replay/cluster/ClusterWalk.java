@@ -94,8 +94,8 @@ public final class ClusterWalk {
             holes.add(new Coverage.Hole(Coverage.Reason.NOT_UNDERSTOOD, firstNotUnderstood, lastNotUnderstood + 1,
                 notUnderstood));
         }
-        Run begin = log.get(0).run();
-        Run end = log.get(log.size() - 1).run();
+        Run begin = log.getFirst().run();
+        Run end = log.getLast().run();
         return new Coverage(Optional.of(new Origin(held.startOffset(), begin.epoch(), begin.firstBatch().timestamp(), false)),
             Optional.of(new Origin(held.endOffset() - 1, end.epoch(), end.lastTimestamp(), false)), holes);
     }
@@ -147,8 +147,8 @@ public final class ClusterWalk {
         @Override
         public void decided() {
             if (!partitions.isEmpty()) {
-                reached(partitions.get(0).at());
-                reached(partitions.get(partitions.size() - 1).at());
+                reached(partitions.getFirst().at());
+                reached(partitions.getLast().at());
             }
             if (first == null) {
                 return;

@@ -77,13 +77,13 @@ final class ValueHistory<T> {
     }
 
     private Step<T> last() {
-        return steps.get(steps.size() - 1);
+        return steps.getLast();
     }
 
     /** A step replaces an earlier one at the same offset. */
     private void add(Step<T> step) {
         if (last().offset() == step.offset()) {
-            steps.remove(steps.size() - 1);
+            steps.removeLast();
         }
         steps.add(step);
     }

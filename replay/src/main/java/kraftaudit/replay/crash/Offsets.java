@@ -54,7 +54,7 @@ public record Offsets(List<Stretch> stretches) {
         sorted.sort(IN_ORDER);
         List<Stretch> joined = new ArrayList<>();
         for (Stretch next : sorted) {
-            Stretch last = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+            Stretch last = joined.isEmpty() ? null : joined.getLast();
             if (last != null && last.epoch() == next.epoch() && next.from() <= last.to()) {
                 joined.set(joined.size() - 1, new Stretch(last.epoch(), last.from(), Math.max(last.to(), next.to())));
             } else {

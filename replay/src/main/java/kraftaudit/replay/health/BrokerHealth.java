@@ -127,7 +127,7 @@ final class BrokerHealth {
 
     private Cause event(Cause.Type type, Change change) {
         events.add(new Cause(type, change.entity().nodeId(), change.at()));
-        return events.get(events.size() - 1);
+        return events.getLast();
     }
 
     private Track track(int id) {

@@ -97,7 +97,7 @@ final class EpisodeGroup {
     static List<EpisodeGroup> series(List<EpisodeGroup> groups, long pause) {
         List<EpisodeGroup> joined = new ArrayList<>();
         for (EpisodeGroup group : byTime(groups)) {
-            EpisodeGroup last = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+            EpisodeGroup last = joined.isEmpty() ? null : joined.getLast();
             if (last != null && group.from - Math.min(last.until, last.latestStart + Thresholds.LONG_SHUTDOWN) <= pause) {
                 last.addAll(group);
             } else {

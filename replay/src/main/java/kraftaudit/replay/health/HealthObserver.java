@@ -61,7 +61,7 @@ public final class HealthObserver implements Observer {
                 partitions.lookAgain(state, cause);
             }
         }
-        count(changes.isEmpty() ? decision.first() : changes.get(0).at());
+        count(changes.isEmpty() ? decision.first() : changes.getFirst().at());
     }
 
     private void changed(ClusterState state, PartitionChange change) {
@@ -121,7 +121,7 @@ public final class HealthObserver implements Observer {
 
     private void count(Origin at) {
         Health.Count now = partitions.count(at);
-        Health.Count before = counts.isEmpty() ? new Health.Count(at, 0, 0) : counts.get(counts.size() - 1);
+        Health.Count before = counts.isEmpty() ? new Health.Count(at, 0, 0) : counts.getLast();
         if (now.offline() != before.offline() || now.belowMinIsr() != before.belowMinIsr()) {
             counts.add(now);
         }

@@ -82,7 +82,7 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
 
     /** The first record. */
     public Origin from() {
-        return episodes.get(0).from();
+        return episodes.getFirst().from();
     }
 
     /**
@@ -160,7 +160,7 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
         Health.Count now = new Health.Count(from(), 0, 0);
         for (Step step : steps) {
             if (!counts.isEmpty() && now.from().timestamp() == step.at().timestamp()) {
-                counts.remove(counts.size() - 1);
+                counts.removeLast();
             }
             now = new Health.Count(step.at(), now.offline() + (step.offline() ? step.more() : 0), now.belowMinIsr()
                 + (step.offline() ? 0 : step.more()));

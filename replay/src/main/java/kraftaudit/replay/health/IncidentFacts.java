@@ -38,7 +38,7 @@ final class IncidentFacts {
     Incident incident(Incident.Type type, EpisodeGroup group) {
         List<Episode> episodes = new ArrayList<>(group.episodes());
         episodes.sort(Incidents.BY_START);
-        Origin until = episodes.get(0).until(end);
+        Origin until = episodes.getFirst().until(end);
         Set<Entity> leaderless = new HashSet<>();
         for (Episode episode : episodes) {
             until = episode.until(end).offset() > until.offset() ? episode.until(end) : until;
@@ -48,9 +48,9 @@ final class IncidentFacts {
         }
         List<Episode> below = Episode.only(Episode.Type.BELOW_MIN_ISR, episodes);
         below.removeIf(episode -> leaderless.contains(episode.partition().orElseThrow()));
-        Origin last = episodes.get(episodes.size() - 1).from();
+        Origin last = episodes.getLast().from();
         List<Integer> alreadyDown = type.isRoutine() ? List.of() : group.replicas().stream()
-            .filter(broker -> wasAlreadyDown(broker, episodes.get(0)) && !group.any(episode ->
+            .filter(broker -> wasAlreadyDown(broker, episodes.getFirst()) && !group.any(episode ->
             episode.trigger().node() == broker)).sorted().toList();
         List<Absence> absences = notices.absences(episodes);
         Origin ended = until;
@@ -74,7 +74,7 @@ final class IncidentFacts {
     }
 
     private List<Change> before(List<Episode> episodes) {
-        Origin from = episodes.get(0).from();
+        Origin from = episodes.getFirst().from();
         Set<String> topics = new HashSet<>();
         episodes.forEach(episode -> episode.partition().ifPresent(partition -> topics.add(partition.topic().name())));
         List<Change> found = new ArrayList<>();

@@ -98,7 +98,7 @@ public final class Incidents {
         for (Episode episode : health.episodes()) {
             if (episode.type() == Episode.Type.BROKER_DOWN) {
                 downs.add(new EpisodeGroup(end).add(episode));
-                byTrigger.put(episode.trigger(), downs.get(downs.size() - 1));
+                byTrigger.put(episode.trigger(), downs.getLast());
             }
         }
         for (Episode episode : health.episodes()) {
@@ -152,7 +152,7 @@ public final class Incidents {
 
     private EpisodeGroup newTrouble() {
         troubles.add(new EpisodeGroup(end));
-        return troubles.get(troubles.size() - 1);
+        return troubles.getLast();
     }
 
     private List<EpisodeGroup> groups(Incident.Type type) {
@@ -207,7 +207,7 @@ public final class Incidents {
         Set<Episode> involved = Collections.newSetFromMap(new IdentityHashMap<>());
         for (EpisodeGroup trouble : troubles) {
             for (int broker : trouble.replicas()) {
-                notices.downAt(broker, trouble.episodes().get(0).from().offset())
+                notices.downAt(broker, trouble.episodes().getFirst().from().offset())
                     .filter(down -> trouble.from() - down.began().time() <= Thresholds.TOGETHER).ifPresent(involved::add);
             }
         }
@@ -350,7 +350,7 @@ public final class Incidents {
             return Incident.Type.UNEXPLAINED_RESTART;
         }
         boolean rolling = type == Incident.Type.RESTART
-            && group.any(episode -> episode.partition().isEmpty() && episode.node() != group.episodes().get(0).node());
+            && group.any(episode -> episode.partition().isEmpty() && episode.node() != group.episodes().getFirst().node());
         return rolling ? Incident.Type.ROLLING_RESTART : type;
     }
 
@@ -363,11 +363,11 @@ public final class Incidents {
         Map<Integer, EpisodeGroup> lastOfBroker = new HashMap<>();
         EpisodeGroup last = null;
         for (EpisodeGroup group : EpisodeGroup.byTime(troubles)) {
-            int broker = group.episodes().get(0).trigger().node();
+            int broker = group.episodes().getFirst().trigger().node();
             EpisodeGroup same = lastOfBroker.get(broker);
             boolean failsAgain = flaps.contains(group) && same != null && same.any(intent::isFailure);
             Predicate<Episode> lagging = episode -> episode.trigger().type() == Cause.Type.ISR_SHRANK;
-            boolean lagsAgain = lagging.test(group.episodes().get(0)) && same != null && same.any(lagging);
+            boolean lagsAgain = lagging.test(group.episodes().getFirst()) && same != null && same.any(lagging);
             if ((failsAgain || lagsAgain) && group.from() - same.latestStart() <= Thresholds.SERIES) {
                 last = same;
                 last.addAll(group);
@@ -391,7 +391,7 @@ public final class Incidents {
             if (intent.isFailure(group.down())) {
                 CauseKind kind = notices.absence(group.down()).map(Absence::family).orElse(CauseKind.NOT_SHOWN);
                 List<EpisodeGroup> own = series.computeIfAbsent(List.of(group.down().node(), kind), any -> new ArrayList<>());
-                if (!own.isEmpty() && group.from() - own.get(own.size() - 1).from() > Thresholds.SERIES) {
+                if (!own.isEmpty() && group.from() - own.getLast().from() > Thresholds.SERIES) {
                     own.clear();
                 }
                 own.add(group);

@@ -220,7 +220,7 @@ public final class QuorumHealth {
             int count = leaders.indexOf(elected.get(last)) - leaders.indexOf(elected.get(first)) + 1;
             RecordAt latest = elected.get(last).at();
             long interval = (latest.timestamp() - elected.get(last - STORM + 1).at().timestamp()) / (STORM - 1);
-            long quiet = log.get(log.size() - 1).run().lastTimestamp() - latest.timestamp();
+            long quiet = log.getLast().run().lastTimestamp() - latest.timestamp();
             add(Episode.Type.ELECTION_STORM, count, cause(Cause.Type.QUORUM_LEADER, elected.get(first).at()),
                 Rhythm.hasEnded(interval, quiet) ? cause(Cause.Type.QUORUM_LEADER, latest) : null);
         }
@@ -229,7 +229,7 @@ public final class QuorumHealth {
     private void branch(Branch branch, Journal journal) {
         long fork = branch.forkOffset().orElseThrow();
         Run end = LogPieces.of(history, branch).stream().reduce((one, next) -> next).orElseThrow().run();
-        Origin first = journal.times().isEmpty() ? last(end) : journal.times().get(0);
+        Origin first = journal.times().isEmpty() ? last(end) : journal.times().getFirst();
         Cause began = new Cause(Cause.Type.LAST_RECORD, leaderOf(first.epoch()), first);
         if (history.conflict() && branch.provenEnd() > fork) {
             // If that side changed nothing, the split shows in the first election after the fork.

@@ -55,7 +55,7 @@ final class Routine {
         boolean failure = false;
         for (int i = open.size() - 1; i >= 0; i--) {
             Cause.Type how = open.get(i).down().began().type();
-            if (!members.isEmpty() && members.get(members.size() - 1).from() - open.get(i).from() > Thresholds.GRACE) {
+            if (!members.isEmpty() && members.getLast().from() - open.get(i).from() > Thresholds.GRACE) {
                 break;
             } else if (how != Cause.Type.CONTROLLED_SHUTDOWN && (how != Cause.Type.STOPPED || open.get(i).down().amount() > 0)) {
                 failure |= how != Cause.Type.REGISTERED;
@@ -76,7 +76,7 @@ final class Routine {
             allBack &= !member.down().lasts();
             lastBack = member.down().lasts() ? lastBack : Math.max(lastBack, member.down().until(end).timestamp());
         }
-        long deadline = lastBack == Long.MIN_VALUE ? members.get(0).from() + Thresholds.LONG_SHUTDOWN : lastBack
+        long deadline = lastBack == Long.MIN_VALUE ? members.getFirst().from() + Thresholds.LONG_SHUTDOWN : lastBack
             + Thresholds.GRACE;
         boolean over = allBack;
         return episode -> episode.type() != Episode.Type.UNCLEAN_ELECTION && episode.until(end).timestamp() <= deadline

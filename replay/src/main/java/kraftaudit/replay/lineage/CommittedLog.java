@@ -144,12 +144,12 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
     }
 
     long firstTime() {
-        return copy.epochs().get(0).firstTimestamp();
+        return copy.epochs().getFirst().firstTimestamp();
     }
 
     /** When the last leader that committed anything here wrote its last record. */
     long lastTime() {
-        return spans.isEmpty() ? firstTime() : spans.get(spans.size() - 1).lastTimestamp();
+        return spans.isEmpty() ? firstTime() : spans.getLast().lastTimestamp();
     }
 
     boolean overlaps(CommittedLog other) {
@@ -190,13 +190,13 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
 
     /** Along one log, epochs never fall, each has one beginning and one leader, and the times go on. */
     private Contradiction below(CommittedLog higher) {
-        int last = spans.get(spans.size() - 1).epoch();
-        EpochSpan next = higher.spans.get(0);
+        int last = spans.getLast().epoch();
+        EpochSpan next = higher.spans.getFirst();
         boolean hasTwoLeaders = IntStream.concat(leaders(last), higher.leaders(last)).distinct().count() > 1;
         if (last > next.epoch() || last == next.epoch() && (next.leaderChange().isPresent() || hasTwoLeaders)) {
             return Contradiction.RECORDS;
         }
-        boolean isLater = firstTime() > higher.firstTime() || spans.get(spans.size() - 1).firstTimestamp() > higher.lastTime();
+        boolean isLater = firstTime() > higher.firstTime() || spans.getLast().firstTimestamp() > higher.lastTime();
         return isLater && higher.firstTime() > 0 && !isConnectedTo(higher) ? Contradiction.TIMES : Contradiction.NONE;
     }
 

@@ -35,7 +35,7 @@ public record Lineage(List<Generation> generations) {
     }
 
     public Generation present() {
-        return generations.get(generations.size() - 1);
+        return generations.getLast();
     }
 
     public List<Generation> earlier() {
@@ -76,7 +76,7 @@ public record Lineage(List<Generation> generations) {
     /** Only a voter can bring the earlier log back, and only until the later log has a higher epoch. */
     private static boolean cannotComeBack(Break event, CaptureHistory now) {
         Branch main = now.main().orElseThrow();
-        if (!main.copies().contains(event.sources().get(event.sources().size() - 1)) || main.lastVoters().isEmpty()) {
+        if (!main.copies().contains(event.sources().getLast()) || main.lastVoters().isEmpty()) {
             return false;
         }
         return event.holders().stream().filter(main.lastVoters().get()::hasId).flatMap(node -> now.series().of(node).stream())

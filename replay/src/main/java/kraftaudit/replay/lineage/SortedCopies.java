@@ -54,8 +54,8 @@ public final class SortedCopies {
     }
 
     private static boolean isOneLog(List<CaptureHistory> family) {
-        List<Branch> branches = family.get(0).branches();
-        return family.size() == 1 && branches.size() == 1 && branches.get(0).held().gaps().isEmpty();
+        List<Branch> branches = family.getFirst().branches();
+        return family.size() == 1 && branches.size() == 1 && branches.getFirst().held().gaps().isEmpty();
     }
 
     /** The clusters without the generations that have ended. */
@@ -120,9 +120,9 @@ public final class SortedCopies {
         List<CaptureHistory> left = setAside.isEmpty() ? family
             : replace(family, copies.stream().filter(copy -> !setAside.contains(copy)).toList());
         CaptureHistory inUse = inUse(left, found);
-        breaks.put(inUse.copies().get(0).id().name(), found);
+        breaks.put(inUse.copies().getFirst().id().name(), found);
         if (found.stream().map(Found::event).anyMatch(Break::leavesEarlierLog)) {
-            String newest = sides.get(sides.size() - 1).furthest().copy().id().name();
+            String newest = sides.getLast().furthest().copy().id().name();
             present.replaceAll(history -> history == inUse ? Replay.withMain(history, newest) : history);
         }
     }
@@ -146,7 +146,7 @@ public final class SortedCopies {
     private List<CaptureHistory> replace(List<CaptureHistory> family, List<CopyHistory> copies) {
         List<CaptureHistory> left = Replay.regroup(copies, family.stream().flatMap(one -> one.others().stream()).toList(),
             profile, options, List.of());
-        int place = present.indexOf(family.get(0));
+        int place = present.indexOf(family.getFirst());
         present.removeAll(family);
         present.addAll(place, left);
         return left;

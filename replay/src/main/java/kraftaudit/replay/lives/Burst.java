@@ -47,7 +47,7 @@ final class Burst {
     record Key(String message, String reason, String logger, String exception, long shape) {
         static Key of(Entry entry, int text, Match message, Match reason) {
             long shape = message == null ? letters(entry.message(), text) : hash(message.fields());
-            Thrown root = entry.thrown().isEmpty() ? null : entry.thrown().get(entry.thrown().size() - 1);
+            Thrown root = entry.thrown().isEmpty() ? null : entry.thrown().getLast();
             if (root != null) {
                 shape = shape * 1_000_003 + (reason == null ? letters(root.message(), 0) : hash(reason.fields()));
             }
@@ -117,7 +117,7 @@ final class Burst {
             fields.computeIfPresent(Field.TEXT, (field, raw) -> cleaner.get().apply(raw));
         }
         this.exception = cleaner.isEmpty() || entry.thrown().isEmpty() ? Optional.empty()
-            : Optional.of(cleaned(entry.thrown().get(entry.thrown().size() - 1), cleaner.get()));
+            : Optional.of(cleaned(entry.thrown().getLast(), cleaner.get()));
     }
 
     private static RootException cleaned(Thrown root, UnaryOperator<String> cleaner) {

@@ -141,8 +141,8 @@ final class MissedRecords {
     }
 
     private void addFile(String file, List<Run> runs, NodeClock clock) {
-        Run first = runs.get(0);
-        Run last = runs.get(runs.size() - 1);
+        Run first = runs.getFirst();
+        Run last = runs.getLast();
         LogTime from = clock.time(first, first.first);
         LogTime until = clock.time(last, last.latest);
         long highWatermark = runs.stream().flatMap(run -> run.raft.messages())

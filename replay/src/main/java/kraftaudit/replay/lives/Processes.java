@@ -32,7 +32,7 @@ final class Processes {
      * @param isContinued whether a process of another cluster follows in the same log
      */
     static List<KafkaProcess> of(List<Mark> marks, boolean isContinued) {
-        Processes processes = new Processes(marks.isEmpty() ? LogTime.UNKNOWN : marks.get(marks.size() - 1).time());
+        Processes processes = new Processes(marks.isEmpty() ? LogTime.UNKNOWN : marks.getLast().time());
         marks.forEach(processes::accept);
         processes.closeOthers();
         if (processes.current != null) {

@@ -55,7 +55,7 @@ final class TimedLines {
         long longest = millis;
         if (since >= 0 && last() instanceof Slow earlier && (since == 0 || seen.size() > MOST_LINES
             || since + earlier.millis() - millis < CLOSE_MS)) {
-            seen.remove(seen.size() - 1);
+            seen.removeLast();
             longest = Math.max(millis, since + earlier.millis());
         }
         seen.add(new Seen(stamp, line, new Slow(longest)));
@@ -65,19 +65,19 @@ final class TimedLines {
         long since = sinceLast(stamp);
         long covered = 0;
         if (since >= 0 && since <= period + Active.SLACK_MS && last() instanceof Active earlier && earlier.period() > 0) {
-            seen.remove(seen.size() - 1);
+            seen.removeLast();
             covered = since + earlier.millis();
         }
         seen.add(new Seen(stamp, line, new Active(covered, period)));
     }
 
     private RaftMessage last() {
-        return seen.get(seen.size() - 1).message();
+        return seen.getLast().message();
     }
 
     /** Negative if there is no earlier line, or if the clock was set back. */
     private long sinceLast(Stamp stamp) {
-        return seen.isEmpty() ? -1 : stamp.written() - seen.get(seen.size() - 1).stamp().written();
+        return seen.isEmpty() ? -1 : stamp.written() - seen.getLast().stamp().written();
     }
 
     /** The lines of one node, with its {@link LastWrites}, in the order of time. */

@@ -71,8 +71,8 @@ final class Draft {
 
     /** Two waits in a row are one. */
     private void append(Move move) {
-        if (move.kind() == Kind.AWAIT && !moves.isEmpty() && moves.get(moves.size() - 1).kind() == Kind.AWAIT) {
-            Move last = moves.remove(moves.size() - 1);
+        if (move.kind() == Kind.AWAIT && !moves.isEmpty() && moves.getLast().kind() == Kind.AWAIT) {
+            Move last = moves.removeLast();
             moves.add(new Move(Kind.AWAIT, Ids.union(last.nodes(), move.nodes()), List.of(), false, last.before()));
         } else {
             moves.add(move);

@@ -69,7 +69,7 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         if (isCutRestart()) {
             return cutStarts.orElseThrow().blame(culprit);
         }
-        CauseKind kind = isFailedRestart() ? CauseKind.of(failedStarts.get(failedStarts.size() - 1)) : cause;
+        CauseKind kind = isFailedRestart() ? CauseKind.of(failedStarts.getLast()) : cause;
         return new Blame(kind, List.of(culprit));
     }
 

@@ -109,8 +109,8 @@ final class Contacts {
             .sorted(Comparator.comparing(FailedCalls::first)).toList();
         List<FailedCalls> rows = new ArrayList<>();
         for (FailedCalls next : timeouts) {
-            boolean goesOn = !rows.isEmpty() && continues(rows.get(rows.size() - 1), next);
-            rows.add(goesOn ? joined(rows.remove(rows.size() - 1), next) : next);
+            boolean goesOn = !rows.isEmpty() && continues(rows.getLast(), next);
+            rows.add(goesOn ? joined(rows.removeLast(), next) : next);
         }
         return rows.stream().filter(row -> showSlowLink(row) && !othersTimeOutToo(node, row)).toList();
     }
@@ -261,7 +261,7 @@ final class Contacts {
     private Optional<FailedCalls> missedByOthers(int leader, long time) {
         List<Call> timeouts = timeoutsOnlyTo(leader, call -> call.goesOnAt(time));
         boolean severalFetchers = severalCallers(timeouts, call -> call.failed().purpose() == Purpose.QUORUM);
-        return severalFetchers ? Optional.of(timeouts.get(0).failed()) : Optional.empty();
+        return severalFetchers ? Optional.of(timeouts.getFirst().failed()) : Optional.empty();
     }
 
     /** Whether a node's own calls to other voters began to fail during an election, or soon after it. */
@@ -314,7 +314,7 @@ final class Contacts {
             if (next.unansweredSince() - SENT_AFTER_MS > until) {
                 rows.add(new ArrayList<>());
             }
-            rows.get(rows.size() - 1).add(next);
+            rows.getLast().add(next);
             until = Math.max(until, next.last().millis());
         }
         return rows;

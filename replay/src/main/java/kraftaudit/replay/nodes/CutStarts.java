@@ -34,7 +34,7 @@ public record CutStarts(List<KafkaProcess> ended) implements Missing {
     /** The last of some processes that have all ended. */
     static Optional<CutStarts> among(List<KafkaProcess> all) {
         int first = all.size();
-        while (first > 0 && isCutLike(all.get(first - 1), all.get(all.size() - 1))) {
+        while (first > 0 && isCutLike(all.get(first - 1), all.getLast())) {
             first--;
         }
         List<KafkaProcess> ended = all.subList(first, all.size());
@@ -58,17 +58,17 @@ public record CutStarts(List<KafkaProcess> ended) implements Missing {
 
     /** @param ending that of a process of the same node */
     public boolean include(Ending ending) {
-        return !ending.isFailure() && ending.at().compareTo(ended.get(0).ending().orElseThrow().at()) >= 0
+        return !ending.isFailure() && ending.at().compareTo(ended.getFirst().ending().orElseThrow().at()) >= 0
             && ending.at().compareTo(latest().ending().orElseThrow().at()) <= 0;
     }
 
     public KafkaProcess latest() {
-        return ended.get(ended.size() - 1);
+        return ended.getLast();
     }
 
     @Override
     public LogTime since() {
-        return ended.get(0).first();
+        return ended.getFirst().first();
     }
 
     @Override

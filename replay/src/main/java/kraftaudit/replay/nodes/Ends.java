@@ -77,7 +77,7 @@ final class Ends {
             // The leader's clock is behind.
             begun = begunBy(next.getAsLong(), log);
         }
-        if (begun.isEmpty() || notice.time() - begun.get(begun.size() - 1).first().millis() > RESTARTED_WITHIN_MS) {
+        if (begun.isEmpty() || notice.time() - begun.getLast().first().millis() > RESTARTED_WITHIN_MS) {
             return ended(open, Optional.empty(), List.of());
         }
         List<KafkaProcess> earlier = begun.subList(0, begun.size() - 1);
@@ -90,7 +90,7 @@ final class Ends {
     private static boolean hadRegistered(List<KafkaProcess> begun, Notice notice) {
         long latest = begun.size() == 1 ? Math.max(notice.upSince(), notice.time() - Absences.FENCED_WITHIN_MS)
                 : notice.upSince();
-        return !begun.isEmpty() && begun.get(begun.size() - 1).first().millis() <= latest;
+        return !begun.isEmpty() && begun.getLast().first().millis() <= latest;
     }
 
     /** One for each process that had served and was followed by another start. No record shows those without a quorum. */

@@ -33,7 +33,7 @@ public enum Reachability {
         Term lost = absence.lostTerm().orElseThrow();
         long led = terms.stream().filter(term -> term.leader() == lost.leader()).mapToLong(Term::last).max().orElseThrow();
         LostLead lead = new LostLead(lost.leader(), lost.last(), lost.successor().orElseThrow(), led);
-        return of(lead, terms.get(terms.size() - 1).last(), logs, contacts);
+        return of(lead, terms.getLast().last(), logs, contacts);
     }
 
     /** The same for the last time that a node lost the lead, from the text logs alone. */

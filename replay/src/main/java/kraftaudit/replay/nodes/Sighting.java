@@ -37,7 +37,7 @@ public record Sighting(Origin last, CopyNotes.Kafka process, long noted, boolean
     }
 
     private static Sighting of(CopyHistory copy, boolean saidStopped, boolean isObserver) {
-        EpochSpan last = copy.epochs().get(copy.epochs().size() - 1);
+        EpochSpan last = copy.epochs().getLast();
         Optional<CopyNotes> notes = copy.scan().copyNotes().flatMap(FileReading::value);
         CopyNotes.Kafka process = notes.filter(CopyNotes::sawKafka).map(CopyNotes::kafka)
             .orElse(saidStopped ? CopyNotes.Kafka.STOPPED : CopyNotes.Kafka.UNKNOWN);

@@ -34,7 +34,7 @@ record Terms(List<Term> all) {
 
     /** When the last leader wrote its last record, or 0 if there has been no leader. */
     long end() {
-        return all.isEmpty() ? 0 : all.get(all.size() - 1).last();
+        return all.isEmpty() ? 0 : all.getLast().last();
     }
 
     /** Whether the last leader wrote even when it was idle. */

@@ -80,12 +80,12 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
 
     /** @param from the process with the new address, and those after it */
     private static Optional<WrongAddress> find(NodeLog log, List<KafkaProcess> from, Contacts contacts) {
-        KafkaProcess process = from.get(0);
+        KafkaProcess process = from.getFirst();
         int node = log.nodeId().getAsInt();
         Optional<LogTime> corrected = from.stream().filter(later -> differ(process, later)).findFirst()
             .flatMap(KafkaProcess::ready);
         long until = process.ending().map(ending -> ending.at().millis()).orElse(Long.MAX_VALUE);
-        boolean stands = from.get(from.size() - 1).ending().isEmpty() && contacts.stillFailsToReplicateFrom(log);
+        boolean stands = from.getLast().ending().isEmpty() && contacts.stillFailsToReplicateFrom(log);
         return contacts.failedReplication(node, process.ready().orElseThrow().millis(), until)
             .filter(calls -> corrected.isPresent() || stands)
             .map(calls -> new WrongAddress(node, process, corrected, calls));

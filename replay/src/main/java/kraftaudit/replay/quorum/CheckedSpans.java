@@ -105,8 +105,8 @@ public final class CheckedSpans {
     private void append(Optional<VoterAnswer> answer, long first, long last) {
         Optional<Known> known = answer.filter(voters -> isExamined(voters.span(), first))
             .map(voters -> new Known(voters, clusterIdsAt(first).at(first), clusterIdsAt(first).problemAt(first)));
-        boolean goesOn = known.isPresent() && !spans.isEmpty() && spans.get(spans.size() - 1).known().equals(known);
-        long begin = goesOn ? spans.remove(spans.size() - 1).first() : first;
+        boolean goesOn = known.isPresent() && !spans.isEmpty() && spans.getLast().known().equals(known);
+        long begin = goesOn ? spans.removeLast().first() : first;
         boolean hasFault = cluster.clusterIds().size() > 1 || !faults.subSet(begin, true, last, true).isEmpty();
         spans.add(new CheckedSpan(begin, last, known,
             known.map(then -> hasFault ? Result.FAIL : then.inForce().check().result()).orElse(Result.UNDECIDED)));

@@ -55,7 +55,7 @@ public record ForcedVoters(RecordAt first, long endOffset, long leaderEnd) {
 
     /** The leader's own last record can be a voter change too, so the silence can lie among adjacent voters records. */
     private static Optional<ForcedVoters> among(List<Event.Voters> adjacent, CopyHistory copy, List<CopyHistory> all) {
-        Event.Voters last = adjacent.get(adjacent.size() - 1);
+        Event.Voters last = adjacent.getLast();
         if (!endsTerm(last.at(), copy)) {
             return Optional.empty();
         }

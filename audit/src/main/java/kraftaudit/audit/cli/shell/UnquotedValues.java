@@ -39,7 +39,7 @@ public final class UnquotedValues {
     private static void add(List<String> words, String next) {
         for (Form form : FORMS) {
             if (form.continues(words, next) && !new File(next).exists()) {
-                String begun = words.remove(words.size() - 1);
+                String begun = words.removeLast();
                 words.add(begun + (begun.endsWith(form.separator()) ? "" : form.separator()) + next);
                 return;
             }

@@ -138,7 +138,7 @@ public final class Histories {
             || chronicle.faults().isEmpty()) {
             return List.of();
         }
-        return bySilence.computeIfAbsent(silences.get(0).from(), this::faultsThatEndedTerm);
+        return bySilence.computeIfAbsent(silences.getFirst().from(), this::faultsThatEndedTerm);
     }
 
     private List<Absence> faultsThatEndedTerm(Origin last) {
@@ -179,7 +179,7 @@ public final class Histories {
     /** Whether the last election of a storm was held during a fault, or came of its last timeout. */
     private boolean isWithin(Episode storm, Absence fault) {
         List<Term> terms = absences.terms();
-        long last = storm.ended().map(Cause::time).orElse(terms.get(terms.size() - 1).elected());
+        long last = storm.ended().map(Cause::time).orElse(terms.getLast().elected());
         return fault.from() <= last && last - fault.notice().back().orElse(last) <= OUTLIVED_MS;
     }
 
@@ -219,7 +219,7 @@ public final class Histories {
             blame = blame(away).with(blame);
         }
         // A shutdown does not explain why replicas had fallen behind before it.
-        boolean laggedFirst = incident.episodes().get(0).trigger().type() == Cause.Type.ISR_SHRANK;
+        boolean laggedFirst = incident.episodes().getFirst().trigger().type() == Cause.Type.ISR_SHRANK;
         return laggedFirst && away.isEmpty() && blame.kind() == CauseKind.STOPPED ? Blame.NONE : blame;
     }
 }

@@ -118,7 +118,7 @@ final class PartitionModel {
     /** A copy from before its broker was elected may have been truncated itself since. */
     private boolean knowsItsTerm(Replica leader) {
         List<LeaderEpochs.Start> epochs = leader.folder().orElseThrow().epochs();
-        int latest = epochs.isEmpty() ? -1 : epochs.get(epochs.size() - 1).epoch();
+        int latest = epochs.isEmpty() ? -1 : epochs.getLast().epoch();
         long metadataEnd = replicas.node(leader.broker()).orElseThrow().metadataEnd();
         boolean elected = latest == partition.partitionState().leaderEpoch()
             || partition.origin(Partitions.LEADER).filter(at -> at.offset() < metadataEnd).isPresent();

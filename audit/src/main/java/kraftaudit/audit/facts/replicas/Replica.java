@@ -54,7 +54,7 @@ public record Replica(String partition, int broker, Optional<Disk> disk, Optiona
     }
 
     private int lastNotedEpoch() {
-        return epochs().isEmpty() ? -1 : epochs().get(epochs().size() - 1).epoch();
+        return epochs().isEmpty() ? -1 : epochs().getLast().epoch();
     }
 
     /** The epoch of its last batch. Retention can empty a log, and then only its checkpoint file has one. */

@@ -31,7 +31,7 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
 
     /** @param readings the same settings as each possible release reads them */
     static Acceptance of(List<Values> readings) {
-        if (readings.get(0).isPrinted()) {
+        if (readings.getFirst().isPrinted()) {
             // Kafka prints its settings once it has accepted them, but a part of them is not kept.
             return new Acceptance(List.of(), List.of(new Doubt(Doubt.Kind.LEFT_OUT, "")));
         }
@@ -42,7 +42,7 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
                 .map(refusal -> new Doubt(Doubt.Kind.RELEASE, refusal.key()));
             return new Acceptance(List.of(), Stream.concat(disputed, doubts.stream()).toList());
         }
-        List<Refusal> ofNewest = each.get(each.size() - 1).refusals;
+        List<Refusal> ofNewest = each.getLast().refusals;
         List<Refusal> ofAll = ofNewest.stream().filter(refusal -> each.stream().allMatch(one -> one.refuses(refusal.key())))
             .toList();
         return new Acceptance(ofAll.isEmpty() ? ofNewest : ofAll, doubts);

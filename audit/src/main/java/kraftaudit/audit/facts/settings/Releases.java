@@ -135,7 +135,7 @@ public record Releases(List<Release> possible) {
     }
 
     public Release newest() {
-        return possible.get(possible.size() - 1);
+        return possible.getLast();
     }
 
     public boolean certainly(Behaviour behaviour) {
@@ -149,6 +149,6 @@ public record Releases(List<Release> possible) {
     /** Such as {@code Kafka 3.9} or {@code Kafka 3.7 to 4.4}. */
     @Override
     public String toString() {
-        return "Kafka " + possible.get(0) + (possible.size() == 1 ? "" : " to " + newest());
+        return "Kafka " + possible.getFirst() + (possible.size() == 1 ? "" : " to " + newest());
     }
 }

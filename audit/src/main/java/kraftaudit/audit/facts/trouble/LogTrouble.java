@@ -50,7 +50,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     /** Trouble whose own lines show its cause, if anything does. */
     public LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events) {
         this(kind, node, endings, events, at(node, cause(endings, events).map(CauseKind::of)
-            .orElseGet(() -> CauseKind.of(endings.get(0)))), Optional.empty(), Optional.empty(), Optional.empty());
+            .orElseGet(() -> CauseKind.of(endings.getFirst()))), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private static Blame at(NodeLog node, CauseKind cause) {
@@ -150,11 +150,11 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     /** An event can fold the lines of an earlier process, or of an earlier row of failed calls. */
     public LogTime began() {
         if (missing.isPresent() || !endings.isEmpty()) {
-            return missing.map(Missing::since).orElseGet(() -> endings.get(0).at());
+            return missing.map(Missing::since).orElseGet(() -> endings.getFirst().at());
         }
         Stream<LogTime> start = node.current().filter(any -> kind == Kind.BLOCKED).map(KafkaProcess::first).stream();
         return Stream.concat(start, calls.map(FailedCalls::first).stream())
-            .reduce(events.get(0).first(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+            .reduce(events.getFirst().first(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
     /** That of its kind, unless it goes on destroying messages. */
@@ -215,7 +215,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             return Optional.of(longest(events));
         }
         // A start that fails after a crash may only show a symptom of what the crash named.
-        LogEvent latest = endings.get(endings.size() - 1).cause().orElse(null);
+        LogEvent latest = endings.getLast().cause().orElse(null);
         List<String> roots = latest == null ? List.of() : latest.known().orElseThrow().after();
         return endings.stream().flatMap(ending -> ending.cause().stream()).filter(event -> roots.contains(event.kind()))
             .findFirst().or(() -> Optional.ofNullable(latest));
@@ -230,7 +230,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** Whether a process finished starting after the last of its endings. */
     public boolean isRestarted() {
-        LogTime failed = endings.get(endings.size() - 1).at();
+        LogTime failed = endings.getLast().at();
         return failed.isKnown() && Stream.concat(Stream.of(node), node.continuedIn().stream())
             .flatMap(part -> part.processes().stream())
             .anyMatch(process -> process.first().compareTo(failed) > 0 && process.ready().isPresent());
@@ -257,7 +257,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** Whether the node stands for election again and again. */
     public boolean isCampaign() {
-        return kind == Kind.BLOCKED && (events.get(0).is("ELECTION") || events.get(0).is("PRE_VOTE_FAILED"));
+        return kind == Kind.BLOCKED && (events.getFirst().is("ELECTION") || events.getFirst().is("PRE_VOTE_FAILED"));
     }
 
     /** Whether a client could have written all the lines that show it. */

@@ -64,7 +64,7 @@ final class OwnTrouble {
             .filter(event -> !blockers.contains(event) && !belongsToFailure(processes, event))
             .sorted(Comparator.comparingInt(Trait.SERIOUS::rank)).toList();
         byKind(survived).forEach(same -> found.add(new LogTrouble(Kind.SURVIVED, node, List.of(), same)
-            .endedBy(remedies.of(node, same.get(same.size() - 1)))));
+            .endedBy(remedies.of(node, same.getLast()))));
         found.addAll(recent);
         Optional<CutStarts> cutStarts = CutStarts.of(node);
         // A stack trace on the console has no timestamp. It must not count as a process that vanished.
@@ -130,8 +130,8 @@ final class OwnTrouble {
             boolean failed = process.ending().filter(Ending::isFailure).isPresent();
             // A process can outlive one that started later.
             boolean inOrder = failed && !series.isEmpty()
-                && series.get(series.size() - 1).at().compareTo(process.ending().orElseThrow().at()) <= 0;
-            if (!series.isEmpty() && (!inOrder || ranForLong(process) || gotPast(series.get(series.size() - 1), process))) {
+                && series.getLast().at().compareTo(process.ending().orElseThrow().at()) <= 0;
+            if (!series.isEmpty() && (!inOrder || ranForLong(process) || gotPast(series.getLast(), process))) {
                 found.add(new LogTrouble(Kind.FAILED_EARLIER, node, series, List.of()));
                 series.clear();
             }

@@ -59,7 +59,7 @@ public final class RecentErrors {
             .filter(RecentErrors::isKnownProblem)
             .filter(event -> !Meaning.of(event).is(Trait.SINGLE) && remedies.of(node, event).isEmpty()).toList();
         return OwnTrouble.byKind(candidates).stream()
-            .filter(same -> goesOn(same) || remedies.isStillFenced(node, same.get(same.size() - 1)))
+            .filter(same -> goesOn(same) || remedies.isStillFenced(node, same.getLast()))
             .sorted(Comparator.comparingLong(RecentErrors::count).reversed()).toList();
     }
 
@@ -115,12 +115,12 @@ public final class RecentErrors {
     }
 
     private static boolean hasRhythm(List<LogEvent> same) {
-        return count(same) >= FEWEST_REPEATS && last(same) - same.get(0).first().millis() >= ONE_BURST;
+        return count(same) >= FEWEST_REPEATS && last(same) - same.getFirst().first().millis() >= ONE_BURST;
     }
 
     private boolean hasPaused(List<LogEvent> same, long least) {
         long quiet = end - last(same);
-        return quiet > least && Rhythm.hasEnded((last(same) - same.get(0).first().millis()) / (count(same) - 1), quiet);
+        return quiet > least && Rhythm.hasEnded((last(same) - same.getFirst().first().millis()) / (count(same) - 1), quiet);
     }
 
     private static long last(List<LogEvent> same) {

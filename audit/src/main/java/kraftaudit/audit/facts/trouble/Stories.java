@@ -51,13 +51,13 @@ public final class Stories {
         }
         if (trouble.isRestoredDisk()) {
             return Tale.of(node + " seems to have restarted from an older copy of the data", "it had shut down cleanly"
-                + at(trouble.endings().get(0).at()) + ", but its next start found no clean-shutdown file ("
-                + events.get(0).line() + ")",
+                + at(trouble.endings().getFirst().at()) + ", but its next start found no clean-shutdown file ("
+                + events.getFirst().line() + ")",
                 "either the disk was restored, or the data was moved without the hidden file .kafka_cleanshutdown");
         }
         if (trouble.isFormattedAgain()) {
             return Tale.of(node + " came back with another cluster id, and renamed "
-                + English.count(count(events), "partition folder") + " to *-stray" + at(events.get(0).first()),
+                + English.count(count(events), "partition folder") + " to *-stray" + at(events.getFirst().first()),
                 "its metadata was formatted again, so those topics are gone from it");
         }
         if (!trouble.standstills().isEmpty()) {
@@ -81,7 +81,7 @@ public final class Stories {
         List<String> each = all.stream().limit(MOST_LISTED)
             .map(still -> "for " + Times.lasted(still.millis()) + " at " + Times.second(still.from())).toList();
         if (all.size() == 1) {
-            return Tale.of(node + " froze " + each.get(0));
+            return Tale.of(node + " froze " + each.getFirst());
         }
         return Tale.of(node + " froze " + times(all.size()),
             (all.size() > MOST_LISTED ? "at first it" : "it") + " froze " + English.and(each));
@@ -91,7 +91,7 @@ public final class Stories {
         if (trouble.isCampaign()) {
             return Tale.of(node + " has no quorum leader at the end of its log", "it stood for election and got no majority");
         }
-        LogEvent first = trouble.events().get(0);
+        LogEvent first = trouble.events().getFirst();
         if (first.is("LOG_DIR_ERROR") && first.reason().isEmpty()) {
             return Tale.of(node + " has taken a log directory offline after an I/O error",
                 "it reported an " + LogWords.message(first));
@@ -118,7 +118,7 @@ public final class Stories {
     }
 
     private static Tale tailsCut(List<LogEvent> events, String node) {
-        LogEvent first = events.get(0);
+        LogEvent first = events.getFirst();
         return Tale.of(node + " truncated " + first.field(Field.PARTITION).orElse("a partition") + at(first.first())
             + ", so messages sent with acks=1 may be lost", node + " " + event(first))
             .thenIf(events.size() > 1, node + " logged " + English.count(events.size() - 1L, "more truncation"));
@@ -128,9 +128,9 @@ public final class Stories {
         List<String> partitions = events.stream().flatMap(event -> event.field(Field.PARTITION).stream()).distinct().toList();
         boolean single = partitions.size() == 1;
         return Tale.of(node + " dropped committed messages from "
-            + (single ? partitions.get(0) : English.count(partitions.size(), "partition")),
+            + (single ? partitions.getFirst() : English.count(partitions.size(), "partition")),
             node + " truncated " + (single ? "its replica" : "its replicas") + " below the high watermark"
-                + (single || !events.get(0).first().isKnown() ? "" : ", beginning") + at(events.get(0).first()));
+                + (single || !events.getFirst().first().isKnown() ? "" : ", beginning") + at(events.getFirst().first()));
     }
 
     private static Tale ongoing(List<LogEvent> events, String node) {
@@ -166,7 +166,7 @@ public final class Stories {
 
     private static Tale survived(LogTrouble trouble, String who) {
         List<LogEvent> events = trouble.events();
-        String when = at(events.get(0).first());
+        String when = at(events.getFirst().first());
         return failedLogin(trouble, LogTrouble.longest(events), who + " could not", when)
             .orElseGet(() -> reporting(who + " reported a problem" + when, events))
             .then(repeats(events, who).filter(any -> count(events) > 1)).then(outcome(trouble, who));
@@ -267,7 +267,7 @@ public final class Stories {
 
     private static Tale failures(LogTrouble trouble, String node) {
         List<Ending> endings = trouble.endings();
-        Ending first = endings.get(0);
+        Ending first = endings.getFirst();
         Ending latest = last(endings);
         String verb = latest.kind() == Ending.Kind.HALTED ? "halted" : "failed to start";
         if (endings.size() == 1) {
@@ -297,7 +297,7 @@ public final class Stories {
         boolean once = endings.size() == 2;
         String starts = once ? "the next start" : English.count(endings.size() - 1L, "later start");
         String error = why(last(endings));
-        if (error.equals(why(endings.get(0)))) {
+        if (error.equals(why(endings.getFirst()))) {
             return starts + " failed the same way";
         }
         return starts + (once ? " failed too: " : " failed too, the last with this error: ") + error;
@@ -333,7 +333,7 @@ public final class Stories {
 
     /** When and how often something was logged; empty if the lines have no time. */
     private static Optional<String> repeats(List<LogEvent> events, String node) {
-        LogTime first = events.get(0).first();
+        LogTime first = events.getFirst().first();
         LogTime last = events.stream().map(LogEvent::last).max(LogTime::compareTo).orElseThrow();
         String often = count(events) == 1 ? "" : " " + times(count(events));
         long variants = events.stream().filter(event -> event.message().isPresent()).map(LogWords::message).distinct().count();
@@ -343,6 +343,6 @@ public final class Stories {
     }
 
     private static <T> T last(List<T> list) {
-        return list.get(list.size() - 1);
+        return list.getLast();
     }
 }

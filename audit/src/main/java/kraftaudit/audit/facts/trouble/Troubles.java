@@ -107,7 +107,7 @@ public record Troubles(List<LogTrouble> all) {
         if (trouble.kind() != Kind.ONGOING || trouble.node().nodeId().isEmpty() || trouble.node().last().utc().isEmpty()) {
             return false;
         }
-        LogEvent last = trouble.events().get(trouble.events().size() - 1);
+        LogEvent last = trouble.events().getLast();
         return last.is("HEARTBEAT_FAILED") && cluster.absences().wouldHaveFenced(last.last().millis())
             && !Histories.of(cluster).node(trouble.node().nodeId().getAsInt()).isAway();
     }
@@ -140,7 +140,7 @@ public record Troubles(List<LogTrouble> all) {
         }
         Absences absences = cluster.absences();
         Histories histories = Histories.of(cluster);
-        LogEvent last = trouble.events().get(trouble.events().size() - 1);
+        LogEvent last = trouble.events().getLast();
         int node = trouble.node().nodeId().getAsInt();
         if (last.is("HEARTBEAT_FAILED") && histories.chronicle().faults().stream().noneMatch(Absence::lasts)
             && !histories.node(node).isAway()) {
@@ -200,7 +200,7 @@ public record Troubles(List<LogTrouble> all) {
     /** Processes that vanish together have one cause. The next start can show that it was a power loss. */
     private static LogTrouble withSharedCause(LogTrouble trouble, TextLogs logs) {
         NodeLog node = trouble.node();
-        Ending last = trouble.endings().get(trouble.endings().size() - 1);
+        Ending last = trouble.endings().getLast();
         List<Integer> together = logs.nodes().stream()
             .filter(other -> other == node || other.clusterId().equals(node.clusterId()) && vanishedWith(node, last.at(), other))
             .flatMap(other -> other.nodeId().stream().boxed()).toList();

@@ -51,7 +51,7 @@ record IncidentCauses(Incident incident, Naming naming) {
             case SPLIT -> List.of("the quorum split: two leaders committed different records");
             case LOST_CHANGES -> List.of(lostChanges());
             case NO_QUORUM_LEADER -> Stream.concat(told(Stream.empty()).stream(), restarts().stream()).toList();
-            case ELECTION_STORM -> List.of("the quorum had " + incident.episodes().get(0).amount() + " elections in "
+            case ELECTION_STORM -> List.of("the quorum had " + incident.episodes().getFirst().amount() + " elections in "
                 + Times.lasted(incident.milliseconds()));
             case VOTERS_BEHIND -> whyVotersAreBehind();
             case REPLICAS_OUT_OF_SYNC -> List.of(outOfSync());
@@ -87,7 +87,7 @@ record IncidentCauses(Incident incident, Naming naming) {
     }
 
     private String lostChanges() {
-        Episode first = incident.episodes().get(0);
+        Episode first = incident.episodes().getFirst();
         List<String> named = incident.lost().stream().limit(NAMED).map(ChangeSentences::of).toList();
         List<String> listed = new ArrayList<>(named);
         if (first.amount() > named.size()) {
@@ -164,7 +164,7 @@ record IncidentCauses(Incident incident, Naming naming) {
         List<String> clauses = new ArrayList<>(outlastsShutdown() ? List.of("replicas stayed out of sync after a restart")
             : told(triggers));
         if (!clauses.isEmpty()) {
-            clauses.set(clauses.size() - 1, clauses.get(clauses.size() - 1) + circumstances(clauses.size()));
+            clauses.set(clauses.size() - 1, clauses.getLast() + circumstances(clauses.size()));
         }
         return clauses;
     }
@@ -179,7 +179,7 @@ record IncidentCauses(Incident incident, Naming naming) {
     /** What follows the last cause. */
     private String circumstances(int causes) {
         List<Episode> failures = failures();
-        Episode first = incident.episodes().get(0);
+        Episode first = incident.episodes().getFirst();
         StringBuilder words = new StringBuilder();
         if (first.trigger().type() == Cause.Type.REGISTERED && first.lasts()) {
             words.append(" and never began to serve");
@@ -214,7 +214,7 @@ record IncidentCauses(Incident incident, Naming naming) {
         }
         List<String> told = told(Stream.empty());
         if (told.size() == 1 && explained().size() == count && incident.of(Episode.Type.VOTER_DOWN).size() == count) {
-            return List.of(told.get(0) + notBack);
+            return List.of(told.getFirst() + notBack);
         }
         return Stream.concat(told.stream(), voters().stream()).toList();
     }
@@ -230,7 +230,7 @@ record IncidentCauses(Incident incident, Naming naming) {
         }
         if (incident.earlyLeader().isPresent()) {
             Cause leader = incident.earlyLeader().get();
-            Episode first = incident.episodes().get(0);
+            Episode first = incident.episodes().getFirst();
             clauses.add("the copies of " + naming.of("controller", incident.oldCopies()) + " are old: they end up to "
                 + Times.lasted(first.amount() + first.began().time() - leader.time()) + " before the newest one");
         } else if (!early.isEmpty()) {
@@ -243,7 +243,7 @@ record IncidentCauses(Incident incident, Naming naming) {
     }
 
     private String behind(Episode.Type type) {
-        return (incident.of(type).size() > 1 ? "up to " : "") + Times.lasted(incident.of(type).get(0).amount());
+        return (incident.of(type).size() > 1 ? "up to " : "") + Times.lasted(incident.of(type).getFirst().amount());
     }
 
     private String outOfSync() {

@@ -35,7 +35,7 @@ public final class RoutineWords {
         }
         String who = String.join(", and ", nodes);
         return switch (routine.type()) {
-            case UPGRADE -> "metadata.version set to " + MetadataVersions.shown((int) routine.episodes().get(0).amount());
+            case UPGRADE -> "metadata.version set to " + MetadataVersions.shown((int) routine.episodes().getFirst().amount());
             case REASSIGNMENT -> "reassignment of " + IncidentWords.partitions(routine.reach(Episode.Type.REASSIGNMENT), "")
                 + (routine.episodes().stream().allMatch(move -> move.wasEndedBy(Cause.Type.CANCELLED)) ? ", cancelled" : "");
             case CATCH_UP -> Names.nodes("broker", routine.brokers()) + " catching up on "
@@ -76,7 +76,7 @@ public final class RoutineWords {
 
     /** What routine of one type did to partitions, and what it has left unfinished. */
     private static List<String> sentences(List<Incident> all, Optional<Function<List<Integer>, String>> names) {
-        Incident last = all.get(all.size() - 1);
+        Incident last = all.getLast();
         List<String> sentences = new ArrayList<>();
         String work = "the " + (keptQuorum(all) ? "shutdown" : noun(last.type()));
         outages(all).forEach(outage -> sentences.add(work + (all.size() > 1 ? "s" : "") + " left " + outage));
@@ -116,7 +116,7 @@ public final class RoutineWords {
     }
 
     private static List<String> outages(List<Incident> all) {
-        Incident last = all.get(all.size() - 1);
+        Incident last = all.getLast();
         List<Episode> offline = over(all, Episode.Type.OFFLINE);
         List<Episode> below = over(all, Episode.Type.BELOW_MIN_ISR);
         List<String> parts = new ArrayList<>();
@@ -155,7 +155,7 @@ public final class RoutineWords {
             return Names.count(reach.topics().size(), "topic");
         }
         String noun = reach.topics().size() == 2 ? "topics " : "topic ";
-        return (reach.topics().get(0).topic().isNamed() ? noun : "") + Names.topics(reach);
+        return (reach.topics().getFirst().topic().isNamed() ? noun : "") + Names.topics(reach);
     }
 
     private static List<Episode> over(List<Incident> all, Episode.Type type) {

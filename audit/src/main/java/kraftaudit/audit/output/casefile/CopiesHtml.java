@@ -30,7 +30,7 @@ final class CopiesHtml {
             .collect(Collectors.groupingBy(copy -> disk(copy.id()), LinkedHashMap::new, Collectors.toList()));
         List<List<String>> rows = new ArrayList<>(List.of(List.of("node", "host", "directory id", "metadata log", "copies")));
         byDisk.forEach((disk, copies) -> withoutGap(copies)
-            .forEach(joined -> rows.add(List.of(disk.get(0), hosts(joined.get(0).id(), cluster), disk.get(1), covered(joined),
+            .forEach(joined -> rows.add(List.of(disk.get(0), hosts(joined.getFirst().id(), cluster), disk.get(1), covered(joined),
                 names(joined)))));
         page.table("changes", rows, List.of(), List.of());
     }
@@ -65,7 +65,7 @@ final class CopiesHtml {
             if (copy.held().startOffset() > end) {
                 groups.add(new ArrayList<>());
             }
-            groups.get(groups.size() - 1).add(copy);
+            groups.getLast().add(copy);
             end = Math.max(end, copy.held().endOffset());
         }
         return groups;
@@ -80,8 +80,8 @@ final class CopiesHtml {
     }
 
     private static String names(List<CopyHistory> copies) {
-        String first = copies.get(0).id().name();
+        String first = copies.getFirst().id().name();
         return copies.size() == 1 ? first
-            : copies.size() + " copies, from " + first + " to " + copies.get(copies.size() - 1).id().name();
+            : copies.size() + " copies, from " + first + " to " + copies.getLast().id().name();
     }
 }

@@ -80,7 +80,7 @@ final class PageOneHtml {
         page.open("header").element("h1", answers.isOfRedactedCopy()
             ? "Audit of a redacted copy of Kafka's metadata log" : "Audit of a Kafka cluster's metadata log");
         if (clusters.size() == 1) {
-            oneCluster(clusters.get(0), picture);
+            oneCluster(clusters.getFirst(), picture);
         } else {
             severalClusters();
         }
@@ -215,7 +215,7 @@ final class PageOneHtml {
     /** @param lines the limit of each row that there can be */
     private static void add(List<Entry> entries, List<List<String>> rows, boolean ours, List<Integer> lines) {
         for (int i = 0; i < rows.size(); i++) {
-            entries.add(new Entry(rows.get(i).get(0), rows.get(i).get(1), lines.get(i), ours));
+            entries.add(new Entry(rows.get(i).getFirst(), rows.get(i).get(1), lines.get(i), ours));
         }
     }
 
@@ -227,7 +227,7 @@ final class PageOneHtml {
         List<String> captures = caseFile.captures();
         if (!captures.isEmpty()) {
             String names = captures.size() <= CAPTURES ? String.join(", ", captures)
-                : captures.get(0) + " and " + (captures.size() - 1) + " more, up to " + captures.get(captures.size() - 1);
+                : captures.getFirst() + " and " + (captures.size() - 1) + " more, up to " + captures.getLast();
             facts.add(new Entry("Copies read from", names, 1, false));
         }
         facts.add(new Entry("Audited with", Product.THIS.name() + " " + Product.THIS.version()

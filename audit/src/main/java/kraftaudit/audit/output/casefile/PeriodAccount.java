@@ -122,8 +122,8 @@ public final class PeriodAccount {
 
     /** The offsets of the period, with the whole of a gap in which it begins or ends. */
     public Period offsets() {
-        return isWhole() ? period : new Period(stretches.get(0).fromOffset().orElse(0),
-            stretches.get(stretches.size() - 1).untilOffset().orElse(period.to()), period.timeFrom(), period.timeTo());
+        return isWhole() ? period : new Period(stretches.getFirst().fromOffset().orElse(0),
+            stretches.getLast().untilOffset().orElse(period.to()), period.timeFrom(), period.timeTo());
     }
 
     /** The last high watermark of the period whose records are here; empty if it has none. */
@@ -157,8 +157,8 @@ public final class PeriodAccount {
             boolean inGap = stretches.stream().anyMatch(stretch -> stretch.extent() == Stretch.Extent.GAP);
             return inGap ? new Coverage(Optional.empty(), Optional.empty(), holes) : Coverage.none(Coverage.Reason.OUTSIDE_LOG);
         }
-        Stretch last = held.get(held.size() - 1);
-        Coverage within = new Coverage(Optional.of(origin(held.get(0).fromOffset().orElseThrow(), held.get(0).from())),
+        Stretch last = held.getLast();
+        Coverage within = new Coverage(Optional.of(origin(held.getFirst().fromOffset().orElseThrow(), held.getFirst().from())),
             Optional.of(origin(last.untilOffset().orElseThrow() - 1, last.until())), holes);
         boolean outside = stretches.stream().anyMatch(stretch -> stretch.extent() == Stretch.Extent.AFTER_LOG
             || stretch.extent() == Stretch.Extent.BEFORE_LOG);

@@ -67,7 +67,7 @@ public final class QuorumSentences {
     }
 
     private boolean isAllBeforeCluster() {
-        return table.rows().size() == 1 && table.rows().get(0).place() == QuorumRow.Place.BEFORE_CLUSTER
+        return table.rows().size() == 1 && table.rows().getFirst().place() == QuorumRow.Place.BEFORE_CLUSTER
             && table.cluster().analysis().migration().isEmpty();
     }
 
@@ -129,11 +129,11 @@ public final class QuorumSentences {
         }
         List<QuorumRow> changes = new ArrayList<>();
         for (QuorumRow row : known) {
-            if (changes.isEmpty() || !set(changes.get(changes.size() - 1)).equals(set(row))) {
+            if (changes.isEmpty() || !set(changes.getLast()).equals(set(row))) {
                 changes.add(row);
             }
         }
-        QuorumRow last = changes.get(changes.size() - 1);
+        QuorumRow last = changes.getLast();
         String text = changes.size() == 1 ? nodes(last) + (known.size() == examined.size() ? ", at every examined moment." : ".")
             : nodes(last) + Times.ifKnown(", last set at ", last.settled()) + ".";
         VoterAnswer latest = last.facts().orElseThrow().voters();
@@ -145,10 +145,10 @@ public final class QuorumSentences {
         text += isStatic ? assumed : proof;
         text += last.effect().filter(effect -> changes.size() > 1 && effect.wasHeldUp())
             .map(effect -> " That change took effect " + EffectWords.interval(effect, last.from()) + ".").orElse("");
-        if (examined.get(examined.size() - 1) != known.get(known.size() - 1)) {
+        if (examined.getLast() != known.getLast()) {
             text += " For the end of the log, the committed voters are not known.";
         } else if (!isStatic) {
-            text += unprovenTail(known.get(known.size() - 1));
+            text += unprovenTail(known.getLast());
         }
         return text + outcomes();
     }

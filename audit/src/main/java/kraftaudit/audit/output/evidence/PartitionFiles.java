@@ -38,7 +38,7 @@ final class PartitionFiles {
         paths.forEach((name, path) -> states.put(name, FileState.of(path)));
         List<String> segments = states.keySet().stream()
             .filter(name -> Reading.inPartitionFolder(name) == Reading.BATCH_HEADERS && states.get(name).length() > 0).toList();
-        String newest = segments.isEmpty() ? "" : segments.get(segments.size() - 1);
+        String newest = segments.isEmpty() ? "" : segments.getLast();
 
         SortedMap<String, EvidenceFile> files = new TreeMap<>();
         states.forEach((name, state) -> {

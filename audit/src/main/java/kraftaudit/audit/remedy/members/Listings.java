@@ -85,7 +85,7 @@ public final class Listings {
 
     /** When the newest voters record was written; negative without one. */
     public long lastChange() {
-        return isDynamic() ? sets.get(sets.size() - 1).record().timestamp() : -1;
+        return isDynamic() ? sets.getLast().record().timestamp() : -1;
     }
 
     /** A node's entry in the newest voters record. */

@@ -47,8 +47,8 @@ public record RouteSummary(Members members, Route route) {
         if (route.moves().isEmpty() || route.recovers()) {
             return List.of();
         }
-        Quorum start = route.moves().get(0).before();
-        Quorum end = route.moves().get(route.moves().size() - 1).after();
+        Quorum start = route.moves().getFirst().before();
+        Quorum end = route.moves().getLast().after();
         return start.ids(member -> member.isController() && member.isRunning() && !start.isVoter(member)
             && !route.target().voters().contains(member.id()) && end.find(member.id()).filter(Member::isAway).isPresent());
     }
@@ -151,8 +151,8 @@ public record RouteSummary(Members members, Route route) {
         if (route.moves().isEmpty() || route.recovers() || route.obstacle().isPresent()) {
             return Optional.empty();
         }
-        Quorum end = route.moves().get(route.moves().size() - 1).after();
-        List<Integer> leaving = Ids.minus(route.moves().get(0).before().voters(), end.voters());
+        Quorum end = route.moves().getLast().after();
+        List<Integer> leaving = Ids.minus(route.moves().getFirst().before().voters(), end.voters());
         // An earlier change, or this one before it was interrupted, can have left some too. An observer renews its own.
         List<Integer> earlier = Ids.those(members.listings().controllers(), id -> !leaving.isEmpty()
             && members.listings().hasVoted(id, Optional.empty()) && !end.voters().contains(id)

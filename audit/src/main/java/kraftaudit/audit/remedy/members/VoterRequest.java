@@ -161,7 +161,7 @@ public final class VoterRequest {
         List<Optional<Integer>> ports = members.listings().voters().stream().map(voter -> addresses.of(voter, name)
             .filter(further -> addresses.of(voter).equals(Optional.of(new Endpoint(first.name(), further.host(), first.port()))))
             .map(Endpoint::port)).distinct().toList();
-        return ports.size() == 1 ? ports.get(0).map(port -> new Endpoint(name, first.host(), port)) : Optional.empty();
+        return ports.size() == 1 ? ports.getFirst().map(port -> new Endpoint(name, first.host(), port)) : Optional.empty();
     }
 
     private void mustBeFree(int id, List<Integer> wanted) throws Refused {
@@ -289,7 +289,7 @@ public final class VoterRequest {
             sentences.add("The steps move no partitions, so " + members.name(brokers)
                 + Names.verb(brokers.size(), "is still needed as a broker.", "are still needed as brokers."));
         }
-        List<Integer> stopped = Ids.common(brokers, route.moves().get(route.moves().size() - 1).after().ids(Member::isAway));
+        List<Integer> stopped = Ids.common(brokers, route.moves().getLast().after().ids(Member::isAway));
         if (!stopped.isEmpty()) {
             sentences.add("No step starts " + members.name(stopped) + ", so a partition with no other replica in sync stays "
                 + "offline. After the last step, run `kraft-audit plan` on new copies for a safe start.");

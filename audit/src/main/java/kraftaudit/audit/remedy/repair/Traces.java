@@ -72,7 +72,7 @@ public final class Traces {
         } else if (spans.isEmpty() || RepairBatch.endsLogOf(copy)) {
             return false;
         }
-        EpochSpan last = spans.get(spans.size() - 1);
+        EpochSpan last = spans.getLast();
         int epoch = last.epoch();
         // The kept log can be just a checkpoint.
         boolean leaps = spans.size() == 1 ? last.startIsHere() && epoch >= SeenLimits.EPOCH_MARGIN

@@ -2,7 +2,6 @@ package kraftaudit.audit.rules.catalogue;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,9 +39,7 @@ public final class BreakFindings {
     /** @param period only the breaks in it are reported, and one that leaves the present open */
     public static void report(Analysis period, Verdict verdict) {
         Lineage lineage = period.lineage();
-        List<Break> newestFirst = new ArrayList<>(lineage.breaks());
-        Collections.reverse(newestFirst);
-        for (Break event : newestFirst) {
+        for (Break event : lineage.breaks().reversed()) {
             boolean hidesPresent = lineage.doubt().equals(Optional.of(event));
             boolean isLeftToOthers = event.basis() == Break.Basis.CURRENT_COPIES && event.isCertain();
             if (!isLeftToOthers && (hidesPresent || isHeldByMember(event, period) || event.isIn(period.times()))) {

@@ -82,7 +82,7 @@ final class LeaderAtEnd {
 
     private static void reportIdle(Analysis analysis, Verdict verdict) {
         List<Term> terms = analysis.absences().terms();
-        Term last = terms.get(terms.size() - 1);
+        Term last = terms.getLast();
         List<Integer> leader = List.of(last.leader());
         String found = "the quorum may not be working: its last elections were followed by no other record";
         verdict.broken(Severity.NOTE, found,
@@ -189,15 +189,15 @@ final class LeaderAtEnd {
 
     /** The times without a leader between the short terms are part of this trouble, and are not over. */
     private static Assessment tooSlow(Analysis analysis, QuorumAtEnd quorum) {
-        long first = quorum.shortTerms().get(0).elected();
+        long first = quorum.shortTerms().getFirst().elected();
         List<RootCause> between = analysis.unplanned().stream().filter(incident -> incident.until().timestamp() >= first)
             .filter(incident -> incident.type() == Incident.Type.NO_QUORUM_LEADER
                 || incident.type() == Incident.Type.ELECTION_STORM)
             .map(RootCause::of).toList();
         List<Absence> slowLinks = failures(analysis, quorum.voters()).stream()
-            .filter(fault -> fault.isHeldBack() && fault.from() <= quorum.shortTerms().get(0).last()).toList();
-        if (slowLinks.size() == 1 && quorum.worksWithout(List.of(slowLinks.get(0).node()))) {
-            return disruptedBy(slowLinks.get(0), analysis).joining(between);
+            .filter(fault -> fault.isHeldBack() && fault.from() <= quorum.shortTerms().getFirst().last()).toList();
+        if (slowLinks.size() == 1 && quorum.worksWithout(List.of(slowLinks.getFirst().node()))) {
+            return disruptedBy(slowLinks.getFirst(), analysis).joining(between);
         }
         return Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS,
             "The quorum has no leader: the controllers reach each other, but too slowly.")

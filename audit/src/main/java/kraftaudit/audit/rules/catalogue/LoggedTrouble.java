@@ -249,7 +249,7 @@ final class LoggedTrouble {
 
     /** Whether somebody changed the stored settings of brokers after the node had last refused them. */
     private boolean isChangedSince(LogTrouble trouble) {
-        LogEvent last = trouble.events().get(trouble.events().size() - 1);
+        LogEvent last = trouble.events().getLast();
         if (!last.is("DYNAMIC_SETTING_REFUSED") && !last.is("DYNAMIC_SETTING_IGNORED") || last.last().utc().isEmpty()) {
             return false;
         }
@@ -405,7 +405,7 @@ final class LoggedTrouble {
             .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why)
             .inShort(List.of(unknownFault(cause).or(() -> LogWords.meaning(cause).filter(why::contains)
                 .filter(any -> !isToldByTrace(cause) && !sameEvent.isNotInFiles(trouble))
-                .map(means -> FirstSentences.of(FirstSentences.ON_FIRST_SCREEN, List.of(means)).get(0)))
+                .map(means -> FirstSentences.of(FirstSentences.ON_FIRST_SCREEN, List.of(means)).getFirst()))
                 .map(means -> means.replaceFirst("\\.?$", "") + " (" + cause.line() + ").").orElse(citation)));
         return trouble.node().clusterId().isPresent() ? assessment
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");

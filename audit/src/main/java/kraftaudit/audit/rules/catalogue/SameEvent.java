@@ -99,7 +99,7 @@ final class SameEvent {
             roots.addAll(away.of(node));
         } else if (isPartOfLoss) {
             roots.addAll(away.of(node));
-        } else if (trouble.kind() == LogTrouble.Kind.ONGOING && Trait.ABOUT_PEER.isIn(trouble.events().get(0))) {
+        } else if (trouble.kind() == LogTrouble.Kind.ONGOING && Trait.ABOUT_PEER.isIn(trouble.events().getFirst())) {
             stillOutOfSync(node).forEach(one -> roots.add(RootCause.of(one)));
         }
         return roots.stream().distinct().toList();
@@ -197,7 +197,7 @@ final class SameEvent {
 
     /** Whether repeated errors are what one expects during an incident or an outage that other rules report. */
     boolean isSymptom(LogTrouble trouble) {
-        LogEvent event = trouble.events().get(trouble.events().size() - 1);
+        LogEvent event = trouble.events().getLast();
         if (!Symptoms.canBe(trouble)) {
             return false;
         }
@@ -241,7 +241,7 @@ final class SameEvent {
         if (end == QuorumEnd.VOTERS_DOWN || end == QuorumEnd.DESERTED) {
             return List.of(Shared.NODES_DOWN);
         }
-        return new AwayAtEnd(analysis).of(peers.get(0)).stream().limit(1).toList();
+        return new AwayAtEnd(analysis).of(peers.getFirst()).stream().limit(1).toList();
     }
 
     /** A node that only went down together with the caller does not explain why the calls failed until then. */
@@ -293,7 +293,7 @@ final class SameEvent {
     private List<Assessment> problems(LogTrouble trouble) {
         List<Integer> node = trouble.node().nodeId().stream().boxed().toList();
         NextStart start = NextStart.of(analysis);
-        if (trouble.kind() == LogTrouble.Kind.ONGOING && trouble.events().get(0).is("CLIENT_LOGIN_FAILED")) {
+        if (trouble.kind() == LogTrouble.Kind.ONGOING && trouble.events().getFirst().is("CLIENT_LOGIN_FAILED")) {
             return on(node, start.of(StartRules.CONNECTIONS).stream()).stream().filter(SameEvent::isAboutCredentials).toList();
         }
         if (trouble.kind() != LogTrouble.Kind.DOWN && trouble.kind() != LogTrouble.Kind.BLOCKED) {

@@ -45,7 +45,7 @@ public record Leadership(long from, long until, OptionalInt leader, int epoch, b
                 continue;
             }
             if (!all.isEmpty()) {
-                Leadership previous = all.remove(all.size() - 1);
+                Leadership previous = all.removeLast();
                 Optional<Term> ended = Optional.ofNullable(terms.get(previous.epoch)).filter(one -> one.last() == previous.until);
                 Leadership whole = ended.filter(Term::brokeOff).isPresent() ? previous : previous.withLostTail(copied, from);
                 all.add(whole);

@@ -136,7 +136,7 @@ final class SideFinder {
         List<Leadership> all = new ArrayList<>(beforeFirstRecord(branch));
         all.addAll(leaders.get(branch));
         if (!all.isEmpty() && !cluster.conflict() && endsWithoutLeader()) {
-            Leadership last = all.get(all.size() - 1);
+            Leadership last = all.getLast();
             // A leader that writes nothing when idle can have led for long after its last record.
             boolean paced = analysis.absences().terms().stream().anyMatch(Term::paced);
             boolean certain = ClusterEnd.of(analysis).voters().stream()

@@ -110,7 +110,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         CopyHistory source = history().copy(copy.get()).get();
         if (source.held().isEmpty() && !source.checkpoints().isEmpty()) {
             return warning + "There is no segment. All that can be recovered is the checkpoint of " + owner + " at offset "
-                + source.checkpoints().get(source.checkpoints().size() - 1).id().endOffset() + ".";
+                + source.checkpoints().getLast().id().endOffset() + ".";
         }
         return warning + "The best choice is the metadata log of " + owner + ". "
             + English.sentences(RecoverFrom.reasons(history(), recovery, Nodes.of(report.analysis())::brief, List.of())) + ".";

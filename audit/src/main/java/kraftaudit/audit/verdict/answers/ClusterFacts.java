@@ -45,12 +45,12 @@ final class ClusterFacts {
     private static Optional<NodeAnswer> leader(Analysis analysis) {
         Nodes nodes = Nodes.of(analysis);
         List<Term> terms = analysis.absences().terms();
-        if (terms.isEmpty() || terms.get(terms.size() - 1).epoch() != analysis.last().epoch()) {
+        if (terms.isEmpty() || terms.getLast().epoch() != analysis.last().epoch()) {
             return analysis.cluster().main().flatMap(main -> Leaders.of(analysis.cluster(), main, analysis.last().epoch()))
                 .map(leader -> new NodeAnswer("Last leader", nodes.name(List.of(leader.id())), "elected before the oldest "
                     + "record in the files"));
         }
-        Term last = terms.get(terms.size() - 1);
+        Term last = terms.getLast();
         boolean fromStart = analysis.coverage().from().filter(from -> from.offset() == 0).isPresent();
         String reason = terms.size() == 1 && fromStart ? "the only leader so far, elected at " + Times.second(last.elected())
             : "elected at " + Times.second(last.elected())
@@ -128,7 +128,7 @@ final class ClusterFacts {
     private static String unreplicated(UnreplicatedTail tail, Nodes nodes) {
         int count = tail.changes().size();
         String what = count == 1 ? "the last change (" : "the last " + count + " changes (first: ";
-        return IncidentWords.sentence(what + ChangeSentences.of(tail.changes().get(0)) + ") had not reached "
+        return IncidentWords.sentence(what + ChangeSentences.of(tail.changes().getFirst()) + ") had not reached "
             + nodes.brief(List.copyOf(tail.lacking().keySet())) + ", and may not be committed");
     }
 }

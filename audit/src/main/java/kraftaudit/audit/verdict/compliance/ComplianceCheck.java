@@ -119,7 +119,7 @@ public final class ComplianceCheck {
         }
         List<Break> breaks = analysis.lineage().breaks().stream().filter(event -> event.isIn(period.time())).toList();
         Rulings rulings = BreakRulings.addedTo(Rulings.joined(parts, breaks), period.time());
-        ComplianceCheck check = checks.get(checks.size() - 1);
+        ComplianceCheck check = checks.getLast();
         if (request.since().isEmpty() && request.until().isEmpty() && report.clusters().size() == 1) {
             rulings = check.ofOriginal.withFailures(rulings);
         }

@@ -26,7 +26,7 @@ final class FileExtents {
             // Kafka's .deleted segments only count beside a live one. Without a record there, the whole copy is in doubt.
             boolean hasLiveRecord = !copy.held().isEmpty() && copy.scan().keptSegments().stream()
                 .flatMap(segment -> segment.regions().stream()).anyMatch(Run.class::isInstance);
-            long start = hasLiveRecord ? start(segments.get(0)) : Long.MIN_VALUE;
+            long start = hasLiveRecord ? start(segments.getFirst()) : Long.MIN_VALUE;
             long end = endsWithItsLog(copy, cluster) ? copy.held().endOffset()
                 : laterCopies(copy, cluster).filter(later -> endsWithItsLog(later, cluster))
                     .mapToLong(later -> later.held().endOffset()).findFirst().orElse(Long.MAX_VALUE);
@@ -55,8 +55,8 @@ final class FileExtents {
         if (copy.held().isEmpty() || !copy.scan().readWholeLog()) {
             return false;
         }
-        List<Region> last = copy.scan().segments().get(copy.scan().segments().size() - 1).regions();
-        return !last.isEmpty() && last.get(last.size() - 1) instanceof Run && !MissingRecords.of(copy, cluster.copies()).atEnd()
+        List<Region> last = copy.scan().segments().getLast().regions();
+        return !last.isEmpty() && last.getLast() instanceof Run && !MissingRecords.of(copy, cluster.copies()).atEnd()
             && copy.checkpoints().stream().allMatch(checkpoint -> checkpoint.id().endOffset() <= copy.held().endOffset());
     }
 

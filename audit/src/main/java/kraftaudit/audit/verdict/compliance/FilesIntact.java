@@ -75,17 +75,17 @@ record FilesIntact(CaptureHistory cluster, FileExtents files, Extents log, Colle
             }
         }
         List<Scan> kept = copy.scan().keptSegments();
-        if (kept.size() > 1 && kept.get(kept.size() - 1).length() == 0 && !log.holds(copy.held().endOffset())) {
-            objections.add(objection(copy, kept.get(kept.size() - 1), "ends with an empty segment", ""));
-        } else if (!segments.isEmpty() && !isBlank(segments.get(segments.size() - 1))) {
-            signOfLostEnd(copy).ifPresent(sign -> objections.add(lostEnd(copy, segments.get(segments.size() - 1), sign)));
+        if (kept.size() > 1 && kept.getLast().length() == 0 && !log.holds(copy.held().endOffset())) {
+            objections.add(objection(copy, kept.getLast(), "ends with an empty segment", ""));
+        } else if (!segments.isEmpty() && !isBlank(segments.getLast())) {
+            signOfLostEnd(copy).ifPresent(sign -> objections.add(lostEnd(copy, segments.getLast(), sign)));
         }
         return objections;
     }
 
     /** Kafka begins a new segment only after one with records, unless it fetches a snapshot and renames the old ones. */
     private static boolean hadRecords(Scan segment, List<Scan> all) {
-        return segment != all.get(all.size() - 1) && segment.file().kind() == FileKind.SEGMENT;
+        return segment != all.getLast() && segment.file().kind() == FileKind.SEGMENT;
     }
 
     private static boolean isBlank(Scan segment) {

@@ -77,8 +77,8 @@ final class MissingEvidence {
         Predicate<QuorumRow> isSame = row -> row.facts().filter(facts -> !facts.namesVoters())
             .map(facts -> facts.voters().span()).filter(span -> span.from() == own.from()).isPresent();
         List<QuorumRow> same = period.rows().stream().filter(row -> row == stretch || isSame.test(row)).toList();
-        QuorumRow first = same.get(0);
-        QuorumRow last = same.get(same.size() - 1);
+        QuorumRow first = same.getFirst();
+        QuorumRow last = same.getLast();
         return stretch.during(first.from(), last.until()).covering(first.first().orElseThrow(), last.last().orElseThrow());
     }
 
@@ -94,8 +94,8 @@ final class MissingEvidence {
     /** A quorum without a first leader has empty first segments, beside a quorum-state that was copied whole. */
     private static boolean neverWrote(CaptureHistory cluster) {
         return !cluster.copies().isEmpty() && cluster.copies().stream().allMatch(copy -> copy.checkpoints().isEmpty()
-            && copy.scan().segments().size() == 1 && copy.scan().segments().get(0).length() == 0
-            && copy.scan().segments().get(0).file().offset().equals(OptionalLong.of(0))
+            && copy.scan().segments().size() == 1 && copy.scan().segments().getFirst().length() == 0
+            && copy.scan().segments().getFirst().file().offset().equals(OptionalLong.of(0))
             && copy.quorumState().filter(state -> state.leaderId().isEmpty()).isPresent());
     }
 

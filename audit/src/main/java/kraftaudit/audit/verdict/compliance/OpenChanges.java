@@ -86,7 +86,7 @@ final class OpenChanges {
         if (!change.outcome().isPending()) {
             return Optional.empty();
         }
-        long start = whole.coverage().rows().get(0).first().orElse(0);
+        long start = whole.coverage().rows().getFirst().first().orElse(0);
         boolean isBeforeLog = change.source() == Reconfiguration.Source.TEXT_LOG
             && (change.offset().orElse(start) + 1 < start || written.last() < start && isReplaced(change));
         if (isBeforeLog) {
@@ -212,7 +212,7 @@ final class OpenChanges {
     /** No file shows when a list was edited. The change began after each of these nodes last ran with the leader's list. */
     private Extent sinceLastAgreement(List<Integer> reported) throws IOException {
         List<VoterSpan> spans = cluster.main().orElseThrow().spans();
-        VoterSpan last = spans.get(spans.size() - 1);
+        VoterSpan last = spans.getLast();
         Set<Integer> voters = last.voters().<Set<Integer>>map(VoterSet::ids).orElse(Set.of());
         Set<Integer> nodes = new TreeSet<>(reported);
         cluster.series().current().stream().filter(copy -> NodeList.differ(NodeList.storedIn(copy), voters))

@@ -32,7 +32,7 @@ record PassingPeriods(ComplianceCheck check, Extents log, ComplianceRequest requ
             .sorted(Comparator.comparingLong(Extent::first)).toList();
         List<NextStep> steps = new ArrayList<>();
         for (Extent part : longest) {
-            Optional<Long> first = Optional.of(part.first()).filter(bound -> blocked.get(0).first() < bound);
+            Optional<Long> first = Optional.of(part.first()).filter(bound -> blocked.getFirst().first() < bound);
             Optional<Long> last = Optional.of(part.last()).filter(bound -> blocked.stream().anyMatch(one -> one.last() > bound));
             String since = firstSecond(part.first());
             String until = lastSecond(part.last());
@@ -47,8 +47,8 @@ record PassingPeriods(ComplianceCheck check, Extents log, ComplianceRequest requ
 
     private static List<Extent> free(List<QuorumRow> examined, List<Extent> blocked) {
         List<Extent> free = new ArrayList<>();
-        long next = examined.get(0).first().orElseThrow();
-        long end = examined.get(examined.size() - 1).last().orElseThrow();
+        long next = examined.getFirst().first().orElseThrow();
+        long end = examined.getLast().last().orElseThrow();
         for (Extent obstacle : Stream.concat(blocked.stream(), Stream.of(Extent.from(end + 1))).toList()) {
             if (obstacle.first() > next + 1 && next < end) {
                 free.add(Extent.of(next, Math.min(end, obstacle.first() - 1)));

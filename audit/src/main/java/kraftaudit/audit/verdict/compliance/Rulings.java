@@ -57,7 +57,7 @@ record Rulings(QuorumTable period, Map<Control, List<Ruling>> byControl, List<Ru
         Map<Control, List<Ruling>> all = new EnumMap<>(Control.class);
         for (Rulings part : parts) {
             all.remove(Control.EXPECTED_VOTERS);
-            UnaryOperator<Ruling> adapt = part == parts.get(parts.size() - 1) ? ruling -> ruling : MissingEvidence::beforeBreak;
+            UnaryOperator<Ruling> adapt = part == parts.getLast() ? ruling -> ruling : MissingEvidence::beforeBreak;
             part.byControl.forEach((control, own) -> all.computeIfAbsent(control, first -> new ArrayList<>())
                 .addAll(own.stream().map(adapt).toList()));
         }

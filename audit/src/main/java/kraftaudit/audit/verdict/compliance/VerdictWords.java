@@ -96,7 +96,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, Map<C
 
     private Judgement fold(Control control) {
         List<Judgement> deciding = rulings.deciding(control);
-        Judgement first = deciding.get(0);
+        Judgement first = deciding.getFirst();
         PeriodControl own = controls.get(control);
         if (own == null) {
             return first;
@@ -104,7 +104,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, Map<C
         List<String> reasons = deciding.stream().map(Judgement::details).distinct().toList();
         String details = switch (first.result()) {
             case PASS -> own.passed(rulings.period()) + scope(control);
-            case NOT_APPLICABLE -> deciding.get(deciding.size() - 1).details();
+            case NOT_APPLICABLE -> deciding.getLast().details();
             case FAIL, INCOMPLETE -> reasons(reasons);
         };
         List<Source> sources = Source.merged(deciding.stream().flatMap(one -> one.sources().isEmpty() && one.preventsPass()
@@ -126,7 +126,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, Map<C
         if (all.size() <= 2) {
             return String.join(" ", all);
         }
-        return all.get(0) + " The evidence lists " + Names.count(all.size() - 1, "more reason") + ".";
+        return all.getFirst() + " The evidence lists " + Names.count(all.size() - 1, "more reason") + ".";
     }
 
     private static List<String> limited(List<String> all, int most) {
@@ -171,7 +171,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, Map<C
         List<List<Judgement>> byControl = rulings.byControl().keySet().stream().sorted(Comparator.comparing(rulings::result))
             .map(rulings::deciding).toList();
         List<NextStep> all = byControl.stream().flatMap(List::stream).flatMap(one -> one.next().stream()).distinct().toList();
-        List<NextStep> first = byControl.stream().flatMap(own -> own.get(0).next().stream()).toList();
+        List<NextStep> first = byControl.stream().flatMap(own -> own.getFirst().next().stream()).toList();
         return all.stream().filter(step -> first.contains(step) || !step.options().isEmpty() || all.indexOf(step) < MOST_LISTED)
             .toList();
     }

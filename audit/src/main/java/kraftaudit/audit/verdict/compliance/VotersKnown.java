@@ -105,7 +105,7 @@ final class VotersKnown implements PeriodControl {
     @Override
     public String passed(QuorumTable period) {
         List<VoterAnswer> answers = answers(period).toList();
-        VoterAnswer last = answers.get(answers.size() - 1);
+        VoterAnswer last = answers.getLast();
         Optional<String> beginning = PeriodEdge.beginning(period).flatMap(VotersKnown::qualified);
         boolean constant = beginning.isEmpty()
             && answers.stream().allMatch(answer -> answer.bootstrap() || answer.ids().equals(last.ids()));

@@ -62,7 +62,7 @@ final class RoutePlaces {
     /** The route has no step that stops a leaving controller which is already down. */
     private boolean retiresStopped(int node) {
         List<Move> moves = route.stream().flatMap(action -> action.move().stream()).toList();
-        return !moves.isEmpty() && !moves.get(moves.size() - 1).after().voters().contains(node) && moves.get(0).before()
+        return !moves.isEmpty() && !moves.getLast().after().voters().contains(node) && moves.getFirst().before()
             .voters(voter -> voter.role() == Member.Role.CONTROLLER && voter.process() == Member.Process.DOWN).contains(node);
     }
 

@@ -86,7 +86,7 @@ public record AskedFor(OptionalLong highWatermark, List<QuorumAnswer> then, Opti
                 table.rows().stream().mapToLong(QuorumRow::from).filter(time -> time >= 0).findFirst().orElse(-1));
             case GAP, UNDONE -> QuorumRow.outsideLog(QuorumRow.Place.GAP);
             case AFTER -> QuorumRow.outsideLog(QuorumRow.Place.AFTER_LOG)
-                .beginningAt(table.rows().get(table.rows().size() - 1).until());
+                .beginningAt(table.rows().getLast().until());
         });
     }
 

@@ -25,7 +25,7 @@ import kraftaudit.replay.quorum.clusterid.ClusterIdSpans;
  */
 public record ClusterIdNow(Result result, Optional<Integer> level, Optional<String> id, Optional<CheckpointFacts> bootstrap) {
     public static ClusterIdNow of(CheckedLog table) {
-        QuorumRow last = table.rows().get(table.rows().size() - 1);
+        QuorumRow last = table.rows().getLast();
         ClusterIdNow now = bootstrap(table.cluster().cluster()).map(file -> formatted(table.cluster(), file))
             .orElseGet(() -> new ClusterIdNow(last.clusterIdResult(), last.facts().flatMap(QuorumRow.Facts::level),
                 last.facts().flatMap(QuorumRow.Facts::clusterId), Optional.empty()));

@@ -49,15 +49,15 @@ public final class ClusterIdSentences {
         if (rows.isEmpty() || rule != RuleId.M11 && rule != RuleId.M17) {
             return Optional.empty();
         }
-        QuorumRow.Facts facts = rows.get(0).facts().orElseThrow();
-        long first = rows.get(0).first().orElseThrow();
-        long last = rows.get(rows.size() - 1).last().orElseThrow();
+        QuorumRow.Facts facts = rows.getFirst().facts().orElseThrow();
+        long first = rows.getFirst().first().orElseThrow();
+        long last = rows.getLast().last().orElseThrow();
         if (rule == RuleId.M11) {
             return facts.problem().or(() -> Optional.of(new ClusterIdProblem(ClusterIdProblem.Kind.NOT_REPEATED, first, last,
                 facts.level(), facts.clusterId(), List.of(), List.of())));
         }
         return log.cluster().cluster().copies().stream().flatMap(copy -> copy.checkpoints().stream())
-            .filter(file -> file.usable() && rows.get(0).holds(file.id().endOffset()) && file.clusterIds().size() != 1)
+            .filter(file -> file.usable() && rows.getFirst().holds(file.id().endOffset()) && file.clusterIds().size() != 1)
             .findFirst().map(file -> new ClusterIdProblem(ClusterIdProblem.Kind.IN_CHECKPOINT, first, last, facts.level(),
                 facts.clusterId(), file.clusterIds(), List.of(file.file().name())));
     }

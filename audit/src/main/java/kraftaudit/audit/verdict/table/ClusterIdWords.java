@@ -44,7 +44,7 @@ public final class ClusterIdWords {
 
     /** Why the check is undecided at the end of the log. */
     public static String whyUndecided(CheckedLog table) {
-        QuorumRow last = table.rows().get(table.rows().size() - 1);
+        QuorumRow last = table.rows().getLast();
         return last.facts().flatMap(facts -> why(last))
             .orElseGet(() -> ClusterIdNow.of(table).id().isPresent() ? UnnamedVoters.WHY_UNDECIDED : NOT_SHOWN);
     }
@@ -117,7 +117,7 @@ public final class ClusterIdWords {
         if (examined.stream().flatMap(row -> row.facts().stream()).anyMatch(ClusterIdWords::isOpen)) {
             return "undecided at " + where(table, Result.UNDECIDED);
         }
-        QuorumRow.Facts last = decided.get(decided.size() - 1).facts().orElseThrow();
+        QuorumRow.Facts last = decided.getLast().facts().orElseThrow();
         return "not applicable " + whereNotNeeded(last) + undecided;
     }
 
@@ -134,7 +134,7 @@ public final class ClusterIdWords {
 
     /** Why the record is not needed at the end of the log, unless the level says so. */
     public static Optional<String> exemption(CheckedLog table) {
-        return table.rows().get(table.rows().size() - 1).facts()
+        return table.rows().getLast().facts()
             .filter(facts -> facts.exemption().isPresent() || ClusterIdRequirement.isWaived(facts.profile()))
             .map(facts -> "no record is needed " + whereNotNeeded(facts));
     }
@@ -152,7 +152,7 @@ public final class ClusterIdWords {
         }
         List<RuleId> rules = table.brokenClusterIdRules();
         String otherwise = rules.isEmpty() ? ClusterIdSentences.differentIds(table.cluster().cluster().directories())
-            : whyBroken(rules.get(0)) + " (" + English.list(rules) + ")";
+            : whyBroken(rules.getFirst()) + " (" + English.list(rules) + ")";
         return failures(table).or(() -> rules.stream().findFirst()
                 .flatMap(rule -> ClusterIdSentences.ofRule(rule, table)).map(ClusterIdSentences::why))
             .or(() -> Optional.of(otherwise));
@@ -236,10 +236,10 @@ public final class ClusterIdWords {
     private static String where(CheckedLog table, Result result) {
         List<CheckedLog.Stretch> spans = spans(table, result);
         if (spans.size() > RANGES_NAMED) {
-            return spans.size() + " ranges of high watermarks between " + Names.number(spans.get(0).first()) + " and "
-                + Names.number(spans.get(spans.size() - 1).last());
+            return spans.size() + " ranges of high watermarks between " + Names.number(spans.getFirst().first()) + " and "
+                + Names.number(spans.getLast().last());
         }
-        boolean single = spans.size() == 1 && spans.get(0).first() == spans.get(0).last();
+        boolean single = spans.size() == 1 && spans.getFirst().first() == spans.getFirst().last();
         return (single ? "high watermark " : "high watermarks ")
             + English.and(spans.stream().map(span -> Names.range(span.first(), span.last())).toList());
     }

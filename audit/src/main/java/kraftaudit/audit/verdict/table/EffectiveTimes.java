@@ -27,10 +27,10 @@ record EffectiveTimes(Analysis analysis, Branch branch) {
             long from = row.from();
             if (row.standing() == Standing.STALLED) {
                 // The high watermark has not got here yet, so the row before lasts until the log ends.
-                from = written.get(written.size() - 1).until();
+                from = written.getLast().until();
             } else if (effect.isPresent()) {
                 // A text log can show that an open change still waited after the last record.
-                long latest = row.standing() == Standing.UNDECIDED ? written.get(written.size() - 1).until() : Long.MAX_VALUE;
+                long latest = row.standing() == Standing.UNDECIDED ? written.getLast().until() : Long.MAX_VALUE;
                 long earliest = Math.min(effect.get().from().orElse(from), Math.max(from, latest));
                 from = changesNodes ? earliest : Math.max(from, earliest);
             } else if (changesNodes && isUnnamedStart(written.get(i - 1)) && from >= 0) {

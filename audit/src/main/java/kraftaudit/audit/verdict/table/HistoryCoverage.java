@@ -40,8 +40,8 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
             rows = withoutLateCheckpoints(rows, table);
         }
         rows = withWholeGaps(rows);
-        long from = rows.get(0).from();
-        long until = rows.get(rows.size() - 1).until();
+        long from = rows.getFirst().from();
+        long until = rows.getLast().until();
         Interval period = new Interval(from, until < 0 ? Long.MAX_VALUE : until);
         // A checkpoint alone shows a moment, and no period.
         List<QuorumRow> examined = table.hasNoSegment() ? List.of()
@@ -53,8 +53,8 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
 
     /** That of successive generations. */
     static HistoryCoverage joined(List<HistoryCoverage> parts) {
-        HistoryCoverage first = parts.get(0);
-        return new HistoryCoverage(new AskedPeriod(first.period.since(), parts.get(parts.size() - 1).period.until()),
+        HistoryCoverage first = parts.getFirst();
+        return new HistoryCoverage(new AskedPeriod(first.period.since(), parts.getLast().period.until()),
             parts.stream().flatMap(part -> part.rows.stream()).toList(),
             parts.stream().flatMap(part -> part.examined.stream()).toList(), first.leftOut,
             parts.stream().flatMap(part -> part.blindSpots.stream()).distinct().toList());
@@ -68,9 +68,9 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
             boolean gapGoesOn = i + 1 < rows.size() && isGap(rows.get(i + 1));
             boolean isOnlyCheckpoint = row.first().equals(row.last()) && row.facts()
                 .filter(facts -> facts.voters().branch().held().epochAt(row.last().orElseThrow() - 1).isEmpty()).isPresent();
-            if (i > 0 && isGap(joined.get(joined.size() - 1))
+            if (i > 0 && isGap(joined.getLast())
                 && (isGap(row) || isOnlyCheckpoint && (gapGoesOn || !row.showsVotersAndLevel()))) {
-                QuorumRow gap = joined.remove(joined.size() - 1);
+                QuorumRow gap = joined.removeLast();
                 joined.add(gap.endingAt(row.until()).covering(gap.first().orElseThrow(), row.last().orElseThrow()));
             } else {
                 joined.add(row);
@@ -95,12 +95,12 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
         if (end == 0 || inLog.isEmpty() || table.changes().stream().anyMatch(change -> change.offset().orElse(-1) >= end)) {
             return rows;
         }
-        long delay = rows.get(rows.size() - 1).until() - inLog.get(inLog.size() - 1).until();
+        long delay = rows.getLast().until() - inLog.getLast().until();
         return delay >= 0 && delay <= COPY_OF_ONE_NODE.toMillis() ? inLog : rows;
     }
 
     public long from() {
-        return rows.get(0).from();
+        return rows.getFirst().from();
     }
 
     public long until() {
@@ -108,7 +108,7 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
     }
 
     public QuorumRow last() {
-        return rows.get(rows.size() - 1);
+        return rows.getLast();
     }
 
     /** The rows whose records no copy holds. */

@@ -19,12 +19,12 @@ import kraftaudit.replay.quorum.timing.TimeBasis;
 public record PeriodEdge(boolean isEnd, QuorumAnswer answer, Optional<List<Integer>> ofRow) {
     /** Empty unless the period begins at a time of which the copies have the records. */
     public static Optional<PeriodEdge> beginning(QuorumTable table) {
-        QuorumTable first = table.parts().get(0);
-        return at(false, first, first.period().firstTime(), first.rows().get(0));
+        QuorumTable first = table.parts().getFirst();
+        return at(false, first, first.period().firstTime(), first.rows().getFirst());
     }
 
     public static Optional<PeriodEdge> end(QuorumTable table) {
-        return at(true, table, table.period().lastTime(), table.rows().get(table.rows().size() - 1));
+        return at(true, table, table.period().lastTime(), table.rows().getLast());
     }
 
     private static Optional<PeriodEdge> at(boolean isEnd, QuorumTable table, OptionalLong time, QuorumRow row) {

@@ -43,8 +43,8 @@ final class PeriodRows {
     }
 
     List<QuorumRow> all() throws IOException {
-        QuorumRow oldest = rows.get(0);
-        QuorumRow newest = rows.get(rows.size() - 1);
+        QuorumRow oldest = rows.getFirst();
+        QuorumRow newest = rows.getLast();
         if (oldest.place() == Place.NO_LOG) {
             return List.of(wholePeriod(Place.NO_LOG));
         }

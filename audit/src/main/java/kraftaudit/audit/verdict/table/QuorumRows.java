@@ -70,8 +70,8 @@ public final class QuorumRows {
             known.inForce().required(), known.inForce().id(), known.inForce().check(), span.clusterIdCheck(),
             report.analysis().profile(), known.inForce().exemption(), known.problem()));
         Place place = facts.isPresent() ? Place.IN_LOG : placeOfMissing(span.first());
-        boolean goesOn = facts.isEmpty() && !rows.isEmpty() && rows.get(rows.size() - 1).place() == place;
-        OptionalLong first = goesOn ? rows.remove(rows.size() - 1).first() : OptionalLong.of(span.first());
+        boolean goesOn = facts.isEmpty() && !rows.isEmpty() && rows.getLast().place() == place;
+        OptionalLong first = goesOn ? rows.removeLast().first() : OptionalLong.of(span.first());
         rows.add(new QuorumRow(-1, -1, first, OptionalLong.of(span.last()), place, facts, List.of(), Optional.empty()));
     }
 

@@ -83,7 +83,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
 
     /** The tables of successive generations as one history. What is about a single log is then about the last of them. */
     public static QuorumTable joined(List<QuorumTable> parts, List<Break> breaks) {
-        QuorumTable last = parts.get(parts.size() - 1);
+        QuorumTable last = parts.getLast();
         return new QuorumTable(last.cluster, last.rows, last.others, last.lost, last.changes, last.period,
             List.copyOf(parts.subList(0, parts.size() - 1)), List.copyOf(breaks));
     }

@@ -56,7 +56,7 @@ public final class IncidentsText {
             .map(burst -> new Interval(burst.from(), burst.until())).filter(chosen.analysis().times()::overlaps).toList();
         if (!bursts.isEmpty()) {
             page.line(0, 2, "Commits may have been late after " + English.count(bursts.size(), "burst") + " of writes, last at "
-                + Times.second(bursts.get(bursts.size() - 1).first()) + ". Only the text log of a leader on Kafka 4 shows that.");
+                + Times.second(bursts.getLast().first()) + ". Only the text log of a leader on Kafka 4 shows that.");
         }
         PrimitiveIterator.OfInt ranks = IntStream.rangeClosed(1, count).iterator();
         faults.breaks().forEach(event -> historyBreak(page, ranks.next(), event, chosen));

@@ -153,10 +153,10 @@ public final class BrokerLanes {
     public static List<Row> foldedRows(Timeline timeline) {
         List<Row> rows = new ArrayList<>(Row.of(timeline));
         others(timeline).ifPresent(others -> {
-            Lane last = others.parts().get(others.parts().size() - 1);
+            Lane last = others.parts().getLast();
             rows.replaceAll(row -> row.lanes().contains(last) ? new Row(Group.CLUSTER, others.lane().row(), "",
                 List.of(others.lane())) : row);
-            rows.removeIf(row -> others.parts().contains(row.lanes().get(0)));
+            rows.removeIf(row -> others.parts().contains(row.lanes().getFirst()));
         });
         return rows;
     }

@@ -60,8 +60,8 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
         if (change.timestamp().isPresent()) {
             return names;
         }
-        String shortest = names.get(names.size() - 1);
-        return List.of(names.get(0) + " (time unknown)", shortest + ", time unknown", "time unknown", "time?");
+        String shortest = names.getLast();
+        return List.of(names.getFirst() + " (time unknown)", shortest + ", time unknown", "time unknown", "time?");
     }
 
     private List<String> names() {

@@ -21,8 +21,8 @@ final class CheckLane {
         for (QuorumRow row : table.rows()) {
             if (row.place() == QuorumRow.Place.IN_LOG || row.place() == QuorumRow.Place.GAP) {
                 CheckFigure next = new CheckFigure(row, row);
-                boolean continues = !bars.isEmpty() && bars.get(bars.size() - 1).captions().equals(next.captions());
-                bars.add(continues ? new CheckFigure(bars.remove(bars.size() - 1).first(), row) : next);
+                boolean continues = !bars.isEmpty() && bars.getLast().captions().equals(next.captions());
+                bars.add(continues ? new CheckFigure(bars.removeLast().first(), row) : next);
             }
         }
         Map<Item, Figure> figures = new LinkedHashMap<>();

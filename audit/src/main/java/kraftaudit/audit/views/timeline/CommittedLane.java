@@ -64,7 +64,7 @@ final class CommittedLane {
                 && previous != Standing.UNDECIDED;
             boolean followsBar = previousSet.isPresent() && set.isPresent();
             if (followsBar && set.equals(previousSet) && !becomesUndecided) {
-                bars.add(extended(bars.remove(bars.size() - 1), row));
+                bars.add(extended(bars.removeLast(), row));
             } else if (followsBar && !row.facts().orElseThrow().nodesAreKnown() && row.standing() != Standing.SPLIT) {
                 addOpenChange(bars, row, bar(row, set));
             } else if (followsBar) {
@@ -76,8 +76,8 @@ final class CommittedLane {
             previous = row.standing();
         }
         long silent = SilentEnd.until(table.cluster().analysis().quorum());
-        if (!bars.isEmpty() && silent > bars.get(bars.size() - 1).timestampTo()) {
-            Item last = bars.remove(bars.size() - 1);
+        if (!bars.isEmpty() && silent > bars.getLast().timestampTo()) {
+            Item last = bars.removeLast();
             bars.add(during(last, last.offsetTo(), last.timestampFrom(), silent));
         }
         Analysis analysis = table.cluster().analysis();
@@ -117,7 +117,7 @@ final class CommittedLane {
 
     /** New voters are drawn from the time by which they had taken effect. The interval before it gets a bar of its own. */
     private static void addCommittedChange(List<Item> bars, QuorumRow row, Item bar) {
-        Item before = bars.get(bars.size() - 1);
+        Item before = bars.getLast();
         if (row.settled() > row.from() && before.fact() instanceof Fact.Voters old
             && bar.fact() instanceof Fact.Voters next && !old.ids().equals(next.ids())) {
             bars.add(new Item(Kind.UNKNOWN, bar.offsetFrom(), bar.offsetFrom(), row.from(), row.settled(), Optional.empty(),
@@ -128,7 +128,7 @@ final class CommittedLane {
 
     /** The bar of a change that is not known to be committed has the voters before it. */
     private static void addOpenChange(List<Item> bars, QuorumRow row, Item bar) {
-        Item before = bars.get(bars.size() - 1);
+        Item before = bars.getLast();
         if (!(before.fact() instanceof Fact.Voters committed && bar.fact() instanceof Fact.Voters written)) {
             bars.add(bar);
             return;

@@ -90,7 +90,7 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
                 end++;
             }
             List<Placed> run = all.subList(first, Math.max(end, first + 1));
-            if (run.size() >= CROWD && run.get(run.size() - 1).right - run.get(0).left > NARROW) {
+            if (run.size() >= CROWD && run.getLast().right - run.getFirst().left > NARROW) {
                 crowd(run, top, height, marks);
             } else {
                 run.forEach(bar -> bar(bar, top, height, marks));
@@ -118,8 +118,8 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
 
     /** One bar with a count. A red line along its lower edge shows where there was an outage. */
     private void crowd(List<Placed> run, double top, double height, double[] marks) {
-        double left = run.get(0).left;
-        double width = run.get(run.size() - 1).right - left;
+        double left = run.getFirst().left;
+        double width = run.getLast().right - left;
         String words = counted(run);
         pen.titled(() -> words, () -> {
             Symbol.CROWDED.draw(pen, left, top, width, height);
@@ -173,10 +173,10 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
     private List<List<Placed>> groups() {
         List<List<Placed>> groups = new ArrayList<>();
         for (Placed mark : inView()) {
-            if (groups.isEmpty() || mark.left - groups.get(groups.size() - 1).get(0).left > Symbol.MARK) {
+            if (groups.isEmpty() || mark.left - groups.getLast().getFirst().left > Symbol.MARK) {
                 groups.add(new ArrayList<>());
             }
-            groups.get(groups.size() - 1).add(mark);
+            groups.getLast().add(mark);
         }
         return groups;
     }
@@ -185,7 +185,7 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
         List<List<Placed>> groups = groups();
         double free = gutter;
         for (int i = 0; i < groups.size(); i++) {
-            double next = i + 1 < groups.size() ? groups.get(i + 1).get(0).left - Symbol.MARK / 2 : end() + PADDING;
+            double next = i + 1 < groups.size() ? groups.get(i + 1).getFirst().left - Symbol.MARK / 2 : end() + PADDING;
             sign(groups.get(i), y, onStem);
             free = caption(groups.get(i), y, free, next);
         }
@@ -230,7 +230,7 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
         }
         List<String> captions = new ArrayList<>();
         if (group.size() == 2) {
-            captions.add(group.get(0).figure.captions().get(0) + ", then " + group.get(1).figure.captions().get(0));
+            captions.add(group.get(0).figure.captions().getFirst() + ", then " + group.get(1).figure.captions().getFirst());
         }
         worst.figure.captions().forEach(caption -> captions.add(caption + ", and " + (group.size() - 1) + " more"));
         captions.add(group.size() + " changes");

@@ -23,7 +23,7 @@ final class WholeBatches {
         this.levels = levels;
         ids = log.clusterId();
         for (List<RecordAt> batch : idsAndLevelsByBatch(log)) {
-            batch.forEach(record -> lastInBatch.put(record.offset(), batch.get(batch.size() - 1).offset()));
+            batch.forEach(record -> lastInBatch.put(record.offset(), batch.getLast().offset()));
         }
     }
 

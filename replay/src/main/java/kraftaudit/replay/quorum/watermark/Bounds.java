@@ -160,7 +160,7 @@ public final class Bounds {
             .filter(bound::contradicts).isEmpty())
             .sorted(Comparator.comparingLong(AtMost::until).reversed().thenComparingLong(AtMost::highWatermark)).toList();
         for (AtMost bound : latestFirst) {
-            if (upper.isEmpty() || bound.highWatermark() < upper.get(upper.size() - 1).highWatermark()) {
+            if (upper.isEmpty() || bound.highWatermark() < upper.getLast().highWatermark()) {
                 upper.add(bound);
             }
         }
@@ -178,7 +178,7 @@ public final class Bounds {
     private void addRising(Stream<? extends AtLeast> bounds) {
         bounds.sorted(Comparator.comparingLong(AtLeast::time)).forEachOrdered(bound -> {
             List<AtLeast> rising = lower.computeIfAbsent(bound.restsOn(), basis -> new ArrayList<>());
-            if (rising.isEmpty() || bound.highWatermark() > rising.get(rising.size() - 1).highWatermark()) {
+            if (rising.isEmpty() || bound.highWatermark() > rising.getLast().highWatermark()) {
                 rising.add(bound);
             }
         });

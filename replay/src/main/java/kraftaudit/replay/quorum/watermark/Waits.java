@@ -22,7 +22,7 @@ public final class Waits {
 
     public Waits(Collection<Wait> waits) {
         for (Wait wait : waits.stream().sorted(Comparator.comparingLong(Wait::from)).toList()) {
-            if (rising.isEmpty() || wait.until() > rising.get(rising.size() - 1).until()) {
+            if (rising.isEmpty() || wait.until() > rising.getLast().until()) {
                 rising.add(wait);
             }
         }
@@ -49,8 +49,8 @@ public final class Waits {
     public List<Wait> joined() {
         List<Wait> joined = new ArrayList<>();
         for (Wait wait : rising) {
-            boolean continues = !joined.isEmpty() && wait.from() <= joined.get(joined.size() - 1).until();
-            joined.add(continues ? new Wait(joined.remove(joined.size() - 1).from(), wait.until()) : wait);
+            boolean continues = !joined.isEmpty() && wait.from() <= joined.getLast().until();
+            joined.add(continues ? new Wait(joined.removeLast().from(), wait.until()) : wait);
         }
         return joined;
     }
