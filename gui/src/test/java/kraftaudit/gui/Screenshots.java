@@ -11,7 +11,6 @@ import javafx.application.Platform;
 import javafx.geometry.Dimension2D;
 import javafx.scene.Scene;
 import javafx.scene.layout.BorderPane;
-import javafx.stage.Screen;
 import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.catalogue.Rules;
@@ -20,11 +19,12 @@ import kraftaudit.reader.archive.ArchiveLimits;
 import kraftaudit.reader.archive.TemporaryFolder;
 
 /**
- * Draws the window in both themes and in the sizes that fit the screen: {@code gui/screenshots FOLDER [SAMPLE...]}. Like the
+ * Draws the window in both themes and in two sizes: {@code gui/screenshots FOLDER [SAMPLE...]}. Like the
  * tests, it needs no display. After {@code #}, a sample can name a key to press, or else a text to search for.
  */
 public final class Screenshots {
-    private static final List<Dimension2D> SIZES = List.of(new Dimension2D(1280, 720), new Dimension2D(1920, 1080));
+    /** JavaFX has no room for a higher window without a display. */
+    static final List<Dimension2D> SIZES = List.of(new Dimension2D(1280, 720), new Dimension2D(1600, 900));
 
     private Screenshots() {
     }
@@ -32,7 +32,7 @@ public final class Screenshots {
     public static void main(String[] args) {
         int code = 0;
         try {
-            write(args);
+            write(SIZES, args);
         } catch (Exception failed) {
             failed.printStackTrace();
             code = 1;
@@ -40,7 +40,7 @@ public final class Screenshots {
         System.exit(code);
     }
 
-    static void write(String... args) throws Exception {
+    static void write(List<Dimension2D> sizes, String... args) throws Exception {
         Path folder = Files.createDirectories(Path.of(args[0]));
         Path samples = Path.of(args[1]);
         CountDownLatch started = new CountDownLatch(1);
@@ -51,12 +51,11 @@ public final class Screenshots {
             // Another test has started it.
         }
         Platform.setImplicitExit(false);
-        double screen = Screen.getPrimary().getBounds().getWidth();
         try (TemporaryFolder settings = TemporaryFolder.ofOwner(Path.of(System.getProperty("java.io.tmpdir")), "screenshots")) {
             for (String sample : List.of(args).subList(2, args.length)) {
                 List<String> parts = List.of(sample.split("#"));
                 for (Palette palette : Palette.values()) {
-                    for (Dimension2D size : SIZES.stream().filter(any -> any.getWidth() <= screen).toList()) {
+                    for (Dimension2D size : sizes) {
                         String name = sample.replaceFirst("^/", "").replaceAll("[/#]", "-") + "-"
                             + palette.name().toLowerCase(java.util.Locale.ROOT) + (size == SIZES.get(0) ? "" : "-large");
                         Files.write(folder.resolve(name + ".png"),

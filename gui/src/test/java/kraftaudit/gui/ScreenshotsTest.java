@@ -28,7 +28,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 class ScreenshotsTest {
     @Test
     void aCaptureIsDrawnInBothThemes(@TempDir Path folder) throws Exception {
-        Screenshots.write(folder.toString(), Samples.all().toString(), "lost-voter-change");
+        Screenshots.write(Screenshots.SIZES.subList(0, 1), folder.toString(), Samples.all().toString(), "lost-voter-change");
         assertShowsTheLostChange(folder.resolve("lost-voter-change-light.png"), Palette.LIGHT);
         assertShowsTheLostChange(folder.resolve("lost-voter-change-dark.png"), Palette.DARK);
     }
