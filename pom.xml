@@ -387,10 +387,12 @@
             <!-- Two processes keep two cores busy. -->
             <forkCount>2</forkCount>
             <runOrder>${test.order}</runOrder>
-            <!-- The initial sizes avoid full collections while a process warms up. Only Linux has the option for huge pages. -->
+            <!-- The initial sizes avoid full collections while a process warms up. Only Linux has the option for huge pages.
+                 The codecs and JavaFX have native libraries, and Kafka's classes use Unsafe. -->
             <argLine>
               -XX:+UseSerialGC ${tier.compilers} -XX:ReservedCodeCacheSize=240m -Xms768m -XX:MetaspaceSize=256m
               -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+              --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
             </argLine>
           </configuration>
         </plugin>
