@@ -4,11 +4,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import javafx.application.Platform;
-import javafx.beans.value.ChangeListener;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
 import javafx.stage.Screen;
@@ -86,25 +83,9 @@ public final class TimelineWindow implements Window {
         stage.titleProperty().bind(window.tabs().getSelectionModel().selectedItemProperty()
             .map(tab -> tab.getText() + " - kraft-audit").orElse("kraft-audit"));
         stage.show();
-        keepSize(stage, Math.min(WIDTH, screen.getWidth()), Math.min(HEIGHT, screen.getHeight()));
+        stage.setMinWidth(Math.min(LEAST_WIDTH, screen.getWidth()));
+        stage.setMinHeight(Math.min(LEAST_HEIGHT, screen.getHeight()));
         begin(window, request);
-    }
-
-    /** JavaFX 21 shrinks a new window to 200 by 200 pixels under some window managers, such as openbox (JDK-8316423). */
-    private static void keepSize(Stage stage, double width, double height) {
-        ChangeListener<Number> grow = (of, old, now) -> Platform.runLater(() -> {
-            if (stage.getWidth() < LEAST_WIDTH) {
-                stage.setWidth(width);
-                stage.setHeight(height);
-            }
-        });
-        stage.widthProperty().addListener(grow);
-        // A minimum that is set earlier becomes the size of the window there.
-        CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Platform::runLater).execute(() -> {
-            stage.widthProperty().removeListener(grow);
-            stage.setMinWidth(Math.min(LEAST_WIDTH, width));
-            stage.setMinHeight(Math.min(LEAST_HEIGHT, height));
-        });
     }
 
     /** Opens what was asked for. */
