@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import javafx.application.Platform;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
+import javafx.scene.control.Tab;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import kraftaudit.audit.cli.ExitCode;
@@ -80,12 +82,17 @@ public final class TimelineWindow implements Window {
         // A scene with a size of its own need not lay everything out to find the size that it prefers.
         stage.setScene(new Scene(window, Math.min(WIDTH, screen.getWidth()), Math.min(HEIGHT, screen.getHeight())));
         stage.setMaximized(screen.getWidth() < WIDTH || screen.getHeight() < HEIGHT + TITLE_BAR);
-        stage.titleProperty().bind(window.tabs().getSelectionModel().selectedItemProperty()
-            .map(tab -> tab.getText() + " - kraft-audit").orElse("kraft-audit"));
+        stage.titleProperty().bind(title(window));
         stage.show();
         stage.setMinWidth(Math.min(LEAST_WIDTH, screen.getWidth()));
         stage.setMinHeight(Math.min(LEAST_HEIGHT, screen.getHeight()));
         begin(window, request);
+    }
+
+    /** A tab gets its name after it is selected. */
+    static ObservableValue<String> title(MainWindow window) {
+        return window.tabs().getSelectionModel().selectedItemProperty().flatMap(Tab::textProperty)
+            .map(name -> name + " - kraft-audit").orElse("kraft-audit");
     }
 
     /** Opens what was asked for. */

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Menu;
@@ -166,6 +168,17 @@ class WorkTest {
         begin(new Window.Request(List.of(session), Pipe.Settings.defaults(), ArchiveLimits.DEFAULT, Optional.empty(),
             Optional.empty(), List.of(), ComplianceRequest.DEFAULT));
         assertEquals(44, opened.model().cursor().get());
+    }
+
+    @Test
+    void theTitleNamesTheCapture() {
+        List<String> titles = new ArrayList<>();
+        opened.run(() -> opened.window().tabs().getTabs().clear());
+        ObservableValue<String> title = opened.get(() -> TimelineWindow.title(opened.window()));
+        opened.run(() -> title.subscribe(now -> titles.add(now)));
+        begin(new Window.Request(List.of(Samples.folder("static-3.9")), Pipe.Settings.defaults(), ArchiveLimits.DEFAULT,
+            Optional.empty(), Optional.empty(), List.of(), ComplianceRequest.DEFAULT));
+        assertEquals(List.of("kraft-audit", "static-3.9 - kraft-audit"), opened.get(() -> List.copyOf(titles)));
     }
 
     private void begin(Window.Request request) {
