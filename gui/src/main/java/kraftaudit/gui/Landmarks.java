@@ -273,19 +273,18 @@ final class Landmarks {
     }
 
     void show(Focus focus) {
-        if (focus instanceof Focus.OfMark mark) {
-            model.show(mark.item());
-        } else if (focus instanceof Focus.OfFinding found) {
-            markOf(found.finding()).ifPresent(model::show);
-        } else if (focus instanceof Focus.OfChange changed) {
-            showRecord(changed.change().locator());
-        } else if (focus instanceof Focus.OfPartition row) {
-            row.partition().since().ifPresentOrElse(since -> model.goToRecord(since.offset()),
+        switch (focus) {
+            case Focus.OfMark mark -> model.show(mark.item());
+            case Focus.OfFinding found -> markOf(found.finding()).ifPresent(model::show);
+            case Focus.OfChange changed -> showRecord(changed.change().locator());
+            case Focus.OfPartition row -> row.partition().since().ifPresentOrElse(since -> model.goToRecord(since.offset()),
                 () -> model.select(SelectedMoment.END, Optional.empty()));
-        } else if (focus instanceof Focus.OfLog logged) {
-            show(logged.entry());
-        } else if (focus instanceof Focus.OfLine logged && model.whole().hasTimes()) {
-            logged.line().time().utc().ifPresent(time -> model.goToTime(time, Optional.empty()));
+            case Focus.OfLog logged -> show(logged.entry());
+            case Focus.OfLine logged when model.whole().hasTimes() -> logged.line().time().utc()
+                .ifPresent(time -> model.goToTime(time, Optional.empty()));
+            case Focus.OfLine _, Focus.OfText _, Focus.Selection _ -> {
+                // These have no place on the timeline.
+            }
         }
     }
 

@@ -23,8 +23,11 @@ record MomentActions(Explorer explorer, ClusterViewModel model, WindowServices s
     /** Shows what the command {@code describe} prints for the selected moment. */
     void describe() {
         SelectedMoment moment = model.moment().get();
-        String option = moment instanceof SelectedMoment.HighWatermark asked ? " --at " + asked.value()
-            : moment instanceof SelectedMoment.Time time ? " --at " + Times.shown(time.millis()) : "";
+        String option = switch (moment) {
+            case SelectedMoment.HighWatermark asked -> " --at " + asked.value();
+            case SelectedMoment.Time time -> " --at " + Times.shown(time.millis());
+            case SelectedMoment.End _ -> "";
+        };
         services.queries().execute(() -> {
             String text = description(moment);
             Platform.runLater(() -> services.sheets().show("describe", "describe" + option, Sheets.text("description", text),
@@ -35,12 +38,12 @@ record MomentActions(Explorer explorer, ClusterViewModel model, WindowServices s
     /** Reads the log, so it is not for the window's thread. */
     private String description(SelectedMoment moment) {
         ClusterReport report = explorer.reportOn(MomentAnswer.of(moment, explorer.analysis()).generation());
-        if (moment instanceof SelectedMoment.HighWatermark asked) {
-            return DescribeText.at(report, asked.value());
-        }
         try {
-            return moment instanceof SelectedMoment.Time time ? DescribeText.atTime(report, time.millis())
-                : DescribeText.present(report);
+            return switch (moment) {
+                case SelectedMoment.HighWatermark asked -> DescribeText.at(report, asked.value());
+                case SelectedMoment.Time time -> DescribeText.atTime(report, time.millis());
+                case SelectedMoment.End _ -> DescribeText.present(report);
+            };
         } catch (IOException gone) {
             return "The log cannot be read any more: " + SystemReason.of(gone);
         }

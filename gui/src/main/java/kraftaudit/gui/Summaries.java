@@ -76,21 +76,23 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
     }
 
     private void row(Paragraphs out, Focus focus) {
-        if (focus instanceof Focus.OfFinding found) {
-            out.text("Note", "title");
-            stories.finding(out, found.finding());
-            recordLink(out, Locator.of(found.finding().where()));
-        } else if (focus instanceof Focus.OfPartition row) {
-            partition(out, row.partition());
-        } else if (focus instanceof Focus.OfChange changed) {
-            change(out, changed.change());
-        } else if (focus instanceof Focus.OfLog logged) {
-            logged(out, logged.entry());
-        } else if (focus instanceof Focus.OfLine logged) {
-            line(out, logged.line());
-        } else if (focus instanceof Focus.OfText text) {
-            out.text(text.title(), "title");
-            out.list(text.sentences(), Paragraphs::text);
+        switch (focus) {
+            case Focus.OfFinding found -> {
+                out.text("Note", "title");
+                stories.finding(out, found.finding());
+                recordLink(out, Locator.of(found.finding().where()));
+            }
+            case Focus.OfPartition row -> partition(out, row.partition());
+            case Focus.OfChange changed -> change(out, changed.change());
+            case Focus.OfLog logged -> logged(out, logged.entry());
+            case Focus.OfLine logged -> line(out, logged.line());
+            case Focus.OfText text -> {
+                out.text(text.title(), "title");
+                out.list(text.sentences(), Paragraphs::text);
+            }
+            case Focus.OfMark _, Focus.Selection _ -> {
+                // These are not rows of a table.
+            }
         }
     }
 

@@ -24,21 +24,23 @@ import kraftaudit.replay.quorum.QuorumHistory;
 public record MomentAnswer(SelectedMoment moment, Analysis generation, List<QuorumAnswer> answers, String otherwise) {
     /** For a time, this reads the log, so it is not for the window's thread. */
     public static MomentAnswer of(SelectedMoment moment, Analysis shown) {
-        if (moment instanceof SelectedMoment.Time time) {
-            Analysis then = Generations.analysisOf(shown.lineage().inUseAt(time.millis()), shown);
-            try {
-                return new MomentAnswer(moment, then, QuorumHistory.of(then.quorum()).atTime(time.millis()),
-                    "The records of that time were lost.");
-            } catch (IOException gone) {
-                return new MomentAnswer(moment, then, List.of(), "The log cannot be read any more: " + SystemReason.of(gone));
+        return switch (moment) {
+            case SelectedMoment.Time time -> {
+                Analysis then = Generations.analysisOf(shown.lineage().inUseAt(time.millis()), shown);
+                try {
+                    yield new MomentAnswer(moment, then, QuorumHistory.of(then.quorum()).atTime(time.millis()),
+                        "The records of that time were lost.");
+                } catch (IOException gone) {
+                    yield new MomentAnswer(moment, then, List.of(), "The log cannot be read any more: " + SystemReason.of(gone));
+                }
             }
-        }
-        if (moment instanceof SelectedMoment.HighWatermark asked) {
-            Analysis then = withCommonPast(asked.value(), shown);
-            return new MomentAnswer(moment, then, QuorumHistory.of(then.quorum()).atHighWatermark(asked.value()),
-                QuorumWords.noHighWatermark(then.quorum(), asked.value()));
-        }
-        return new MomentAnswer(moment, shown, List.of(QuorumHistory.of(shown.quorum()).present()), "");
+            case SelectedMoment.HighWatermark asked -> {
+                Analysis then = withCommonPast(asked.value(), shown);
+                yield new MomentAnswer(moment, then, QuorumHistory.of(then.quorum()).atHighWatermark(asked.value()),
+                    QuorumWords.noHighWatermark(then.quorum(), asked.value()));
+            }
+            case SelectedMoment.End _ -> new MomentAnswer(moment, shown, List.of(QuorumHistory.of(shown.quorum()).present()), "");
+        };
     }
 
     /** The axis has the offsets of the log that is shown. Up to its fork, an earlier log can have more of the same records. */

@@ -101,14 +101,12 @@ public final class Gate {
 
     /** The partitions that a step can put into a worse position. */
     private static Stream<ClusterAtEnd.Partition> touched(Step step, Progress progress) {
-        if (step instanceof Step.Release || step instanceof Step.Install) {
-            return progress.partitions().stream();
-        } else if (step instanceof Step.Cut cut) {
-            return Stream.of(progress.partition(cut.partition()));
-        } else if (step instanceof Step.Serve serve) {
-            return Stream.ofNullable(progress.partition(serve.partition()));
-        }
-        return Stream.empty();
+        return switch (step) {
+            case Step.Release _, Step.Install _ -> progress.partitions().stream();
+            case Step.Cut cut -> Stream.of(progress.partition(cut.partition()));
+            case Step.Serve serve -> Stream.ofNullable(progress.partition(serve.partition()));
+            case Step.Block _, Step.Save _, Step.Edit _, Step.TakeOut _, Step.RestoreEpochs _, Step.Start _ -> Stream.empty();
+        };
     }
 
     private static Map<String, List<Loss>> byPartition(List<Loss> losses) {

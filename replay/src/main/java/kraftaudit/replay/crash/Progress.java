@@ -42,29 +42,30 @@ final class Progress {
     }
 
     void apply(Step step) {
-        if (step instanceof Step.Block) {
-            blocked.add(step.node());
-        } else if (step instanceof Step.Install install) {
-            installed.put(install.node(), install.batch());
-            overtaken.remove(install.node());
-        } else if (step instanceof Step.TakeOut) {
-            overtaken.remove(step.node());
-        } else if (step instanceof Step.Release) {
-            blocked.remove(step.node());
-        } else if (step instanceof Step.Save save) {
-            save(partitions.get(save.partition()), save.node(), save.folder(), save.from());
-        } else if (step instanceof Step.Cut cut) {
-            Partition partition = partitions.get(cut.partition());
-            uncut.putIfAbsent(cut.partition(), partition);
-            save(partition, cut.node(), cut.folder(), cut.from());
-            ReplicaLog shorter = partition.replica(cut.node()).log().orElseThrow().cutAt(cut.from());
-            partitions.put(cut.partition(), partition.with(cut.node(), shorter, false));
-        } else if (step instanceof Step.Serve serve) {
-            partitions.computeIfPresent(serve.partition(), (name, partition) -> partition.with(serve.node(), serve.log(),
-                cluster.nodes().get(serve.node()).process() == ClusterAtEnd.Process.STOPPED_CLEANLY
-                    && serve.log().end() >= serve.log().highWatermark()));
-        } else if (step instanceof Step.Start) {
-            started.add(step.node());
+        switch (step) {
+            case Step.Block _ -> blocked.add(step.node());
+            case Step.Install install -> {
+                installed.put(install.node(), install.batch());
+                overtaken.remove(install.node());
+            }
+            case Step.TakeOut _ -> overtaken.remove(step.node());
+            case Step.Release _ -> blocked.remove(step.node());
+            case Step.Save save -> save(partitions.get(save.partition()), save.node(), save.folder(), save.from());
+            case Step.Cut cut -> {
+                Partition partition = partitions.get(cut.partition());
+                uncut.putIfAbsent(cut.partition(), partition);
+                save(partition, cut.node(), cut.folder(), cut.from());
+                ReplicaLog shorter = partition.replica(cut.node()).log().orElseThrow().cutAt(cut.from());
+                partitions.put(cut.partition(), partition.with(cut.node(), shorter, false));
+            }
+            case Step.Serve serve -> partitions.computeIfPresent(serve.partition(),
+                (name, partition) -> partition.with(serve.node(), serve.log(),
+                    cluster.nodes().get(serve.node()).process() == ClusterAtEnd.Process.STOPPED_CLEANLY
+                        && serve.log().end() >= serve.log().highWatermark()));
+            case Step.Start _ -> started.add(step.node());
+            case Step.Edit _, Step.RestoreEpochs _ -> {
+                // These change nothing that is tracked here.
+            }
         }
     }
 

@@ -200,30 +200,22 @@ public final class Stories {
     }
 
     private static Tale missing(Missing missing, String node) {
-        if (missing instanceof Unanswered silence) {
-            return unanswered(silence, node, ids -> Names.nodes("node", ids));
-        }
-        if (missing instanceof Missing.Explained known) {
-            return Tale.of(AbsenceWords.dated(known.absence(), ids -> Names.nodes("node", ids)));
-        }
-        if (missing instanceof WrongAddress wrong) {
-            return of(wrong, node);
-        }
-        if (missing instanceof CutStarts cut) {
-            return of(cut, node);
-        }
-        if (missing instanceof Missing.Fenced fenced) {
-            return Tale.of(node + (fenced.complains() ? " is running, but its requests to the controllers fail"
-                : " is down or frozen"), "it has been fenced since " + time(fenced.since()) + " (" + fenced.line() + ")");
-        }
-        if (missing instanceof Missing.ShutDown down) {
-            return Tale.of(node + " was shut down" + at(down.since()) + down.starting()
+        return switch (missing) {
+            case Unanswered silence -> unanswered(silence, node, ids -> Names.nodes("node", ids));
+            case Missing.Explained known -> Tale.of(AbsenceWords.dated(known.absence(), ids -> Names.nodes("node", ids)));
+            case WrongAddress wrong -> of(wrong, node);
+            case CutStarts cut -> of(cut, node);
+            case Missing.Fenced fenced -> Tale.of(
+                node + (fenced.complains() ? " is running, but its requests to the controllers fail" : " is down or frozen"),
+                "it has been fenced since " + time(fenced.since()) + " (" + fenced.line() + ")");
+            case Missing.ShutDown down -> Tale.of(node + " was shut down" + at(down.since()) + down.starting()
                 .map(process -> ", and its log ends during the start at " + time(process.first(), down.since())
                     + process.startup().map(startup -> " (" + LogWords.startup(startup) + ")").orElse(""))
                 .orElse(", and its log shows no successful start since then"), "other nodes went on running");
-        }
-        return Tale.of(node + " stopped leading the quorum" + at(missing.since()) + ", while requests to it were timing out",
-            "the logs do not show whether the other nodes can reach it again");
+            case Missing.FormerLeader former -> Tale.of(
+                node + " stopped leading the quorum" + at(former.since()) + ", while requests to it were timing out",
+                "the logs do not show whether the other nodes can reach it again");
+        };
     }
 
     /** @param node what to call the node */

@@ -62,23 +62,20 @@ public final class EffectWords {
     }
 
     private static String shownBy(Commit commit) {
-        if (commit instanceof Commit.ByRecord later) {
-            return "proven by " + ProofNames.of(later.proof().kind()) + " at offset " + Names.number(later.proof().shownAt());
-        } else if (commit instanceof Commit.Logged logged) {
-            return "high watermark " + Names.number(logged.highWatermark()) + " was logged at " + logged.line();
-        } else if (commit instanceof Commit.ByMajority majority) {
-            return "a majority of the new voters had it, as logged at " + English.and(majority.lines());
-        }
-        if (commit instanceof Commit.ByCheckpoint checkpoint) {
-            return "proven by the checkpoint " + checkpoint.file();
-        } else if (commit instanceof Commit.ByTimedWrites) {
-            return "by the leader's text log, which times its writes";
-        } else if (commit instanceof Commit.ByAcknowledgements acknowledged) {
-            return SignWords.evidence(acknowledged.sign());
-        }
-        FetchTimeout timeout = ((Commit.ByTimeout) commit).timeout();
-        return "likely, because its leader would have resigned by then without a majority, with "
-            + (timeout.isAssumed() ? "an assumed fetch timeout of at most " : "its fetch timeout of ")
-            + Times.lasted(timeout.millis());
+        return switch (commit) {
+            case Commit.ByRecord later -> "proven by " + ProofNames.of(later.proof().kind())
+                + " at offset " + Names.number(later.proof().shownAt());
+            case Commit.Logged logged -> "high watermark " + Names.number(logged.highWatermark())
+                + " was logged at " + logged.line();
+            case Commit.ByMajority majority -> "a majority of the new voters had it, as logged at "
+                + English.and(majority.lines());
+            case Commit.ByCheckpoint checkpoint -> "proven by the checkpoint " + checkpoint.file();
+            case Commit.ByTimedWrites _ -> "by the leader's text log, which times its writes";
+            case Commit.ByAcknowledgements acknowledged -> SignWords.evidence(acknowledged.sign());
+            case Commit.ByTimeout(_, _, FetchTimeout timeout) -> "likely, because its leader would have resigned by then "
+                + "without a majority, with "
+                + (timeout.isAssumed() ? "an assumed fetch timeout of at most " : "its fetch timeout of ")
+                + Times.lasted(timeout.millis());
+        };
     }
 }

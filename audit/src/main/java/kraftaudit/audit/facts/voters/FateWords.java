@@ -58,10 +58,11 @@ final class FateWords {
     }
 
     private static Source source(SeenIn seen) {
-        if (seen instanceof SeenIn.Lines) {
-            return Source.TEXT_LOG;
-        }
-        return seen instanceof SeenIn.Checkpoint ? Source.CHECKPOINT : Source.METADATA_LOG;
+        return switch (seen) {
+            case SeenIn.Lines _ -> Source.TEXT_LOG;
+            case SeenIn.Checkpoint _ -> Source.CHECKPOINT;
+            case SeenIn.VotersRecord _, SeenIn.Election _, SeenIn.ListOfEpoch _ -> Source.METADATA_LOG;
+        };
     }
 
     /** @param done whether to tell it as something that took effect */
@@ -80,21 +81,17 @@ final class FateWords {
     }
 
     private static String reason(Fate fate) {
-        if (fate instanceof Fate.LoggedCommit) {
-            return "by the text logs";
-        } else if (fate instanceof Fate.Stalled stalled) {
-            return "stalled; " + StallWords.outlook(stalled.stall());
-        } else if (fate instanceof Fate.Open open && open.isFinal()) {
-            return "it can no longer be lost, but nothing shows that a leader committed it";
-        } else if (fate instanceof Fate.Untrusted) {
-            return "a client could have forged the line";
-        } else if (fate instanceof Fate.Lost lost) {
-            return (lost.successor().isPresent() ? "controller " + lost.successor().getAsInt() + " took over"
+        return switch (fate) {
+            case Fate.Proven _, Fate.Signed _ -> "";
+            case Fate.LoggedCommit _ -> "by the text logs";
+            case Fate.Stalled stalled -> "stalled; " + StallWords.outlook(stalled.stall());
+            case Fate.Open open -> open.isFinal() ? "it can no longer be lost, but nothing shows that a leader committed it" : "";
+            case Fate.Untrusted _ -> "a client could have forged the line";
+            case Fate.Lost lost -> (lost.successor().isPresent() ? "controller " + lost.successor().getAsInt() + " took over"
                 : "the quorum continued") + " without it";
-        } else if (fate instanceof Fate.Aborted aborted) {
-            return whyAborted(aborted.addition());
-        }
-        return fate instanceof Fate.PerhapsCommitted ? "dropped, but it may have been committed first" : "";
+            case Fate.Aborted aborted -> whyAborted(aborted.addition());
+            case Fate.PerhapsCommitted _ -> "dropped, but it may have been committed first";
+        };
     }
 
     private static String whyAborted(RaftMessage.Aborted addition) {
@@ -106,20 +103,18 @@ final class FateWords {
     }
 
     private static String where(QuorumChange change) {
-        SeenIn seen = change.seenIn();
-        if (seen instanceof SeenIn.VotersRecord record) {
-            return "the record at " + Locator.offset(record.copy(), change.place()).text() + onlyOn(record.onlyOn());
-        } else if (seen instanceof SeenIn.Election election) {
-            return "the election at " + Locator.offset(election.copy(), change.place()).text() + onlyOn(election.onlyOn());
-        } else if (seen instanceof SeenIn.ListOfEpoch list) {
-            return "the list of epoch " + change.epoch().orElseThrow() + " from " + list.list().source() + onlyOn(list.onlyOn());
-        } else if (seen instanceof SeenIn.Checkpoint checkpoint) {
-            return "the checkpoint " + checkpoint.file()
+        return switch (change.seenIn()) {
+            case SeenIn.VotersRecord record -> "the record at " + Locator.offset(record.copy(), change.place()).text()
+                + onlyOn(record.onlyOn());
+            case SeenIn.Election election -> "the election at " + Locator.offset(election.copy(), change.place()).text()
+                + onlyOn(election.onlyOn());
+            case SeenIn.ListOfEpoch list -> "the list of epoch " + change.epoch().orElseThrow() + " from " + list.list().source()
+                + onlyOn(list.onlyOn());
+            case SeenIn.Checkpoint checkpoint -> "the checkpoint " + checkpoint.file()
                 + " lists different voters from the log before it; no copy holds the records between them";
-        }
-        SeenIn.Lines lines = (SeenIn.Lines) seen;
-        return "logged at " + lines.best() + (lines.truncations().isEmpty() ? ""
-            : "; truncated at " + English.and(lines.truncations().stream().map(LogLine::toString).sorted().distinct().toList()));
+            case SeenIn.Lines lines -> "logged at " + lines.best() + (lines.truncations().isEmpty() ? "" : "; truncated at "
+                + English.and(lines.truncations().stream().map(LogLine::toString).sorted().distinct().toList()));
+        };
     }
 
     private static String onlyOn(List<String> copies) {
@@ -128,41 +123,35 @@ final class FateWords {
 
     /** Clauses that follow {@link #where}. */
     private static String evidence(QuorumChange change) {
-        Fate fate = change.fate();
-        if (fate.isCommitted()) {
-            return commit(fate);
-        } else if (fate instanceof Fate.Stalled stalled) {
-            return "; " + StallWords.evidence(stalled.stall());
-        } else if (fate instanceof Fate.Open open) {
-            return open.isFinal() ? finality(open.proofs()) : "; nothing shows whether it was committed";
-        } else if (fate instanceof Fate.Lost lost) {
-            return loss(lost);
-        } else if (fate instanceof Fate.Aborted aborted) {
-            boolean mayBeForged = change.seenIn() instanceof SeenIn.Lines lines && lines.mayBeForged();
-            return (aborted.tries() == 1 ? "" : ", the first of " + aborted.tries() + " tries")
-                + (mayBeForged ? "; a client could have forged the line" : "");
-        }
-        return fate instanceof Fate.PerhapsCommitted dropped ? doubt(dropped) : "";
+        return switch (change.fate()) {
+            case Fate.Proven proven -> proof(proven);
+            case Fate.Signed signed -> finality(signed.proofs()) + "; " + SignWords.evidence(signed.sign());
+            case Fate.LoggedCommit commit -> "; " + logged(commit);
+            case Fate.Stalled stalled -> "; " + StallWords.evidence(stalled.stall());
+            case Fate.Open open -> open.isFinal() ? finality(open.proofs()) : "; nothing shows whether it was committed";
+            case Fate.Untrusted _ -> "";
+            case Fate.Lost lost -> loss(lost);
+            case Fate.Aborted aborted -> {
+                boolean mayBeForged = change.seenIn() instanceof SeenIn.Lines lines && lines.mayBeForged();
+                yield (aborted.tries() == 1 ? "" : ", the first of " + aborted.tries() + " tries")
+                    + (mayBeForged ? "; a client could have forged the line" : "");
+            }
+            case Fate.PerhapsCommitted dropped -> doubt(dropped);
+        };
     }
 
-    private static String commit(Fate fate) {
-        if (fate instanceof Fate.Proven proven) {
-            Optional<Proof> best = best(proven.proofs());
-            return best.map(proof -> "; proven by " + name(proof)).orElse("") + assumes(best.stream()
-                .flatMap(proof -> proof.assumptions().stream()).filter(Assumption::canBreakUnseen).toList());
-        } else if (fate instanceof Fate.Signed signed) {
-            return finality(signed.proofs()) + "; " + SignWords.evidence(signed.sign());
-        }
-        return "; " + logged((Fate.LoggedCommit) fate);
+    private static String proof(Fate.Proven proven) {
+        Optional<Proof> best = best(proven.proofs());
+        return best.map(proof -> "; proven by " + name(proof)).orElse("") + assumes(best.stream()
+            .flatMap(proof -> proof.assumptions().stream()).filter(Assumption::canBreakUnseen).toList());
     }
 
     private static String logged(Fate.LoggedCommit commit) {
-        if (commit instanceof Fate.LaterOffset later) {
-            return later.line() + " shows that a later offset was committed";
-        } else if (commit instanceof Fate.NextChange next) {
-            return next.line() + " shows that its leader accepted the next change";
-        }
-        return "the metadata log has later committed records of epoch " + ((Fate.LaterRecord) commit).epoch();
+        return switch (commit) {
+            case Fate.LaterOffset later -> later.line() + " shows that a later offset was committed";
+            case Fate.NextChange next -> next.line() + " shows that its leader accepted the next change";
+            case Fate.LaterRecord later -> "the metadata log has later committed records of epoch " + later.epoch();
+        };
     }
 
     /** A record that a majority had acknowledged can only be replaced if one of them forgot it. */
@@ -176,14 +165,13 @@ final class FateWords {
     }
 
     private static String doubt(Fate.PerhapsCommitted fate) {
-        if (fate instanceof Fate.Forgotten forgotten) {
-            return without(forgotten.without()) + "; " + Names.nodes("controller", forgotten.emptied())
+        return switch (fate) {
+            case Fate.Forgotten forgotten -> without(forgotten.without()) + "; " + Names.nodes("controller", forgotten.emptied())
                 + " may have acknowledged it, and then came back without it";
-        } else if (fate instanceof Fate.Contradicted contradicted) {
-            return "; but " + logged(contradicted.commit());
-        }
-        return fate instanceof Fate.Restored ? "; the log was restored to an earlier offset"
-            : "; but a majority of the new voters had it, and none truncated it";
+            case Fate.Contradicted contradicted -> "; but " + logged(contradicted.commit());
+            case Fate.Restored _ -> "; the log was restored to an earlier offset";
+            case Fate.HeldByMajority _ -> "; but a majority of the new voters had it, and none truncated it";
+        };
     }
 
     private static String without(Optional<LogLine> line) {

@@ -15,33 +15,27 @@ public final class ProvisoWords {
     }
 
     static String clause(Proviso proviso, Committed committed) {
-        if (proviso instanceof Proviso.Plain plain) {
-            return plain(plain);
-        } else if (proviso instanceof Proviso.AsOf last) {
-            return "as of " + Times.second(last.time()) + ", because no majority of the voters has a current copy";
-        } else if (proviso instanceof Proviso.NoRecords none) {
-            return why(none.where());
-        } else if (proviso instanceof Proviso.NotNamed unnamed) {
-            return unnamed.span().why().isEmpty() ? "these files do not name them" : unnamed.span().why();
-        } else if (proviso instanceof Proviso.LastWritten last) {
-            return "the last ones written are " + English.list(last.voters());
-        } else if (proviso instanceof Proviso.LeaderActedOn older) {
-            return "the leader acted on voters " + English.and(older.voters());
-        } else if (proviso instanceof Proviso.OtherList list) {
-            String source = list.isStatedByOperator() ? "--static-voters states " : "controller.quorum.voters is now ";
-            return source + English.list(list.voters());
-        } else if (proviso instanceof Proviso.ClocksDisagree clocks) {
-            return "the nodes' clocks differ by about " + Times.lasted(clocks.skew().widest());
-        } else if (proviso instanceof Proviso.AfterStall late) {
-            return "that change had stalled since " + Times.second(late.written(), committed.since().orElseThrow().time());
-        } else if (proviso instanceof Proviso.FetchedAgain fetched) {
-            return "this assumes that " + SignWords.assumption(fetched.sign()).orElseThrow();
-        } else if (proviso instanceof Proviso.Since since) {
-            return "this is the log since " + BreakWords.name(since.event());
-        } else if (proviso instanceof Proviso.Until until) {
-            return "only until " + BreakWords.name(until.event());
-        }
-        return eitherLog((Proviso.EitherLog) proviso, committed);
+        return switch (proviso) {
+            case Proviso.Plain plain -> plain(plain);
+            case Proviso.AsOf last -> "as of " + Times.second(last.time())
+                + ", because no majority of the voters has a current copy";
+            case Proviso.NoRecords none -> why(none.where());
+            case Proviso.NotNamed unnamed -> unnamed.span().why().isEmpty() ? "these files do not name them"
+                : unnamed.span().why();
+            case Proviso.LastWritten last -> "the last ones written are " + English.list(last.voters());
+            case Proviso.LeaderActedOn older -> "the leader acted on voters " + English.and(older.voters());
+            case Proviso.OtherList list -> {
+                String source = list.isStatedByOperator() ? "--static-voters states " : "controller.quorum.voters is now ";
+                yield source + English.list(list.voters());
+            }
+            case Proviso.ClocksDisagree clocks -> "the nodes' clocks differ by about " + Times.lasted(clocks.skew().widest());
+            case Proviso.AfterStall late -> "that change had stalled since "
+                + Times.second(late.written(), committed.since().orElseThrow().time());
+            case Proviso.FetchedAgain fetched -> "this assumes that " + SignWords.assumption(fetched.sign()).orElseThrow();
+            case Proviso.Since since -> "this is the log since " + BreakWords.name(since.event());
+            case Proviso.Until until -> "only until " + BreakWords.name(until.event());
+            case Proviso.EitherLog either -> eitherLog(either, committed);
+        };
     }
 
     private static String plain(Proviso.Plain proviso) {

@@ -28,16 +28,15 @@ public final class SignWords {
 
     /** Clauses on what shows the commit, and on what that assumes. */
     public static String evidence(CommitSign sign) {
-        if (sign instanceof CommitSign.Logged logged) {
-            return "high watermark " + Names.number(logged.highWatermark()) + " was logged at " + logged.line();
-        }
-        CommitSign.Acknowledged acknowledged = (CommitSign.Acknowledged) sign;
-        if (acknowledged.followers().isEmpty()) {
-            return "its leader is the only voter, and commits a record by flushing it";
-        }
-        return "a majority acknowledged it, because " + Names.nodes("controller", acknowledged.followers())
-            + " also fetched later records from its leader"
-            + assumption(acknowledged).map("; this assumes that "::concat).orElse("");
+        return switch (sign) {
+            case CommitSign.Logged logged -> "high watermark " + Names.number(logged.highWatermark())
+                + " was logged at " + logged.line();
+            case CommitSign.Acknowledged acknowledged -> acknowledged.followers().isEmpty()
+                ? "its leader is the only voter, and commits a record by flushing it"
+                : "a majority acknowledged it, because " + Names.nodes("controller", acknowledged.followers())
+                    + " also fetched later records from its leader"
+                    + assumption(acknowledged).map("; this assumes that "::concat).orElse("");
+        };
     }
 
     /** A sentence if the commit of a change rests on an assumption about its followers. */

@@ -54,12 +54,13 @@ public record MajorityWords(Analysis analysis) {
 
     /** Why a leader lost its majority, in two sentences: who stopped fetching, and why. */
     public List<String> why(MissedFetches missed) {
-        if (missed instanceof Resignation resigned) {
-            return List.of("Leader " + resigned.leader().orElseThrow() + " needed " + Quorum.majorityOf(resigned.voters())
-                + " of the " + resigned.voters().size() + " voters, and resigned because it got no fetch from "
-                + name(missed.missedBy()) + " (" + resigned.line() + ").", causes(missed, missed.missedBy()));
-        }
-        return why((LostTail) missed, missed.missedBy());
+        return switch (missed) {
+            case Resignation resigned -> List.of(
+                "Leader " + resigned.leader().orElseThrow() + " needed " + Quorum.majorityOf(resigned.voters())
+                    + " of the " + resigned.voters().size() + " voters, and resigned because it got no fetch from "
+                    + name(missed.missedBy()) + " (" + resigned.line() + ").", causes(missed, missed.missedBy()));
+            case LostTail tail -> why(tail, missed.missedBy());
+        };
     }
 
     private List<String> why(LostTail tail, List<Integer> voters) {

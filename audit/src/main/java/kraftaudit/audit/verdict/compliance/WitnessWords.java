@@ -73,8 +73,10 @@ record WitnessWords(TextLogs logs) {
     }
 
     private static String name(RiskyMoment moment) {
-        return moment instanceof RiskyMoment.Blackout ? "the pause " + during(moment.handover())
-            : "the election at " + time(moment.handover());
+        return switch (moment) {
+            case RiskyMoment.Blackout _ -> "the pause " + during(moment.handover());
+            case RiskyMoment.Election _ -> "the election at " + time(moment.handover());
+        };
     }
 
     private static String elections(List<RiskyMoment> moments) {

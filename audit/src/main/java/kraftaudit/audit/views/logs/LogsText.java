@@ -32,6 +32,7 @@ import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.CutStarts;
 import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.Missing;
+import kraftaudit.replay.nodes.Unanswered;
 import kraftaudit.replay.nodes.WrongAddress;
 
 /** The text of {@code logs}: the most urgent trouble, then the story of each node. */
@@ -129,21 +130,16 @@ public final class LogsText {
     }
 
     private static String advice(Missing missing, String node) {
-        if (missing instanceof Missing.Fenced fenced && fenced.complains()) {
-            return "Check the network between " + node + " and the controllers.";
-        }
-        if (missing instanceof CutStarts) {
-            return AbsenceWords.GIVE_TIME;
-        }
-        if (missing instanceof WrongAddress) {
-            return Stories.CORRECT_ADDRESS + " Then restart " + node + ".";
-        }
-        if (missing instanceof Missing.Explained known) {
-            return AbsenceWords.advice(known.absence())
+        return switch (missing) {
+            case Missing.Fenced fenced when fenced.complains() -> "Check the network between " + node + " and the controllers.";
+            case CutStarts _ -> AbsenceWords.GIVE_TIME;
+            case WrongAddress _ -> Stories.CORRECT_ADDRESS + " Then restart " + node + ".";
+            case Missing.Explained known -> AbsenceWords.advice(known.absence())
                 + (known.absence().lasts() ? " Before you start any node, run `kraft-audit audit`." : "");
-        }
-        return "Check whether Kafka is running on " + node + ", and whether the other nodes can connect to it. Before you start "
-            + "it, run `kraft-audit audit` on copies of the log directories.";
+            case Missing.Fenced _, Missing.ShutDown _, Missing.FormerLeader _, Unanswered _ -> "Check whether Kafka is running"
+                + " on " + node + ", and whether the other nodes can connect to it. "
+                + "Before you start it, run `kraft-audit audit` on copies of the log directories.";
+        };
     }
 
     private static Optional<String> advice(LogTrouble trouble) {
