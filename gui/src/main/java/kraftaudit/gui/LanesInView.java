@@ -46,7 +46,7 @@ final class LanesInView {
         double others = given.height() - heightOf(given, quorum);
         boolean isLow = heightOf(resized(LOW_CHART, false), quorum) + Math.min(others, LEAST) > height;
         double forChartAndOthers = height - heightOf(resized(0, isLow), quorum);
-        double atLeast = Math.max(LOW_CHART, Math.min(FAIR_CHART, forChartAndOthers - Math.min(others, 2 * LEAST)));
+        double atLeast = Math.clamp(forChartAndOthers - Math.min(others, 2 * LEAST), LOW_CHART, FAIR_CHART);
         double shared = Math.min(HIGH_CHART, forChartAndOthers - Math.min(others, AMPLE));
         double unused = Math.min(HIGHEST_CHART, forChartAndOthers - others);
         all = resized(Math.floor(Math.max(atLeast, Math.max(shared, unused))), isLow);

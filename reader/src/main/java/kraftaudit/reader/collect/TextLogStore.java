@@ -128,7 +128,7 @@ final class TextLogStore {
 
     /** Returns the last bytes that it skipped; empty if the stream is not the log of this part. */
     private Optional<byte[]> skipKnown(Part part, InputStream in) throws IOException {
-        long length = Math.max(0, Math.min(COMPARED, shortens ? part.end() : part.file().toFile().length()));
+        long length = Math.clamp(shortens ? part.end() : part.file().toFile().length(), 0, COMPARED);
         long before = part.end() - length;
         byte[] last = before >= 0 && in.skip(before) == before ? in.readNBytes((int) length) : null;
         if (last == null || shortens) {

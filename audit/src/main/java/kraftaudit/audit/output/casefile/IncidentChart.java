@@ -65,7 +65,7 @@ final class IncidentChart {
     }
 
     private long x(long time) {
-        return LEFT + Math.round((RIGHT - LEFT) * Math.max(0, Math.min(1, (time - from) / (double) (to - from))));
+        return LEFT + Math.round((RIGHT - LEFT) * Math.clamp((time - from) / (double) (to - from), 0, 1));
     }
 
     private void text(long x, int baseline, String anchor, String words) {
