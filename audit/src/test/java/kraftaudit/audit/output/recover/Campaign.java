@@ -372,7 +372,7 @@ public final class Campaign {
     /**
      * The controller is formatted again. Broker 12 joins it, sets its folders aside and gets a namesake of one. Only broker 11
      * has the old metadata. Going back leads to the formatted cluster, so this goes forward a second time. That takes new
-     * copies, because the folders that the first plan renamed have taken messages since.
+     * copies, because a folder that the first plan renamed has taken messages since.
      */
     private void formattedAgain() throws Exception {
         begin(Map.of(1, "controller", 11, "broker", 12, "broker"));
@@ -390,17 +390,22 @@ public final class Campaign {
         cluster.produce("solo", "of the namesake");
         cluster.stop(12);
         cluster.run(12, "ls -d $DATA/solo-0.*-stray");
-        for (int round = 0; round < 2; round++) {
-            FollowedPlan plan = recover(List.of(1, 11, 12), "1", "--accept-loss", "--from", "node11");
-            plan.startVoters(List.of(1));
-            plan.restartBrokers(List.of(11, 12));
-            works(facts);
-            plan.goBack(true);
-            String refusal = assertThrows(IllegalStateException.class, () -> plan.startVoters(List.of(1))).getMessage();
-            assertTrue(refusal.contains("copy the nodes again"), refusal);
-            cluster.run(12, "rm -r $RECOVERED/../captured $RECOVERED.verified $RECOVERED");
-        }
+        FollowedPlan first = fromBroker11(facts);
+        produce("solo", "after the first recovery");
+        first.goBack(true);
+        String refusal = assertThrows(IllegalStateException.class, () -> first.startVoters(List.of(1))).getMessage();
+        assertTrue(refusal.contains("copy the nodes again"), refusal);
+        cluster.run(12, "rm -r $RECOVERED/../captured $RECOVERED.verified $RECOVERED");
+        fromBroker11(facts).goBack(true);
         followed = Optional.empty();
+    }
+
+    private FollowedPlan fromBroker11(Set<String> facts) throws Exception {
+        FollowedPlan plan = recover(List.of(1, 11, 12), "1", "--accept-loss", "--from", "node11");
+        plan.startVoters(List.of(1));
+        plan.restartBrokers(List.of(11, 12));
+        works(facts);
+        return plan;
     }
 
     private void staticBecomesDynamic() throws Exception {
