@@ -251,6 +251,8 @@ public final class Campaign {
     private void halfWritten() throws Exception {
         cluster.withSeveralDirectoriesAndCheckpoints();
         Set<String> facts = begin(COMBINED);
+        RealCluster.patiently("waiting for a checkpoint beside the first one",
+            () -> cluster.run(1, "ls $DATA/__cluster_metadata-0 | grep '[1-9].*checkpoint$'"));
         cluster.destroy(2);
         cluster.destroy(3);
         cluster.stop(1);
@@ -260,6 +262,8 @@ public final class Campaign {
         works(facts);
         plan.addControllers(List.of(2));
         works(facts);
+        // Kafka keeps this segment open for a minute. All nodes share a process, so a stop would not close it.
+        cluster.run(2, "rm -f $DATA/__cluster_metadata-0/*.log.deleted");
     }
 
     /** Two controllers are only out of reach, and one of them joins with its old directory. */
