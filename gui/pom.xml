@@ -63,7 +63,7 @@
           <systemPropertyVariables>
             <slf4j.provider>kraftaudit.audit.raft.KafkaLogging</slf4j.provider>
             <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
-            <glass.platform>Headless</glass.platform>
+            <glass.platform>Unseen</glass.platform>
             <prism.order>sw</prism.order>
             <testfx.robot>glass</testfx.robot>
             <java.awt.headless>true</java.awt.headless>
