@@ -60,10 +60,12 @@ abstract class LauncherProject {
                     if [ -p "${FAKE_DUMP_GATE:-}" ]; then cat "$FAKE_DUMP_GATE" >/dev/null; fi
                     exit ${FAKE_DUMP_EXIT:-0}
                 }
+                profiles=" with profiles"
                 for argument in "$@"; do
                     case $argument in
                         -Xshare:dump) dump=1 ;;
-                        -XX:AOTCacheOutput=*) dump "${argument#*=}" <<<trained ;;
+                        -XX:AOTCacheOutput=*) dump "${argument#*=}" <<<"trained$profiles" ;;
+                        -XX:-AOTRecordTraining) profiles= ;;
                         -XX:DumpLoadedClassList=*) printf rehearsed >"${argument#*=}"; exit 0 ;;
                         -XX:SharedArchiveFile=*) if [ -n "$dump" ]; then dump "${argument#*=}"; fi ;;
                     esac
