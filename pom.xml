@@ -38,7 +38,7 @@
 
   <properties>
     <!-- The version of kraft-audit. The modules, the launcher and the scripts all read it from here. -->
-    <revision>0.8.0</revision>
+    <revision>0.9.0</revision>
 
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

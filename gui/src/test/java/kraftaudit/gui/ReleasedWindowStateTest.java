@@ -38,8 +38,14 @@ class ReleasedWindowStateTest {
             Session.read(RELEASED.resolve("window-b4ed937b.json")).question());
     }
 
+    @Test
+    void theStatementsOpen() throws Exception {
+        assertEquals(Map.of("add-4-at-54", "given up, see CHG-17", "unwitnessed", "no backup was \"restored\""),
+            Session.read(RELEASED.resolve("window-f752dd2b5.json")).question().accepted());
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"window-2e0bd51.json", "window-eb36761c.json"})
+    @ValueSource(strings = {"window-2e0bd51.json", "window-eb36761c.json", "window-f752dd2b5.json"})
     void aSavedWindowStateOpens(String name) throws Exception {
         Session session = Session.read(RELEASED.resolve(name));
         assertEquals(List.of(Path.of("lost-voter-change")), session.paths());

@@ -90,6 +90,20 @@ class ReleasedCollectorTest {
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
     }
 
+    /** Release 0.8.0 printed this for its own folders. */
+    @Test
+    void theStatusOfTheLastReleaseKeepsItsFieldsAndMetrics() throws Exception {
+        evidence = folder.resolve("later");
+        Captures.unpack(RELEASED.resolve("short-logs-collected-f752dd2b5.tar.xz"), evidence);
+        ObjectMapper json = new ObjectMapper();
+        List<String> today = status("prometheus").lines().toList();
+
+        assertEquals(List.of(), new KeptValues(Set.of())
+            .missed(json.readTree(RELEASED.resolve("status-f752dd2b5.json").toFile()), json.readTree(status("json"))));
+        assertEquals(List.of(), Files.readAllLines(RELEASED.resolve("status-f752dd2b5.prom")).stream()
+            .filter(line -> !line.startsWith("# HELP") && !today.contains(line)).toList(), "gone or changed");
+    }
+
     @Test
     void theNextSealContinuesTheChain() throws Exception {
         Path host = evidence.resolve("host1");

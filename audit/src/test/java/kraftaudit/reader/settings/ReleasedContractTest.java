@@ -106,7 +106,8 @@ class ReleasedContractTest {
     @ValueSource(strings = {"case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
         "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz", "case-d0d7610f.tar.gz", "verdict-d0d7610f.tar.gz",
         "case-f2d8c5e5.tar.gz", "verdict-f2d8c5e5.tar.gz", "case-d091edf8.tar.gz", "verdict-d091edf8.tar.gz",
-        "case-364a3aaf.tar.gz", "verdict-364a3aaf.tar.gz", "case-b4ed937b.tar.gz", "verdict-b4ed937b.tar.gz"})
+        "case-364a3aaf.tar.gz", "verdict-364a3aaf.tar.gz", "case-b4ed937b.tar.gz", "verdict-b4ed937b.tar.gz",
+        "case-f752dd2b5.tar.gz", "verdict-f752dd2b5.tar.gz"})
     void aStoredCaseFolderIsVerifiedAgainstItsEvidence(String archive) throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             String stored = archives.unpack(RELEASED.resolve(archive)).path().toString();
@@ -141,7 +142,8 @@ class ReleasedContractTest {
     @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
         "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz", "case-d0d7610f.tar.gz", "verdict-d0d7610f.tar.gz",
         "case-f2d8c5e5.tar.gz", "verdict-f2d8c5e5.tar.gz", "case-d091edf8.tar.gz", "verdict-d091edf8.tar.gz",
-        "case-364a3aaf.tar.gz", "verdict-364a3aaf.tar.gz", "case-b4ed937b.tar.gz", "verdict-b4ed937b.tar.gz"})
+        "case-364a3aaf.tar.gz", "verdict-364a3aaf.tar.gz", "case-b4ed937b.tar.gz", "verdict-b4ed937b.tar.gz",
+        "case-f752dd2b5.tar.gz", "verdict-f752dd2b5.tar.gz"})
     void aCaseFolderKeepsItsNames(String archive) throws Exception {
         String command = archive.startsWith("verdict") ? "check" : "audit";
         Path today = writtenOnce.resolve(command);

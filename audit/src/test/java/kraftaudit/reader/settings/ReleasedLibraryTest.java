@@ -47,11 +47,11 @@ class ReleasedLibraryTest {
         return Files.readAllLines(Path.of("src/test/resources/released/library.txt"));
     }
 
-    /** The classes were compiled against the jars of 0.7.0, from the sources beside them, and printed these lines with them. */
+    /** The classes were compiled against the jars of 0.8.0, from the sources beside them, and printed these lines with them. */
     @ParameterizedTest
     @CsvSource({"Voters, cluster-id-at-upgrade", "Client, night-of-trouble"})
     void aProgramOfTheLastReleaseRunsUnchanged(String program, String sample) throws Exception {
-        Path folder = Path.of("src/test/resources/released/client-b4ed937b");
+        Path folder = Path.of("src/test/resources/released/client-f752dd2b5");
         Process java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1", "-cp", folder.resolve("classes.jar") + File.pathSeparator
                     + System.getProperty("java.class.path"),

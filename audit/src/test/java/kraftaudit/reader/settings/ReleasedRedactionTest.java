@@ -11,38 +11,48 @@ import kraftaudit.audit.cli.Ran;
 import kraftaudit.written.Captures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Release 0.6.0 redacted the sample {@code voter-changes}, the months that were collected from it, and a cluster with SCRAM.
- * Release 0.7.0 redacted {@code broker-password-wrong} without its text logs.
+ * Release 0.7.0 redacted {@code broker-password-wrong} without its text logs. Release 0.8.0 wrote version 2 of the format, for
+ * {@code voter-changes} and the cluster with SCRAM.
  */
 class ReleasedRedactionTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
-    private static final String COPY = RELEASED.resolve("redacted-364a3aaf.tar.xz").toString();
 
-    @Test
-    void aCopyHasTheChangesThatOnlyItsTextLogsShow() throws Exception {
+    private static String stored(String name) {
+        return RELEASED.resolve("redacted-" + name + ".tar.xz").toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"364a3aaf", "f752dd2b5"})
+    void aCopyHasTheChangesThatOnlyItsTextLogsShow(String release) throws Exception {
         assertEquals(List.of("ABORTED", "LOST", "COMMITTED", "COMMITTED"),
-            Ran.run("voters", "--changes", "--format", "csv", COPY).csv().stream().map(row -> row.get("outcome")).toList());
+            Ran.run("voters", "--changes", "--format", "csv", stored(release)).csv().stream().map(row -> row.get("outcome"))
+                .toList());
     }
 
-    @Test
-    void aCopyIsStillRecognised() throws Exception {
-        assertTrue(Ran.run("voters", "--format", "json", COPY).json().get("redactionNotice").isTextual());
-        assertEquals(3, Ran.run("recover", "--plan", "--voters", "1,2", COPY).code());
+    @ParameterizedTest
+    @ValueSource(strings = {"364a3aaf", "f752dd2b5"})
+    void aCopyIsStillRecognised(String release) throws Exception {
+        assertTrue(Ran.run("voters", "--format", "json", stored(release)).json().get("redactionNotice").isTextual());
+        assertEquals(3, Ran.run("recover", "--plan", "--voters", "1,2", stored(release)).code());
     }
 
-    @Test
-    void aCopyWithPlaceholdersHasTheDiagnosesOfItsOriginal() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"364a3aaf", "f752dd2b5"})
+    void aCopyWithPlaceholdersHasTheDiagnosesOfItsOriginal(String release) throws Exception {
         List<String> original = summaries("src/test/packed/scram-on-controllers.tar.xz");
 
         assertFalse(original.isEmpty());
-        assertEquals(original, summaries(RELEASED.resolve("redacted-scram-364a3aaf.tar.xz").toString()));
+        assertEquals(original, summaries(stored("scram-" + release)));
     }
 
     @Test
     void aCopyRepeatsTheResultsThatOnlyItsOriginalShowed() throws Exception {
-        String copy = RELEASED.resolve("redacted-b4ed937b.tar.xz").toString();
+        String copy = stored("b4ed937b");
 
         assertTrue(summaries(copy).stream().anyMatch(summary -> summary.contains("Node 3 cannot log in to nodes 2 and 1")));
         assertEquals(1, Ran.run("audit", copy).code());
@@ -54,13 +64,14 @@ class ReleasedRedactionTest {
     void onlyAnOlderCopyHasToBeRedactedAgain(@TempDir Path folder) {
         String current = folder.resolve("copy").toString();
         Ran.run("redact", "src/test/packed/scram-on-controllers.tar.xz", "--output", current);
+        List<String> older = List.of(stored("364a3aaf"), stored("b4ed937b"));
 
         for (String command : List.of("audit", "voters", "check", "dump")) {
-            for (String copy : List.of(COPY, RELEASED.resolve("redacted-b4ed937b.tar.xz").toString(), current)) {
+            for (String copy : List.of(older.getFirst(), older.getLast(), stored("f752dd2b5"), current)) {
                 Ran ran = Ran.run(command, copy);
                 String said = ran.flat() + ran.err().replaceAll("\\s+", " ");
                 assertTrue(said.contains("This is a redacted copy"), command + " " + copy);
-                assertEquals(!copy.equals(current), said.contains("redact the original again"), command + " " + copy);
+                assertEquals(older.contains(copy), said.contains("redact the original again"), command + " " + copy);
             }
         }
     }

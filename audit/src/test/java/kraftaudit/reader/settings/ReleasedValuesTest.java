@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** JSON fields and CSV columns keep their content, not only their names. */
 class ReleasedValuesTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
-    private static final String RELEASE = "b4ed937b";
+    private static final String RELEASE = "f752dd2b5";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test

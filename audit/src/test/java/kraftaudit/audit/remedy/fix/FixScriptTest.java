@@ -33,6 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script for a real power loss, after which the metadata logs of the controllers were unequal. */
 @DisabledOnOs(OS.WINDOWS)
@@ -141,10 +143,11 @@ class FixScriptTest {
         finishWithANewPlan();
     }
 
-    @Test
-    void thePlanFolderOfTheLastReleaseRunsToItsEnd() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"b4ed937b", "f752dd2b5"})
+    void aReleasedPlanFolderRunsToItsEnd(String release) throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("unused"));
-        Captures.unpack(Path.of("src/test/resources/released/plan-b4ed937b.tar.xz"), folder);
+        Captures.unpack(Path.of("src/test/resources/released/plan-" + release + ".tar.xz"), folder);
         repairAndRelease();
     }
 
