@@ -18,11 +18,15 @@ public enum Kind {
     /** A leader is cut off just before it writes a voter change, and comes back once another one has taken over. */
     LOST_CHANGES,
     /** The leader writes many large batches at once, and its followers are on slow links. */
-    BACKLOG;
+    BACKLOG,
+    /** The followers lose all answers with more than a few records for a long time, and then catch up in one fetch. */
+    LOST_ANSWERS,
+    /** A follower that missed a burst of writes returns long after it, on a slow link, and the majority then needs it. */
+    LATE_RETURN;
 
     /** Whether a majority is held back on purpose, so that its quorum is not healthy even while it commits. */
     boolean holdsMajorityBack() {
-        return this == MAJORITY_BEHIND || this == BACKLOG;
+        return this == MAJORITY_BEHIND || this == BACKLOG || this == LOST_ANSWERS || this == LATE_RETURN;
     }
 
     public static Kind of(long seed) {

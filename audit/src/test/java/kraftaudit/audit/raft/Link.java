@@ -43,7 +43,8 @@ final class Link implements NetworkChannel {
     private int correlationId;
     private int latency = 1;
     private boolean isCutOff;
-    private boolean losesAnswers;
+    /** An answer with at least so many bytes of records is lost. */
+    private int losesFrom = Integer.MAX_VALUE;
     /** Of the answers that it gets; 0 if there is no limit. */
     private int bytesPerMilli;
 
@@ -76,19 +77,19 @@ final class Link implements NetworkChannel {
         bytesPerMilli = bytesPerSecond / 1000;
     }
 
-    void loseAnswers() {
-        losesAnswers = true;
+    void loseAnswers(int fromBytes) {
+        losesFrom = fromBytes;
     }
 
     void repair() {
-        losesAnswers = false;
+        losesFrom = Integer.MAX_VALUE;
         bytesPerMilli = 0;
         isCutOff = false;
         latency = 1;
     }
 
     boolean isHealthy() {
-        return !isCutOff && !losesAnswers && latency == 1 && bytesPerMilli == 0;
+        return !isCutOff && losesFrom == Integer.MAX_VALUE && latency == 1 && bytesPerMilli == 0;
     }
 
     @Override
@@ -140,7 +141,7 @@ final class Link implements NetworkChannel {
                 reply.accept(delay, unreachable(key));
             } else if (key != ApiKeys.API_VERSIONS) {
                 target.handle(request.data(), response -> {
-                    if (reaches(target) && !losesAnswers) {
+                    if (reaches(target) && recordBytes(response) < losesFrom) {
                         reply.accept(delay + transferTime(response), inMemory(response, target.disk()));
                     }
                 });
@@ -151,8 +152,12 @@ final class Link implements NetworkChannel {
     }
 
     private int transferTime(ApiMessage response) {
-        return bytesPerMilli > 0 && response instanceof FetchResponseData fetched && !fetched.responses().isEmpty()
-            ? FetchResponse.recordsSize(fetched.responses().get(0).partitions().get(0)) / bytesPerMilli : 0;
+        return bytesPerMilli > 0 ? recordBytes(response) / bytesPerMilli : 0;
+    }
+
+    private static int recordBytes(ApiMessage response) {
+        return response instanceof FetchResponseData fetched && !fetched.responses().isEmpty()
+            ? FetchResponse.recordsSize(fetched.responses().get(0).partitions().get(0)) : 0;
     }
 
     private boolean reaches(Controller target) {

@@ -33,7 +33,7 @@ class NoTraceTest {
     void lostAnswersLeaveTheSameBytesAsAHealthyQuorum() throws IOException {
         long seed = LongStream.range(0, 1000).filter(NoTraceTest::isPlain).findFirst().orElseThrow();
         RaftHistory.Played healthy = play(seed, "healthy", link -> { });
-        RaftHistory.Played stuck = play(seed, "stuck", Link::loseAnswers);
+        RaftHistory.Played stuck = play(seed, "stuck", link -> link.loseAnswers(0));
 
         long end = healthy.began() + FIRST_MS + WITHOUT_ANSWERS_MS - 1;
         assertTrue(healthy.truth().highWatermarkAt(end) > stuck.truth().highWatermarkAt(end) + 100);

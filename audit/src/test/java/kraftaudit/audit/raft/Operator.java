@@ -48,6 +48,19 @@ final class Operator {
             history.events().after(2 * history.scenario().fetchTimeout() + random.nextInt(4000), this::repairAll);
             return;
         }
+        if (dice < 0.6 && history.scenario().kind() == Kind.LATE_RETURN) {
+            any(Controller::leads).ifPresentOrElse(this::returnLate, this::repairAll);
+            return;
+        }
+        if (dice < 0.4 && history.scenario().kind() == Kind.LOST_ANSWERS) {
+            any(Controller::leads).ifPresent(this::loseLargeAnswers);
+            history.events().after(random.nextInt(12 * history.scenario().fetchTimeout()), this::repairAll);
+            return;
+        }
+        actAsUsual(dice);
+    }
+
+    private void actAsUsual(double dice) {
         if (dice < 0.45) {
             any(Controller::leads).ifPresent(this::changeVoters);
         } else if (dice < 0.55 && history.scenario().kind() == Kind.MAJORITY_BEHIND) {
@@ -104,7 +117,7 @@ final class Operator {
         history.say("all followers " + (losesAnswers ? "lose their answers" : "get a slow link"));
         for (Controller node : history.controllers().stream().filter(one -> one.isUp() && !one.leads()).toList()) {
             if (losesAnswers) {
-                node.link().loseAnswers();
+                node.link().loseAnswers(0);
             } else {
                 node.link().slowDown(450);
             }
@@ -120,6 +133,39 @@ final class Operator {
             int bytes = 1000 + random.nextInt(RaftHistory.FETCH_BYTES * 3 / 4);
             leader.later(leader.process(), 40L * batch, () -> leader.writer().writeLarge(bytes));
         }
+        maybeChangeVoters(leader);
+    }
+
+    /** As with a wrong MTU. The fetches still arrive, so the leader does not resign. */
+    private void loseLargeAnswers(Controller leader) {
+        history.say(leader + " writes a large batch, and its followers lose large answers");
+        history.controllers().stream().filter(one -> one.isUp() && !one.leads()).forEach(one -> one.link().loseAnswers(1400));
+        leader.writer().writeLarge(2000);
+        maybeChangeVoters(leader);
+    }
+
+    /** The first followers miss the burst, which the others commit. Those then stop, just as the first ones return. */
+    private void returnLate(Controller leader) {
+        List<Controller> followers = history.controllers().stream()
+            .filter(one -> one.isUp() && !one.leads() && history.truth().lastVoters().contains(one.id())).toList();
+        List<Controller> late = followers.subList(0, followers.size() / 2);
+        late.forEach(node -> node.kill(false));
+        history.say(leader + " writes large batches");
+        for (int batch = 8 + random.nextInt(6); batch > 0; batch--) {
+            leader.later(leader.process(), 40L * batch, () -> leader.writer().writeLarge(RaftHistory.FETCH_BYTES * 3 / 4));
+        }
+        history.events().after(30_000 + random.nextInt(10_000), () -> {
+            if (isAtWork) {
+                late.forEach(node -> node.link().narrow(RaftHistory.FETCH_BYTES * 10 / (10 + random.nextInt(12))));
+                late.forEach(Controller::start);
+                followers.stream().skip(late.size()).forEach(Controller::stop);
+                maybeChangeVoters(leader);
+                history.events().after(10_000 + random.nextInt(20_000), this::repairAll);
+            }
+        });
+    }
+
+    private void maybeChangeVoters(Controller leader) {
         if (random.nextBoolean()) {
             leader.later(leader.process(), random.nextInt(5000), () -> any(Controller::leads).ifPresent(this::changeVoters));
         }

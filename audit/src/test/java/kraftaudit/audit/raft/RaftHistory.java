@@ -116,6 +116,9 @@ public final class RaftHistory {
         operator.begin();
         // Kafka applies its retention once a minute.
         int least = scenario.has(Scenario.Feature.RETENTION) ? 75_000 : 15_000;
+        if (scenario.kind() == Kind.LATE_RETURN) {
+            least = Math.max(least, 50_000);
+        }
         events.runFor(least + random.nextInt(Math.min(LONGEST_MS, 30 * scenario.fetchTimeout())));
     }
 
@@ -182,7 +185,7 @@ public final class RaftHistory {
         if (scenario.kind() == Kind.MAJORITY_BEHIND) {
             // Each fetch brings one batch, so a slow link builds up a backlog.
             settings.put("controller.quorum.fetch.max.bytes", "1");
-        } else if (scenario.kind() == Kind.BACKLOG) {
+        } else if (scenario.kind() == Kind.BACKLOG || scenario.kind() == Kind.LATE_RETURN) {
             settings.put("controller.quorum.fetch.max.bytes", Integer.toString(FETCH_BYTES));
         }
         if (scenario.has(Scenario.Feature.AUTO_JOIN)) {

@@ -95,10 +95,12 @@ class RaftJudgeTest {
      */
     @Slow
     @ParameterizedTest
-    @ValueSource(longs = {38, 720_260, 721_053, 721_191, 721_678, 721_241, 722_027, 722_121, 722_563, 722_650, 722_778, 723_866,
-        723_982, 724_602, 723_822})
-    void noBoundIsTooHighWhileACommitWaits(long seed) throws Exception {
-        Score score = RaftCampaign.judge(seed, 1, Kind::of);
+    @CsvSource({"38, CLOCKS_SLIGHTLY_OFF", "720260, BACKLOG", "721053, USUAL", "721191, WHOLE_SECONDS", "721678, IDLE_STALLS",
+        "721241, BACKLOG", "722027, CLOCKS_SLIGHTLY_OFF", "722121, MAJORITY_BEHIND", "722563, LOST_CHANGES",
+        "722650, IDLE_STALLS", "722778, MAJORITY_BEHIND", "723866, ONE_COPY", "723982, IDLE_STALLS", "724602, WHOLE_SECONDS",
+        "723822, MAJORITY_BEHIND"})
+    void noBoundIsTooHighWhileACommitWaits(long seed, Kind kind) throws Exception {
+        Score score = RaftCampaign.judge(seed, 1, any -> kind);
         assertEquals(List.of(), score.cases(Result.WRONG));
         assertEquals(List.of(), score.cases(Result.WRONG_AS_ASSUMED));
     }

@@ -58,6 +58,12 @@ public record Scenario(int voters, int fetchTimeout, double danger, Set<Feature>
             skew = 500;
         } else if (kind == Kind.IDLE_STALLS) {
             features.add(Feature.NO_NO_OPS);
+        } else if (kind == Kind.LOST_ANSWERS) {
+            // With the default, a follower gives up its leader as soon as one request has timed out.
+            fetchTimeout = Math.max(fetchTimeout, 5000);
+        } else if (kind == Kind.LATE_RETURN) {
+            voters = Math.max(voters, 3);
+            fetchTimeout = 2000;
         }
         return new Scenario(voters, fetchTimeout, danger, features, skew, copyingGap, ending, kind);
     }

@@ -89,6 +89,11 @@ public final class Truth {
         return lastRecorded;
     }
 
+    /** The node ids of the voters that are committed by now. */
+    List<Integer> lastVoters() {
+        return voters.lastEntry().getValue();
+    }
+
     public long highWatermarkAt(long time) {
         return highWatermarks.floorEntry(time).getValue();
     }
