@@ -263,10 +263,6 @@ class WatermarkSimulationTest {
             && answer.committed().source().orElseThrow().span().assumptions().contains(Assumption.LATEST_VOTERS)) {
             excuse = Optional.of("a node wrote older voters into its checkpoint");
         }
-        // RaftJudgeTest limits how often this happens with Kafka's own timing.
-        if (answer.committed().proviso(Proviso.FetchedAgain.class).isPresent()) {
-            excuse = Optional.of("a follower got a change and all later records in one fetch");
-        }
         // Such a proof can have become true by the time of the capture.
         Branch branch = answer.branch().orElseThrow();
         Optional<String> early = branch.proofs().stream()

@@ -324,13 +324,13 @@ class CommandLineToolTest {
         String node = log.node("an-id", 1, 1).write(folder.resolve("n")).toString();
         List<String> rows = run("voters", "--format", "csv", node).out().lines().toList();
         String time = kraftaudit.audit.print.Times.iso(WrittenLog.START + 103_000).orElseThrow();
-        assertTrue(rows.get(1).matches("an-id,0,103,,,UNKNOWN,,,,,,,,node1,,not examined,1,INCOMPLETE,,,,"), rows::toString);
+        assertTrue(rows.get(1).matches("an-id,0,103,,,UNKNOWN,,,,,,,,node1,,not examined,1,INCOMPLETE,,,,,"), rows::toString);
         assertEquals("an-id,104,106,UNPROVEN,,VOTERS_RECORD,103,2," + time + ",,1," + WrittenVoter.directory(1, 1)
-            + ",CONTROLLER://c1.example:9093,node1,,undecided,1,INCOMPLETE,,,,", rows.get(2), rows::toString);
+            + ",CONTROLLER://c1.example:9093,node1,,undecided,1,INCOMPLETE,,,,,", rows.get(2), rows::toString);
         assertEquals(4, rows.size(), rows::toString);
         assertTrue(run("voters", "--format", "csv", "--csv-raw", STATIC).out().lines().skip(1)
             .allMatch(l -> l.matches("kRaftAuditSampleClust0,(0,34,PROVEN,[A-Z_;]+|35,61,UNPROVEN,),STATIC,,,,0?,[123],,"
-                + ",node1;node2;node3,(34,committed|,undecided),1,NOT_APPLICABLE,,,,")),
+                + ",node1;node2;node3,(34,committed|,undecided),1,NOT_APPLICABLE,,,,,")),
             run("voters", "--format", "csv", STATIC).out());
     }
 }

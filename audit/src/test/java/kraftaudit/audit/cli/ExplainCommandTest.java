@@ -130,8 +130,8 @@ class ExplainCommandTest {
     @Test
     void votersAtATime() {
         String sample = Samples.folder("lost-voter-change").toString();
-        assertTrue(Ran.run("voters", "--at", "2026-11-29T20:06:54.500Z", sample).out().contains("between 39 and 44"),
-            Ran.run("voters", "--at", "2026-11-29T20:06:54.500Z", sample).out());
+        String answer = Ran.run("voters", "--at", "2026-11-29T20:06:54.500Z", sample).out();
+        assertTrue(answer.contains("between 12 and 44, probably at least 39"), answer);
         assertEquals(0, Ran.run("describe", "--at", "end", sample).code());
         assertEquals(2, Ran.run("voters", "--at", "now", sample).code());
     }

@@ -36,7 +36,7 @@ class LateCommitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"slow-default-timeouts/input", "large-answers-lost/after", "large-answers-lost/during",
-        "follower-cannot-append/input", "firewall/input"})
+        "follower-cannot-append/input", "firewall/input", "late-return/input"})
     void everyLiveHighWatermarkLiesInTheRange(String name) throws Exception {
         for (boolean withLogs : List.of(true, false)) {
             LiveWatermarks.Result result = LiveWatermarks.compare(folder(name).resolveSibling("live.csv"),
@@ -44,6 +44,38 @@ class LateCommitsTest {
             assertEquals(List.of(), result.wrong());
             assertTrue(result.distances().size() > 200);
         }
+    }
+
+    /** The leader's high watermark stayed at 47 from the first of the 40 ACLs until after it was copied. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLeaderThatKeepsWritingShowsNoCommit(boolean withLogs) throws Exception {
+        String leader = "large-answers-lost/during/node2" + (withLogs ? "" : "/data");
+        CSVRecord range = Ran.run("describe", folder(leader).toString(), "--format=csv").csv().getFirst();
+        assertTrue(number(range, "at_least") <= 47 && 47 <= number(range, "at_most"), range::toString);
+        List<CSVRecord> acls = Ran.run("state", folder(leader).toString(), "--kind=acl", "--format=csv").csv();
+        assertEquals(40, acls.stream().map(acl -> acl.get("offset")).distinct().count());
+        assertEquals(List.of("false"), acls.stream().map(acl -> acl.get("committed")).distinct().toList());
+    }
+
+    /** The high watermark was 470 then, although every fetch was answered and the burst was three minutes old. */
+    @Test
+    void anEstimateThatIsTooHighStaysOutOfTheBound() throws Exception {
+        String name = "late-return/input";
+        String at = "--at=2027-01-08T11:31:28Z";
+        for (String command : List.of("voters", "describe")) {
+            CSVRecord range = Ran.run(command, folder(name).toString(), at, "--format=csv").csv().getFirst();
+            assertTrue(number(range, "at_least") <= 470 && 470 <= number(range, "at_most"), range::toString);
+            long estimate = number(range, "estimate");
+            assertTrue(estimate > 470, range::toString);
+            assertTrue(run(command, name, at).contains("probably at least " + estimate));
+            String json = run(command, name, at, "--format=json").replace(" ", "");
+            assertTrue(json.contains("\"highWatermarkEstimate\":" + estimate));
+        }
+    }
+
+    private static long number(CSVRecord row, String ofHighWatermark) {
+        return Long.parseLong(row.get("high_watermark_" + ofHighWatermark));
     }
 
     /** The broker's heartbeats timed out nine times, although it ran and was connected throughout. */

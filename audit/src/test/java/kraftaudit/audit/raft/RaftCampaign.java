@@ -2,6 +2,7 @@ package kraftaudit.audit.raft;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.LongFunction;
 import kraftaudit.audit.raft.Score.Logs;
@@ -10,15 +11,16 @@ import kraftaudit.audit.raft.Score.Result;
 
 /**
  * {@code RaftCampaign FIRST_SEED COUNT} judges so many histories of Kafka's own Raft client, and prints the score. It exits with
- * 1 if a false claim names no assumption, or if there are more false claims than the limits below allow.
+ * 1 if a second has a wrong answer, if a false claim names no assumption, or if there are more false claims or wide ranges
+ * than the limits below allow.
  * {@code RaftCampaign SEED 1 FOLDER} keeps the copies of one history in a folder instead, and prints what happened in it.
  */
 public final class RaftCampaign {
     private static final int HISTORIES_PER_FALSE_OUTCOME = 1000;
     private static final int HISTORIES_PER_FALSE_OUTCOME_WITHOUT_LOGS = 150;
     private static final int HISTORIES_PER_WRONG_INTERVAL = 500;
-    private static final int SECONDS_PER_WRONG_ONE_WITHOUT_LOGS = 10_000;
     private static final double NARROW_SHARE = 0.98;
+    private static final double TIMED_SHARE = 0.95;
 
     private RaftCampaign() {
     }
@@ -37,12 +39,12 @@ public final class RaftCampaign {
         boolean holds = score.cases(Result.WRONG).isEmpty();
         for (Logs logs : Logs.values()) {
             holds &= printHistories(score, logs, count);
+            holds &= printWidths(score, logs);
             int wrong = 0;
             for (Kind kind : Kind.values()) {
                 wrong += printSeconds(score, logs, kind);
             }
-            int seconds = score.count(Question.VOTERS_AT_A_TIME, logs, Result.values());
-            holds &= wrong <= (logs == Logs.NONE ? seconds / SECONDS_PER_WRONG_ONE_WITHOUT_LOGS : 0);
+            holds &= wrong == 0;
         }
         System.exit(holds ? 0 : 1);
     }
@@ -51,16 +53,31 @@ public final class RaftCampaign {
         Set<Long> falseOutcomes = score.seedsWithFalseOutcome(logs);
         Set<Long> wrongIntervals = score.seedsWithWrong(logs, Question.INTERVAL_OF_A_CHANGE);
         int working = score.count(Question.NARROW_RANGE, logs, Result.values());
-        int narrow = score.count(Question.NARROW_RANGE, logs, Result.RIGHT);
         System.out.printf("logs %s: of %d histories, %d have a false outcome %s, and %d a wrong interval %s; of %d seconds, %d "
-            + "have open voters; of %d in a working quorum, %d have open voters, and %d a narrow range%n", logs, count,
+            + "have open voters; of %d in a working quorum, %d have open voters%n", logs, count,
             falseOutcomes.size(), falseOutcomes, wrongIntervals.size(), wrongIntervals,
             score.count(Question.VOTERS_AT_A_TIME, logs, Result.values()),
             score.count(Question.VOTERS_AT_A_TIME, logs, Result.OPEN, Result.OPEN_IN_A_WORKING_QUORUM), working,
-            score.count(Question.VOTERS_AT_A_TIME, logs, Result.OPEN_IN_A_WORKING_QUORUM), narrow);
+            score.count(Question.VOTERS_AT_A_TIME, logs, Result.OPEN_IN_A_WORKING_QUORUM));
         int limit = logs == Logs.NONE ? HISTORIES_PER_FALSE_OUTCOME_WITHOUT_LOGS : HISTORIES_PER_FALSE_OUTCOME;
-        return falseOutcomes.size() * limit <= count && wrongIntervals.size() * HISTORIES_PER_WRONG_INTERVAL <= count
-            && narrow >= NARROW_SHARE * working;
+        return falseOutcomes.size() * limit <= count && wrongIntervals.size() * HISTORIES_PER_WRONG_INTERVAL <= count;
+    }
+
+    private static boolean printWidths(Score score, Logs logs) {
+        System.out.printf(Locale.ROOT, "    in a working quorum, half of the ranges are at most %d offsets wide, and 90%% at "
+            + "most %d; the lower bound is within three fetch timeouts in %.1f%% of the seconds, and within 3 s in %.1f%% of "
+            + "those with all text logs%n    the estimate is within three fetch timeouts in %.1f%% of them, and in %.1f%% of "
+            + "all others%n",
+            score.width(logs, 50), score.width(logs, 90), 100 * score.share(Question.NARROW_RANGE, logs),
+            100 * score.share(Question.TIMED_RANGE, logs), 100 * score.share(Question.ESTIMATE, logs),
+            100 * score.share(Question.ESTIMATE_IN_AN_INCIDENT, logs));
+        return isNarrow(score, logs);
+    }
+
+    /** The range itself only has to be narrow with whole text logs. */
+    static boolean isNarrow(Score score, Logs logs) {
+        return score.share(Question.ESTIMATE, logs) >= NARROW_SHARE
+            && (logs != Logs.WHOLE || score.share(Question.TIMED_RANGE, logs) >= TIMED_SHARE);
     }
 
     /** Returns how many seconds are wrong. */

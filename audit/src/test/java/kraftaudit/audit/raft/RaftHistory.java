@@ -103,7 +103,7 @@ public final class RaftHistory {
         List<Controller> copied = new ArrayList<>(controllers.stream().filter(Controller::hasRun).toList());
         Collections.shuffle(copied, random);
         int missing = scenario.has(Scenario.Feature.MISSING_COPY) ? 1 : 0;
-        for (Controller node : copied.subList(scenario.kind() == Kind.ONE_COPY ? copied.size() - 1 : missing, copied.size())) {
+        for (Controller node : copied.subList(scenario.hasOneCopy() ? copied.size() - 1 : missing, copied.size())) {
             events.runFor(scenario.copyingGap());
             copy(node, copies.resolve("node" + node.id()));
         }

@@ -135,13 +135,25 @@ final class RaftJudge {
         add(Question.RISING_RANGE, range.atLeast() >= lastLowerBound ? Result.RIGHT : Result.WRONG,
             () -> "after " + lastLowerBound + ": " + range + " " + detail.get());
         lastLowerBound = range.atLeast();
-        if (truth.isSettledAt(time) && !history.scenario().kind().holdsMajorityBack()) {
+        boolean isWorking = truth.isSettledAt(time) && !history.scenario().kind().holdsMajorityBack();
+        judgeEstimate(isWorking ? Question.ESTIMATE : Question.ESTIMATE_IN_AN_INCIDENT, range, meant, detail);
+        if (isWorking) {
+            score.addWidth(logs, range.atMost() - range.atLeast());
             judgeAge(Question.NARROW_RANGE, range, meant.first() - 3L * history.scenario().fetchTimeout(), detail);
             if (logs != Logs.NONE && !history.scenario().has(Scenario.Feature.MISSING_TEXT_LOGS) && !history.scenario()
                     .lacksCopies()) {
                 judgeAge(Question.TIMED_RANGE, range, meant.first() - TIMED_AGE_MS, detail);
             }
         }
+    }
+
+    /** An estimate may be off, but never outside its range. */
+    private void judgeEstimate(Question question, QuorumAnswer.HighWatermark range, Interval meant, Supplier<String> detail) {
+        long lag = 3L * history.scenario().fetchTimeout();
+        boolean isNear = truth.highWatermarkAt(meant.first() - lag) <= range.estimate()
+            && range.estimate() <= truth.highWatermarkAt(meant.last() + lag);
+        boolean isInRange = range.atLeast() <= range.estimate() && range.estimate() <= range.atMost();
+        add(question, !isInRange ? Result.WRONG : isNear ? Result.RIGHT : Result.OPEN, () -> range + " " + detail.get());
     }
 
     private void judgeAge(Question question, QuorumAnswer.HighWatermark range, long oldest, Supplier<String> detail) {
@@ -158,7 +170,7 @@ final class RaftJudge {
         return new Interval(time - ahead.getMax() - TOLERANCE_MS, time - ahead.getMin() + TOLERANCE_MS);
     }
 
-    /** Each bound is judged by what the answer says that it rests on. */
+    /** No assumption excuses a lower bound. The upper one only holds for the records that were copied. */
     private void judgeRange(Question question, QuorumAnswer answer, Interval meant, Supplier<String> detail) {
         QuorumAnswer.HighWatermark range = answer.highWatermark();
         long lowest = truth.highWatermarkAt(meant.first());
@@ -167,11 +179,8 @@ final class RaftJudge {
             ? history.scenario().lacksCopies() || answer.committed().proviso(Proviso.AsOf.class).isPresent()
             : answer.committed().provisos().contains(Proviso.Plain.MAY_MISS_A_CHANGE) || answer.isInSilentEnd();
         Result result = Result.RIGHT;
-        if (range.proven() > highest || range.atLeast() > highest && !range.restsOn().filter(bound -> bound.restsOn().isAssumed())
-                .isPresent()) {
+        if (Math.max(range.proven(), range.atLeast()) > highest) {
             result = Result.WRONG;
-        } else if (range.atLeast() > highest) {
-            result = Result.WRONG_AS_ASSUMED;
         } else if (range.atMost() < lowest) {
             result = mayLackRecords ? Result.WRONG_AS_ASSUMED : Result.WRONG;
         }

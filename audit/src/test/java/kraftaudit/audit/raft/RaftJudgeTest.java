@@ -32,11 +32,9 @@ class RaftJudgeTest {
             assertEquals(Set.of(), score.seedsWithFalseOutcome(logs), score::toString);
             int seconds = score.count(Question.VOTERS_AT_A_TIME, logs, Result.values());
             for (Question question : List.of(Question.VOTERS_AT_A_TIME, Question.RANGE_OF_THE_HIGH_WATERMARK)) {
-                int wrong = score.count(question, logs, Result.WRONG_AS_ASSUMED);
-                assertTrue(logs == Logs.NONE ? wrong * 2000 <= seconds : wrong == 0, score::toString);
+                assertEquals(0, score.count(question, logs, Result.WRONG_AS_ASSUMED), score::toString);
             }
-            int working = score.count(Question.NARROW_RANGE, logs, Result.values());
-            assertTrue(score.count(Question.NARROW_RANGE, logs, Result.RIGHT) >= 0.98 * working, score::toString);
+            assertTrue(RaftCampaign.isNarrow(score, logs), score::toString);
             assertTrue(score.count(Question.VOTERS_AT_A_TIME, logs, Result.RIGHT) * 2 > seconds, score::toString);
             assertTrue(score.count(Question.OUTCOME_OF_A_CHANGE, logs, Result.RIGHT) > 0, score::toString);
         }
@@ -100,6 +98,19 @@ class RaftJudgeTest {
         "722650, IDLE_STALLS", "722778, MAJORITY_BEHIND", "723866, ONE_COPY", "723982, IDLE_STALLS", "724602, WHOLE_SECONDS",
         "723822, MAJORITY_BEHIND"})
     void noBoundIsTooHighWhileACommitWaits(long seed, Kind kind) throws Exception {
+        Score score = RaftCampaign.judge(seed, 1, any -> kind);
+        assertEquals(List.of(), score.cases(Result.WRONG));
+        assertEquals(List.of(), score.cases(Result.WRONG_AS_ASSUMED));
+    }
+
+    /**
+     * A follower returns long after a burst, in two histories. One is cut off right after it has logged a change, and only its
+     * own text log is there. The followers of an idle leader fall behind. Large answers are lost, and one node is copied.
+     */
+    @Slow
+    @ParameterizedTest
+    @CsvSource({"21, LATE_RETURN", "76, LATE_RETURN", "38, ONE_COPY", "105, MAJORITY_BEHIND", "53, LOST_ANSWERS"})
+    void aMajorityThatFetchesNeedNotKeepUp(long seed, Kind kind) throws Exception {
         Score score = RaftCampaign.judge(seed, 1, any -> kind);
         assertEquals(List.of(), score.cases(Result.WRONG));
         assertEquals(List.of(), score.cases(Result.WRONG_AS_ASSUMED));

@@ -68,9 +68,14 @@ public record Scenario(int voters, int fetchTimeout, double danger, Set<Feature>
         return new Scenario(voters, fetchTimeout, danger, features, skew, copyingGap, ending, kind);
     }
 
+    /** The copies of stuck followers hint at lost answers, so those histories often lack all but one. */
+    boolean hasOneCopy() {
+        return kind == Kind.ONE_COPY || kind == Kind.LOST_ANSWERS && ending == Ending.RUNNING;
+    }
+
     /** Whether the copies can lack the present. */
     boolean lacksCopies() {
-        return has(Feature.MISSING_COPY) || kind == Kind.ONE_COPY;
+        return has(Feature.MISSING_COPY) || hasOneCopy();
     }
 
     public boolean has(Feature feature) {

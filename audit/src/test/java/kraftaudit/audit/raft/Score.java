@@ -1,5 +1,6 @@
 package kraftaudit.audit.raft;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -20,12 +21,18 @@ final class Score {
     private final Map<Kind, Map<Key, Integer>> byKind = new EnumMap<>(Kind.class);
     /** The first case of each seed. */
     private final Map<Key, Map<Long, String>> cases = new HashMap<>();
+    /** How many offsets wide each range in a working quorum was. */
+    private final Map<Logs, List<Long>> widths = new EnumMap<>(Logs.class);
 
     enum Question {
         VOTERS_AT_A_TIME, RANGE_OF_THE_HIGH_WATERMARK,
         /** Whether the lower bound is at most three fetch timeouts old, in a working quorum. */
         NARROW_RANGE,
-        /** Whether it is at most three seconds old, if every node's text log is there. */
+        /** Whether the estimate was the high watermark within three fetch timeouts, in a working quorum. */
+        ESTIMATE,
+        /** The same at all other times. */
+        ESTIMATE_IN_AN_INCIDENT,
+        /** Whether the lower bound is at most three seconds old, if every node's text log is there. */
         TIMED_RANGE,
         /** Whether the lower bound is at least that of the second before. */
         RISING_RANGE,
@@ -63,6 +70,16 @@ final class Score {
         }
     }
 
+    void addWidth(Logs logs, long offsets) {
+        widths.computeIfAbsent(logs, _ -> new ArrayList<>()).add(offsets);
+    }
+
+    /** The width that so many percent of the ranges do not exceed. */
+    long width(Logs logs, int percent) {
+        List<Long> sorted = widths.getOrDefault(logs, List.of(0L)).stream().sorted().toList();
+        return sorted.get((sorted.size() - 1) * percent / 100);
+    }
+
     int count(Question question, Logs logs, Result... results) {
         return Arrays.stream(results).mapToInt(result -> counts.getOrDefault(new Key(question, logs, result), 0)).sum();
     }
@@ -70,6 +87,11 @@ final class Score {
     int count(Kind kind, Question question, Logs logs, Result... results) {
         Map<Key, Integer> ofKind = byKind.getOrDefault(kind, Map.of());
         return Arrays.stream(results).mapToInt(result -> ofKind.getOrDefault(new Key(question, logs, result), 0)).sum();
+    }
+
+    /** The part of the answers that are right, from 0 to 1. It is 0 without any. */
+    double share(Question question, Logs logs) {
+        return (double) count(question, logs, Result.RIGHT) / Math.max(1, count(question, logs, Result.values()));
     }
 
     /** A line for each seed and question with a result. */

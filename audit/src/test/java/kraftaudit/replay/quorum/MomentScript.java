@@ -153,7 +153,8 @@ final class MomentScript {
     private static String printed(Reconfiguration change, ClusterReport report) {
         return joined(change.after()) + " " + change.outcome() + Reconfigurations.effectOf(change, report.analysis())
             .map(effect -> " " + seconds(effect.from()) + ".." + seconds(effect.until())
-                + effect.by().map(commit -> " by " + commit.basis()).orElse("")).orElse("");
+                + effect.by().map(commit -> " by " + commit.basis()).orElse("")
+                + (effect.probablyBy().isPresent() ? " probably " + seconds(effect.probablyBy()) : "")).orElse("");
     }
 
     /** The fields of DescribeQuorum, from the JSON of {@code describe}. A question mark is a value that no file has. */

@@ -60,7 +60,7 @@ final class AtTime {
         skew = times.skewAt(time);
         latestLogEnd = logEnds.at(time + skew.ahead());
         range = times.at(time);
-        bounds = HighWatermark.of(range, range.atLeast(Bounds.Basis.PROOF), logEnds.at(time));
+        bounds = HighWatermark.of(range, range.atLeast(Bounds.Basis.PROOF), logEnds.at(time), times.estimateAt(time, range));
         stall = Stalls.of(history.quorum()).at(logEnds.at(time - skew.behind()), time)
             .filter(stalled -> history.branch().isMain() && range.atMost() <= stalled.record().offset());
         leader = new LeaderAtTime(history, time, skew, bounds.logEnd());
@@ -103,12 +103,7 @@ final class AtTime {
         boolean holdsBackChange = range.hold().flatMap(Bounds.AtMost::line).isPresent()
             && history.branch().state().voters().at(latestLogEnd - 1).offset() >= range.atMost();
         Stream<TimeBasis> upper = holdsBackChange ? Stream.of(TimeBasis.TEXT_LOGS) : Stream.empty();
-        Committed timed = voters
-            .timedBy(Stream.concat(reached.map(Commit::basis).stream(), upper).max(Comparator.naturalOrder()));
-        if (reached.orElse(null) instanceof Commit.ByAcknowledgements acknowledged && !acknowledged.sign().assumed().isEmpty()) {
-            return timed.with(List.of(new Proviso.FetchedAgain(acknowledged.sign())));
-        }
-        return timed;
+        return voters.timedBy(Stream.concat(reached.map(Commit::basis).stream(), upper).max(Comparator.naturalOrder()));
     }
 
     /** The unknown voters below the first checkpoint, if its records can still have waited. One of them can be a change. */

@@ -21,6 +21,7 @@ import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
+import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.SilentEnd;
 import kraftaudit.replay.quorum.watermark.Certainty;
 import kraftaudit.replay.quorum.watermark.Leader;
@@ -56,11 +57,12 @@ final class BranchHistory {
         return watermarks.at(highWatermark).map(voters -> {
             boolean isReached = voters.reached() == Status.PROVEN;
             long exposed = isReached ? highWatermark : Math.min(highWatermark, branch.exposedEnd());
+            long shown = Math.clamp(CommitTimes.of(quorum, branch).present().atLeast(), exposed, highWatermark);
             Optional<Change> change = pending.at(highWatermark, voters);
             Optional<List<Integer>> currentVoters = change.map(Change::to).or(voters::ids);
             return new QuorumAnswer(Asked.HIGH_WATERMARK, Optional.of(branch), committed(voters, voters.certainty()), change,
                 currentVoters, leaderOf(branch.held().epochAt(highWatermark - 1)),
-                HighWatermark.exactly(highWatermark, exposed), clusterIdCheck(highWatermark));
+                HighWatermark.exactly(highWatermark, exposed, shown), clusterIdCheck(highWatermark));
         });
     }
 

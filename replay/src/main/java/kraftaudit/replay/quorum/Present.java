@@ -23,6 +23,7 @@ import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.timing.WrittenChange;
+import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Certainty;
 import kraftaudit.replay.quorum.watermark.ChangeVerdict;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
@@ -35,7 +36,7 @@ import kraftaudit.replay.quorum.watermark.VoterAnswer;
  * voters of each later change that is open are a further candidate.
  */
 final class Present {
-    /** Without text logs, the interval of a healthy change is six seconds by default. */
+    /** The end of a longer interval is no longer given as the time of its change. */
     private static final long ROUGH_MS = 10_000;
 
     private final BranchHistory history;
@@ -63,7 +64,9 @@ final class Present {
         Optional<Change> change = verdicts.ongoingStall().map(Change::of).or(() -> open.stream().reduce((earlier, last) -> last));
         Committed voters = committed.flatMap(VoterAnswer::ids).isPresent() ? known(committed.get(), open)
             : unknown(committed, written);
-        HighWatermark range = HighWatermark.of(CommitTimes.of(quorum, branch).present(), branch.exposedEnd(), logEnd);
+        CommitTimes times = CommitTimes.of(quorum, branch);
+        Bounds.Range bounds = times.present();
+        HighWatermark range = HighWatermark.of(bounds, branch.exposedEnd(), logEnd, times.estimateAt(Bounds.END, bounds));
         return new QuorumAnswer(Asked.PRESENT, Optional.of(branch), voters, change,
             written.flatMap(VoterAnswer::ids), history.leaderOf(Leaders.latestEpoch(cluster, branch)), range,
             history.clusterIdCheck(range.atMost()));

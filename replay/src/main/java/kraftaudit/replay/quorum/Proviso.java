@@ -4,7 +4,6 @@ import java.util.List;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.timing.Skew;
-import kraftaudit.replay.quorum.watermark.CommitSign;
 import kraftaudit.replay.quorum.watermark.Outside;
 
 /** What a reader has to know beside the committed voters, or why they are unknown. */
@@ -36,10 +35,6 @@ public sealed interface Proviso {
 
     /** The change to these voters had stalled, so they hold only from the end of its interval on. */
     record AfterStall(long written) implements Proviso {
-    }
-
-    /** The time rests on the assumption that these followers fetched again after they got the change. */
-    record FetchedAgain(CommitSign.Acknowledged sign) implements Proviso {
     }
 
     /** No copy has the records of the time. */

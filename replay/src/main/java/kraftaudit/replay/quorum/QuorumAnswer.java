@@ -50,17 +50,20 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
      * @param atMost  the upper bound, unless later records are missing from the copies
      * @param logEnd  where the copied log ended
      * @param restsOn the strongest evidence for the lower bound; empty if that is 0, or was asked for
+     * @param estimate it was probably at least this, which decides nothing
+     * @param shown   how far the files show that it got. That is the lower bound, unless a higher value was asked for
      */
-    public record HighWatermark(long proven, long atLeast, long atMost, long logEnd, Optional<Bounds.AtLeast> restsOn) {
-        static final HighWatermark UNKNOWN = exactly(0, 0);
+    public record HighWatermark(long proven, long atLeast, long atMost, long logEnd, Optional<Bounds.AtLeast> restsOn,
+        long estimate, long shown) {
+        static final HighWatermark UNKNOWN = exactly(0, 0, 0);
 
-        static HighWatermark exactly(long asked, long proven) {
-            return new HighWatermark(proven, asked, asked, asked, Optional.empty());
+        static HighWatermark exactly(long asked, long proven, long shown) {
+            return new HighWatermark(proven, asked, asked, asked, Optional.empty(), asked, shown);
         }
 
-        static HighWatermark of(Bounds.Range range, long proven, long logEnd) {
+        static HighWatermark of(Bounds.Range range, long proven, long logEnd, long estimate) {
             return new HighWatermark(proven, range.atLeast(), range.atMost(), logEnd,
-                range.reaching(Math.max(1, range.atLeast())));
+                range.reaching(Math.max(1, range.atLeast())), estimate, range.atLeast());
         }
     }
 
@@ -114,7 +117,7 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
         return change.flatMap(Change::stall);
     }
 
-    /** Whether this is an answer for a time that needs neither a text log, nor a timeout, nor any assumption about the copies. */
+    /** Whether this is an answer for a time that needs neither a text log nor any assumption about the copies. */
     public boolean isProvenByRecords() {
         return committed.timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD)) && committed.provisos().isEmpty();
     }

@@ -21,7 +21,6 @@ import kraftaudit.replay.quorum.timing.Commit;
 import kraftaudit.replay.quorum.timing.TimeBasis;
 import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Certainty;
-import kraftaudit.replay.quorum.watermark.Term;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 
 /** Turns a {@link QuorumAnswer} into words. Every view takes them from here. */
@@ -166,7 +165,6 @@ public final class AnswerWords {
             case LATER_RECORD -> "proven by the metadata log";
             case TEXT_LOGS -> "as the text logs show";
             case ACKNOWLEDGEMENTS -> "acknowledged by a majority by then";
-            case FETCH_TIMEOUT -> "likely by then, judging by the leader's fetch timeout";
         }).orElse("no copied record changes them before that time");
     }
 
@@ -197,13 +195,22 @@ public final class AnswerWords {
             });
     }
 
-    /** Such as {@code between 43 and 50}. */
+    /** Such as {@code between 43 and 50, probably at least 48}. */
     public static String range(HighWatermark range) {
         String most = Names.number(range.atMost());
         if (range.atLeast() == range.atMost()) {
             return most;
         }
-        return range.atLeast() == 0 ? "at most " + most : "between " + Names.number(range.atLeast()) + " and " + most;
+        return (range.atLeast() == 0 ? "at most " + most : "between " + Names.number(range.atLeast()) + " and " + most)
+            + probably(range, Names.number(range.estimate()));
+    }
+
+    /** What follows a range; empty if the estimate says no more than its lower bound. */
+    public static String probably(HighWatermark range, String estimate) {
+        if (range.estimate() == range.atLeast()) {
+            return "";
+        }
+        return ", probably " + (range.estimate() < range.atMost() ? "at least " : "") + estimate;
     }
 
     /** A sentence on what the lower bound of a range assumes; empty if a proof or a text log shows it. */
@@ -213,23 +220,13 @@ public final class AnswerWords {
     }
 
     private static String assumption(Bounds.AtLeast bound) {
-        String answered = "the followers got an answer to every fetch, and that the leader resigns without a majority";
-        if (bound instanceof Bounds.Trailing trailing && trailing.term().kind() == Term.Kind.ONLY_VOTER) {
-            return "the only voter flushed each record within " + Times.lasted(Bounds.SLOWEST_FETCH_MS);
-        } else if (bound instanceof Bounds.Trailing trailing && trailing.term().kind() == Term.Kind.FETCHING) {
-            long timeout = trailing.term().lag() / Term.FETCH_TIMEOUTS_OF_LAG;
-            long longest = trailing.term().lastLag() / Term.FETCH_TIMEOUTS_OF_LAG;
-            return answered + " (fetch timeout " + Times.lasted(timeout)
-                + (timeout < longest ? ", Kafka's default, but " + Times.lasted(longest)
-                    + " for a leader's last records; add server.properties to confirm it)" : ")");
+        if (bound instanceof Commit.ByOnlyVoter) {
+            return "the only voter flushed the voter change within " + Times.lasted(Bounds.SLOWEST_FETCH_MS);
         } else if (bound instanceof Commit.ByMajority) {
             return "the followers fetched again right after they had logged the voter change";
         }
-        return switch (bound.restsOn()) {
-            case LOGGED_WAITS -> "the leader's text log has every long wait for a commit";
-            case FETCH_TIMEOUT -> answered;
-            default -> "the followers did not get those records and all later ones in one last fetch";
-        };
+        return bound.restsOn() == Bounds.Basis.LOGGED_WAITS ? "the leader's text log has every long wait for a commit"
+            : "the followers did not get those records and all later ones in one last fetch";
     }
 
     /** A sentence on the high watermark of a time, or on one that was asked for and is not proven to have been reached. */
@@ -243,6 +240,8 @@ public final class AnswerWords {
         String asked = Names.number(range.atMost());
         if (answer.stall().filter(stall -> stall.isExact() && stall.highWatermark() == range.atMost()).isPresent()) {
             return Optional.of("The leader logged that its high watermark was " + asked + ".");
+        } else if (range.shown() >= range.atMost()) {
+            return Optional.of("The files show that the high watermark reached " + asked + ", but no proof covers that.");
         }
         String unproven = switch (answer.certainty()) {
             case PROVEN -> "These records can no longer be lost, but no file shows that the high watermark reached " + asked;

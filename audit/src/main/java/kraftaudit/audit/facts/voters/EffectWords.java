@@ -9,7 +9,6 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.quorum.timing.Commit;
-import kraftaudit.replay.quorum.timing.FetchTimeout;
 import kraftaudit.replay.quorum.timing.TookEffect;
 
 /** Says when a voter change took effect, and what shows that. */
@@ -28,6 +27,10 @@ public final class EffectWords {
 
     /** Such as {@code between 09:44:23.120Z and 09:44:23.640Z}. The date is left out if the named time has the same one. */
     public static String interval(TookEffect effect, long named) {
+        return bounds(effect, named) + probably(effect, effect.from().orElse(named));
+    }
+
+    private static String bounds(TookEffect effect, long named) {
         OptionalLong from = effect.from();
         OptionalLong until = effect.until();
         if (from.isPresent() && until.isPresent()) {
@@ -36,6 +39,13 @@ public final class EffectWords {
             return "at or after " + exactly(from.getAsLong(), named);
         }
         return until.isPresent() ? "by " + exactly(until.getAsLong(), named) : "at an unknown time";
+    }
+
+    /** Such as {@code , probably by 09:44:29Z}; empty without an estimate. */
+    private static String probably(TookEffect effect, long named) {
+        // A time in whole seconds stands for their beginning.
+        return effect.probablyBy().stream().mapToObj(time -> ", probably by " + Times.second(time + 999, named)).findFirst()
+            .orElse("");
     }
 
     /** Such as {@code by 09:44:23Z}. The date is left out if the named time has the same one. */
@@ -71,11 +81,7 @@ public final class EffectWords {
                 + English.and(majority.lines());
             case Commit.ByCheckpoint checkpoint -> "proven by the checkpoint " + checkpoint.file();
             case Commit.ByTimedWrites _ -> "by the leader's text log, which times its writes";
-            case Commit.ByAcknowledgements acknowledged -> SignWords.evidence(acknowledged.sign());
-            case Commit.ByTimeout(_, _, FetchTimeout timeout) -> "likely, because its leader would have resigned by then "
-                + "without a majority, with "
-                + (timeout.isAssumed() ? "an assumed fetch timeout of at most " : "its fetch timeout of ")
-                + Times.lasted(timeout.millis());
+            case Commit.ByOnlyVoter _ -> SignWords.ONLY_VOTER;
         };
     }
 }

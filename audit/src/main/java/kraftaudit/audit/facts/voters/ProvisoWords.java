@@ -2,7 +2,6 @@ package kraftaudit.audit.facts.voters;
 
 import java.util.stream.Collectors;
 import kraftaudit.audit.facts.lineage.BreakWords;
-import kraftaudit.audit.facts.words.SignWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.quorum.Committed;
@@ -31,7 +30,6 @@ public final class ProvisoWords {
             case Proviso.ClocksDisagree clocks -> "the nodes' clocks differ by about " + Times.lasted(clocks.skew().widest());
             case Proviso.AfterStall late -> "that change had stalled since "
                 + Times.second(late.written(), committed.since().orElseThrow().time());
-            case Proviso.FetchedAgain fetched -> "this assumes that " + SignWords.assumption(fetched.sign()).orElseThrow();
             case Proviso.Since since -> "this is the log since " + BreakWords.name(since.event());
             case Proviso.Until until -> "only until " + BreakWords.name(until.event());
             case Proviso.EitherLog either -> eitherLog(either, committed);

@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -97,7 +98,7 @@ public final class Reconfigurations {
             && undoing(change, analysis).isPresent();
         if (isUndone) {
             // The log has other records at its offset now, and their commits say nothing about it.
-            return Optional.of(new TookEffect(change.timestamp(), Optional.empty(), false, Skew.NONE));
+            return Optional.of(new TookEffect(change.timestamp(), Optional.empty(), false, Skew.NONE, OptionalLong.empty()));
         }
         Branch branch = analysis.cluster().branches().stream()
             .filter(one -> one.held().epochAt(written.offset()).equals(change.epoch())).findFirst()

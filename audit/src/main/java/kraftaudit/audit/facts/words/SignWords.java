@@ -7,6 +7,8 @@ import kraftaudit.replay.quorum.watermark.CommitSign;
 
 /** Turns a {@link CommitSign} into words. */
 public final class SignWords {
+    public static final String ONLY_VOTER = "its leader is the only voter, and commits a record by flushing it";
+
     private SignWords() {
     }
 
@@ -31,8 +33,7 @@ public final class SignWords {
         return switch (sign) {
             case CommitSign.Logged logged -> "high watermark " + Names.number(logged.highWatermark())
                 + " was logged at " + logged.line();
-            case CommitSign.Acknowledged acknowledged -> acknowledged.followers().isEmpty()
-                ? "its leader is the only voter, and commits a record by flushing it"
+            case CommitSign.Acknowledged acknowledged -> acknowledged.followers().isEmpty() ? ONLY_VOTER
                 : "a majority acknowledged it, because " + Names.nodes("controller", acknowledged.followers())
                     + " also fetched later records from its leader"
                     + assumption(acknowledged).map("; this assumes that "::concat).orElse("");
@@ -47,7 +48,7 @@ public final class SignWords {
     }
 
     /** A clause; empty if text logs rule that out. */
-    public static Optional<String> assumption(CommitSign.Acknowledged sign) {
+    private static Optional<String> assumption(CommitSign.Acknowledged sign) {
         if (sign.assumed().isEmpty()) {
             return Optional.empty();
         }

@@ -13,7 +13,6 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.quorum.LaterChange;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
-import kraftaudit.replay.quorum.timing.TimeBasis;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 
 /**
@@ -54,12 +53,10 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
             + "prove that they were committed by the end of the period.", step);
     }
 
-    /** A time that only the fetch timeout shows is likely, which is not enough for a pass. */
     private boolean wasCommittedBy(long time) throws IOException {
         return QuorumHistory.of(end.table().cluster().analysis().quorum()).atTime(time).stream().filter(then -> then.outside()
                 .isEmpty())
-            .map(QuorumAnswer::committed).allMatch(committed -> committed.voters().equals(answer.ids())
-                && !committed.timeBasis().equals(Optional.of(TimeBasis.FETCH_TIMEOUT)));
+            .map(QuorumAnswer::committed).allMatch(committed -> committed.voters().equals(answer.ids()));
     }
 
     private boolean isInProgress(Reconfiguration change) {

@@ -115,7 +115,7 @@ final class VotersKnown implements PeriodControl {
     }
 
     private static Optional<String> qualified(PeriodEdge edge) {
-        return edge.isUnsettled() || edge.isOnlyLikely() ? Optional.of(edge.sentence()) : Optional.empty();
+        return edge.isUnsettled() ? Optional.of(edge.sentence()) : Optional.empty();
     }
 
     @Override

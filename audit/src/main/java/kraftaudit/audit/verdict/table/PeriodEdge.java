@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
-import kraftaudit.replay.quorum.timing.TimeBasis;
 
 /**
  * The answer for the first or the last moment of a period. A row of the history begins when its record was written, and a change
@@ -43,11 +42,6 @@ public record PeriodEdge(boolean isEnd, QuorumAnswer answer, Optional<List<Integ
     /** Whether the voters of the row had been written, but are not shown to have been committed yet. */
     public boolean isUnsettled() {
         return answer.change().isPresent() && !answer.committed().voters().equals(ofRow);
-    }
-
-    /** Whether only the leader's fetch timeout shows that the last change had taken effect. */
-    public boolean isOnlyLikely() {
-        return answer.committed().timeBasis().equals(Optional.of(TimeBasis.FETCH_TIMEOUT));
     }
 
     public String sentence() {

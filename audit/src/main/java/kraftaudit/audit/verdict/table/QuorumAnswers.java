@@ -37,6 +37,7 @@ public final class QuorumAnswers {
             hasRange ? OptionalLong.of(range.atMost()) : OptionalLong.empty(),
             ClusterIdSpan.Result.valueOf(answer.clusterIdCheck().name()), AnswerWords.withReason(answer),
             range.restsOn().map(bound -> bound.restsOn().name()),
-            committed.proviso(Proviso.AsOf.class).map(last -> WITH_MILLIS.format(Instant.ofEpochMilli(last.time()))));
+            committed.proviso(Proviso.AsOf.class).map(last -> WITH_MILLIS.format(Instant.ofEpochMilli(last.time()))),
+            hasRange ? OptionalLong.of(range.estimate()) : OptionalLong.empty());
     }
 }

@@ -14,7 +14,9 @@ public record RangeColumns(
     @Means("The high watermark was at least this at that time, or else at the end of the copies.") long highWatermarkAtLeast,
     @Means("It was at most this, unless later records are missing from the copies.") long highWatermarkAtMost,
     @Means("How certain the committed voters of that moment are, as in JSON. Only PROVEN rests on a proof alone.")
-    Certainty certainty) {
+    Certainty certainty,
+    @Means("The high watermark was probably at least this. It can be wrong during an incident, and no other column depends "
+        + "on it.") long highWatermarkEstimate) {
 
     public static final Table<RangeColumns> TABLE = Table.of(RangeColumns.class);
 
@@ -22,6 +24,7 @@ public record RangeColumns(
     public static Optional<RangeColumns> of(QuorumAnswer answer, OptionalLong time) {
         QuorumAnswer.HighWatermark range = answer.highWatermark();
         return answer.outside().isPresent() || answer.branch().isEmpty() ? Optional.empty()
-            : Optional.of(new RangeColumns(Times.iso(time), range.atLeast(), range.atMost(), answer.certainty()));
+            : Optional.of(new RangeColumns(Times.iso(time), range.atLeast(), range.atMost(), answer.certainty(),
+                range.estimate()));
     }
 }

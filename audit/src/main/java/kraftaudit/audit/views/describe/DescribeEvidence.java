@@ -85,7 +85,7 @@ final class DescribeEvidence {
                 : "The files do not prove any high watermark.");
         } else if (answer.exposed()) {
             page.line(2, 6, "The files prove that the high watermark reached " + h + ".");
-        } else if (quorum.asked() == QuorumAnswer.Asked.PRESENT && answer.highWatermark() <= quorum.highWatermark().atLeast()) {
+        } else if (answer.highWatermark() <= quorum.highWatermark().shown()) {
             boolean isFinal = answer.status().equals(Optional.of(Status.PROVEN));
             page.line(2, 6, "The files show that the high watermark reached " + h
                 + (isFinal ? ", and prove that the records below it can no longer be lost." : ", but no proof covers that."));

@@ -151,7 +151,7 @@ public final class DescribeText {
 
     private static void highWatermark(Page page, Description answer, QuorumAnswer quorum) {
         QuorumAnswer.HighWatermark range = quorum.highWatermark();
-        boolean hasRange = quorum.asked() == QuorumAnswer.Asked.TIME && quorum.outside().isEmpty() && range.atLeast() > 0;
+        boolean hasRange = quorum.asked() == QuorumAnswer.Asked.TIME && quorum.outside().isEmpty() && range.estimate() > 0;
         if (answer.answered().isEmpty() && !hasRange) {
             field(page, "HighWatermark", UNKNOWN);
             return;
@@ -159,7 +159,8 @@ public final class DescribeText {
         if (quorum.asked() == QuorumAnswer.Asked.HIGH_WATERMARK) {
             field(page, "HighWatermark", answer.highWatermark() + bound(answer, quorum));
         } else if (range.atLeast() < range.atMost()) {
-            field(page, "HighWatermark", range.atLeast() + " to " + range.atMost() + " (Kafka does not store the exact value)");
+            field(page, "HighWatermark", range.atLeast() + " to " + range.atMost()
+                + AnswerWords.probably(range, Long.toString(range.estimate())) + " (Kafka does not store the exact value)");
         } else {
             boolean isLogged = quorum.stall().filter(Stall::isExact).isPresent();
             field(page, "HighWatermark", range.atMost() + (isLogged ? " (as its leader logged it)" : ""));
@@ -174,16 +175,17 @@ public final class DescribeText {
 
     /** What the files show of a high watermark that was asked for. */
     private static String bound(Description answer, QuorumAnswer quorum) {
-        if (answer.exposed() || answer.highWatermark() == 0) {
+        if (quorum.highWatermark().shown() >= answer.highWatermark()) {
             return "";
         }
         return mayNotBeReached(answer, quorum) ? " (if it was reached)"
-            : " (these records are final; a leader is shown to have reached " + answer.bounds().exposedEnd() + ")";
+            : " (these records are final; a leader is shown to have reached " + quorum.highWatermark().shown() + ")";
     }
 
     private static boolean mayNotBeReached(Description answer, QuorumAnswer quorum) {
         boolean isFinal = answer.status().equals(Optional.of(Status.PROVEN)) && quorum.certainty() != Certainty.SPLIT;
-        return quorum.asked() == QuorumAnswer.Asked.HIGH_WATERMARK && answer.highWatermark() > 0 && !answer.exposed() && !isFinal;
+        return quorum.asked() == QuorumAnswer.Asked.HIGH_WATERMARK && quorum.highWatermark().shown() < answer.highWatermark()
+            && !isFinal;
     }
 
     /** The line below the committed voters, if Kafka's layout alone would mislead. */

@@ -14,7 +14,6 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.quorum.timing.CommitTimes;
-import kraftaudit.replay.quorum.watermark.Bounds;
 
 /**
  * Finds the commit status of one record after another. {@link CaptureHistory#status} looks through all branches and proofs.
@@ -45,10 +44,8 @@ final class CommitStatus {
 
         void add(Analysis analysis, boolean withCommittedEnds) {
             CaptureHistory cluster = analysis.cluster();
-            // A timeout only makes a commit likely.
             committedEnds.put(cluster, cluster.branches().stream().filter(branch -> withCommittedEnds).collect(Collectors.toMap(
-                branch -> branch, branch -> CommitTimes.of(analysis.quorum(), branch).present()
-                        .atLeast(Bounds.Basis.ACKNOWLEDGEMENTS))));
+                branch -> branch, branch -> CommitTimes.of(analysis.quorum(), branch).present().atLeast())));
             for (CopyHistory copy : cluster.copies()) {
                 clusters.put(copy.scan().directory(), cluster);
             }

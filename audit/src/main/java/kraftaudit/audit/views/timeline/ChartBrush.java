@@ -2,10 +2,12 @@ package kraftaudit.audit.views.timeline;
 
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.Names;
@@ -34,6 +36,8 @@ final class ChartBrush {
     private final double bottom;
     private final Trace logEnd;
     private final Trace atLeast;
+    private final Trace estimate;
+    private final Trace atMost;
     private final List<LogChart.Stalled> stalls;
     private final List<LogChart.Drop> drops;
     private final Map<LogChart.Side, Trace> sides = new LinkedHashMap<>();
@@ -67,7 +71,11 @@ final class ChartBrush {
         top = y + ABOVE;
         bottom = y + height - BELOW;
         logEnd = Trace.of(viewport, place -> chart.logEnd(axis, place));
-        atLeast = Trace.of(viewport, place -> chart.atLeast(axis, place)).with(logEnd, Math::min);
+        Map<Double, LogChart.Level> levels = new HashMap<>();
+        DoubleFunction<LogChart.Level> level = place -> levels.computeIfAbsent(place, _ -> chart.highWatermark(axis, place));
+        atLeast = Trace.of(viewport, place -> level.apply(place).atLeast()).with(logEnd, Math::min);
+        estimate = Trace.of(viewport, place -> level.apply(place).estimate()).with(logEnd, Math::min);
+        atMost = Trace.of(viewport, place -> level.apply(place).atMost()).with(logEnd, Math::min);
         stalls = chart.stalls().stream().filter(stall -> isInView(stall.from(), stall.until())).toList();
         drops = chart.drops().stream().filter(drop -> isInView(drop.at(), drop.at()) && drop.from() > drop.at().offset())
             .toList();
@@ -81,9 +89,9 @@ final class ChartBrush {
         sides.values().forEach(side -> side.known().forEach(shown));
         stalls.forEach(stall -> shown.accept(stall.highWatermark()));
         drops.forEach(drop -> DoubleStream.of(drop.from(), drop.at().offset()).forEach(shown));
-        // A bound far below the log would leave no room for the log itself.
+        // An estimate far below the log would leave no room for the log itself.
         double floor = shown.getMin() - Math.max(shown.getMax() - shown.getMin(), HEIGHT);
-        atLeast.known().filter(bound -> bound > 0 && bound >= floor).forEach(shown);
+        estimate.known().filter(offset -> offset > 0 && offset >= floor).forEach(shown);
         low = shown.getCount() == 0 ? 0 : Math.floor(shown.getMin());
         high = shown.getCount() == 0 ? 0 : Math.max(Math.ceil(shown.getMax()), low + 1);
     }
@@ -124,15 +132,16 @@ final class ChartBrush {
         double y = top + 7 + KEY_LINE;
         pen.stroke(Symbol.LEADER.colour(pen), 15, y - 3, 25, y - 3);
         pen.stroke(Symbol.COMMITTED.colour(pen), 15, y + KEY_LINE - 3, 25, y + KEY_LINE - 3);
-        pen.fill(14, y + 2 * KEY_LINE - 7, 12, 8, committedColour(pen));
-        for (String words : List.of("leader's log end", "high watermark, at least", "committed then or later")) {
+        pen.fill(14, y + 2 * KEY_LINE - 7, 12, 8, rangeColour(pen));
+        for (String words : List.of("leader's log end", "high watermark, probably", "its possible range")) {
             pen.text(30, y, words, Pen.Type.DETAIL, Pen.Align.LEFT);
             y += KEY_LINE;
         }
     }
 
-    private static String committedColour(Pen pen) {
-        return pen.isDark() ? "#14301f" : "#e2f3e5";
+    /** Grey and without an edge, because a wide range means little evidence, and not a quorum that lags. */
+    private static String rangeColour(Pen pen) {
+        return pen.isDark() ? "#21262d" : "#eceff2";
     }
 
     // ---- the chart ----
@@ -141,11 +150,10 @@ final class ChartBrush {
         if (high == low) {
             return;
         }
-        Trace bound = atLeast.map(offset -> offset < low || offset == 0 ? Double.NaN : y(offset));
-        Trace committed = logEnd.with(atLeast, (end, least) -> Math.max(least, Math.min(end, chart.committedEnd())));
-        committed.map(this::y).areas(atLeast.map(this::y), left).forEach(area -> pen.polygon(committedColour(pen), area));
+        Trace probably = estimate.map(offset -> offset < low || offset == 0 ? Double.NaN : y(offset));
+        atMost.map(this::y).areas(atLeast.map(this::y), left).forEach(area -> pen.polygon(rangeColour(pen), area));
         stalls.forEach(stall -> stall(pen, stall));
-        line(pen, bound, Symbol.COMMITTED);
+        line(pen, probably, Symbol.COMMITTED);
         sides.forEach((side, trace) -> side(pen, side, trace.map(this::y)));
         drops.forEach(drop -> drop(pen, drop));
         line(pen, logEnd.map(this::y), Symbol.LEADER);

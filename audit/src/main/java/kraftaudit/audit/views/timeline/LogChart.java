@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Discard;
@@ -27,24 +28,32 @@ import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.timing.CommitTimes;
-import kraftaudit.replay.quorum.timing.DatedProofs;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.watermark.Bounds;
-import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.quorum.watermark.Stall;
 
 /**
  * What the chart of the metadata log shows: how far the log went, and what is known of its high watermark. Kafka does not store
  * the high watermark, so the files only give bounds. Times are in milliseconds since 1970.
  *
- * @param behind       by how much a leader's clock may have been behind
+ * @param levels       what is known of the high watermark at a time, or at {@link Bounds#END}
  * @param committedEnd the records below it are committed by now, even if no file says since when
  * @param sides        records that are not in the present log
  * @param spells       the times in which commits were late, or clients could not write
  */
-record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List<Stalled> stalls, List<Side> sides,
+record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> stalls, List<Side> sides,
     List<Drop> drops, List<Spell> spells) {
+    /** The range of the high watermark, and the estimate within it. */
+    record Level(long atLeast, long estimate, long atMost) {
+    }
+
+    interface Levels {
+        /** @param logEnd the end of the log at a time, as the chart draws it */
+        Level at(long time, LongUnaryOperator logEnd);
+    }
+
     /** A place on both axes. */
     record Place(double time, double offset) {
         double on(Axis axis) {
@@ -95,21 +104,21 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
     }
 
     /** The main branch must exist. */
-    static LogChart of(CaptureHistory history, Clocks clocks) {
+    static LogChart of(QuorumEvidence quorum, Clocks clocks) {
+        CaptureHistory history = quorum.cluster();
         Branch main = history.main().orElseThrow();
         Clock clock = clocks.main();
         Stretch log = stretch(main, clock, main.held().startOffset(), clock.last());
-        ChangeVerdicts verdicts = new ChangeVerdicts(history, main);
-        Bounds proven = new Bounds(DatedProofs.bounds(history, main), List.of());
-        return new LogChart(log, proven, 0, verdicts.present().atLeast(),
-            verdicts.ongoingStall().stream().map(stall -> stalled(stall, log)).toList(),
+        CommitTimes times = CommitTimes.of(quorum, main);
+        return new LogChart(log, levels(times), times.present().atLeast(),
+            Stalls.of(quorum).all().stream().map(stall -> stalled(stall, log)).toList(),
             sides(history, clocks, List.of(), new Troubles(List.of(Interval.ALWAYS))), List.of(), List.of());
     }
 
-    /** The same, with what only text logs or earlier generations show. */
+    /** The same, with what only the audit shows. */
     static LogChart of(QuorumTable table, Clocks clocks) {
         Analysis analysis = table.cluster().analysis();
-        LogChart copied = of(analysis.cluster(), clocks);
+        LogChart copied = of(analysis.quorum(), clocks);
         List<Side> sides = new ArrayList<>(
             sides(analysis.cluster(), clocks, LostRecords.of(analysis).shortfalls(), Troubles.of(analysis)));
         sides.addAll(truncated(analysis));
@@ -121,10 +130,19 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
                 drops.add(drop(event, undone));
             }
         }
-        List<Stalled> stalls = Stalls.of(analysis.quorum()).all().stream().map(stall -> stalled(stall, copied.log)).toList();
-        CommitTimes times = CommitTimes.of(analysis.quorum(), analysis.cluster().main().orElseThrow());
-        return new LogChart(copied.log, times.bounds(), times.widestSkew().behind(), times.present().atLeast(), stalls, sides,
-            drops, Spell.all(analysis));
+        return new LogChart(copied.log, copied.levels, copied.committedEnd, copied.stalls, sides, drops, Spell.all(analysis));
+    }
+
+    private static Levels levels(CommitTimes times) {
+        Bounds.Range present = times.present();
+        Level last = new Level(present.atLeast(), times.estimateAt(Bounds.END, present), present.atMost());
+        return (time, logEnd) -> {
+            if (time == Bounds.END) {
+                return last;
+            }
+            Bounds.Range range = times.at(time, logEnd);
+            return new Level(range.atLeast(), times.estimateAt(time, range, logEnd), range.atMost());
+        };
     }
 
     /** The end of the present log at a place; NaN if the files do not show it. */
@@ -137,11 +155,11 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
         return log.endAt(axis, place);
     }
 
-    /** The high watermark was at least this at a place; 0 if nothing shows more. */
-    long atLeast(Axis axis, double place) {
+    /** What is known of the high watermark at a place. At the end of the log, that is the answer for the present. */
+    Level highWatermark(Axis axis, double place) {
         long time = (long) (axis == Axis.TIME ? place : log.clock().timeAt(Math.floor(place) - 1));
         long end = axis == Axis.TIME ? log.writtenBy(time) : (long) place;
-        return bounds.at(time - behind, time, earlier -> earlier == time ? end : log.writtenBy(earlier)).atLeast();
+        return levels.at(place >= log.until().on(axis) ? Bounds.END : time, other -> other == time ? end : log.writtenBy(other));
     }
 
     // ---- the present log ----

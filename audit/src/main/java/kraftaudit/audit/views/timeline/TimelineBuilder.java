@@ -29,10 +29,10 @@ final class TimelineBuilder {
         this.clocks = clocks;
     }
 
-    /** What the replay of the metadata log shows by itself. No file is read. */
+    /** What the replay of the metadata log shows by itself. */
     static Timeline ofLog(QuorumEvidence quorum, List<Item> findings) {
         TimelineBuilder builder = new TimelineBuilder(quorum, new Clocks(quorum.cluster(), List.of()));
-        List<Lane> ofLog = builder.logLanes(() -> LogChart.of(quorum.cluster(), builder.clocks));
+        List<Lane> ofLog = builder.logLanes(() -> LogChart.of(quorum, builder.clocks));
         return builder.timeline(joined(builder.findings(findings), ofLog));
     }
 

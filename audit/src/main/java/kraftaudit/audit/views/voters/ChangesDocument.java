@@ -48,9 +48,11 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
         @Means("Whether the files show that it had to wait for a majority of the new voters. If the outcome is COMMITTED, that "
             + "wait has ended.") boolean stalled,
         Optional<String> effectiveFrom, Optional<String> effectiveUntil,
-        @Means("What `effective_until` rests on: LATER_RECORD, which is a proof, TEXT_LOGS, ACKNOWLEDGEMENTS in the followers' "
-            + "segments, or FETCH_TIMEOUT, which is only likely.") Optional<String> effectiveBasis,
-        @Means("The record, the lines or the timeout that show it.") Optional<String> effectiveEvidence) {
+        @Means("What `effective_until` rests on: LATER_RECORD, which is a proof, TEXT_LOGS, or ACKNOWLEDGEMENTS if the leader "
+            + "is the only voter.") Optional<String> effectiveBasis,
+        @Means("The record or the lines that show it.") Optional<String> effectiveEvidence,
+        @Means("It had probably taken effect by then, judging by the fetch timeout. Empty unless that is earlier than "
+            + "`effective_until`. It can be wrong during an incident.") Optional<String> effectiveEstimate) {
     }
 
     public static ChangesDocument of(List<QuorumTable> tables) {
@@ -75,7 +77,8 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
             Generations.number(table.cluster().analysis(), change.timestamp().orElse(-1)),
             table.undoing(change).flatMap(event -> Times.iso(event.time())), stalled,
             effect.flatMap(known -> Times.iso(known.from())), effect.flatMap(known -> Times.iso(known.until())),
-            effect.flatMap(TookEffect::by).map(commit -> commit.basis().name()), effect.map(EffectWords::evidence));
+            effect.flatMap(TookEffect::by).map(commit -> commit.basis().name()), effect.map(EffectWords::evidence),
+            effect.flatMap(known -> Times.iso(known.probablyBy())));
     }
 
     private static Optional<List<Integer>> known(List<Integer> ids) {

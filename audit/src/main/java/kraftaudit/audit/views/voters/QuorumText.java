@@ -198,7 +198,8 @@ public final class QuorumText {
             page.line(0, 2, "The static voters of the next election are unknown, because " + fixed.source() + "."));
         // The answer at the top rests on the proof of the last committed voters.
         long asked = at.orElseGet(() -> table.committed().stream().mapToLong(CommittedSpan::first).max().orElse(0));
-        if (details && at.isEmpty() && Watermarks.at(table.cluster().analysis().quorum(), asked).stream()
+        boolean isShown = asked <= QuorumHistory.of(table.cluster().analysis().quorum()).present().highWatermark().atLeast();
+        if (details && at.isEmpty() && !isShown && Watermarks.at(table.cluster().analysis().quorum(), asked).stream()
             .anyMatch(QuorumWords::isFinalButNotReached)) {
             page.line(0, 2, "These voters can no longer be lost, but no file shows that the high watermark reached "
                 + Names.number(asked) + ".");

@@ -101,7 +101,7 @@ class ClusterIdSentencesTest {
     @Test
     void provenVotersHaveNoCondition() {
         String said = Ran.run("describe", "--at", "10", Samples.folder("made/later-batch").toString()).flat();
-        assertTrue(said.contains("(proven)") && said.contains("10 (these records are final"), said);
+        assertTrue(said.contains("(proven)") && said.contains("HighWatermark: 10 CurrentVoters"), said);
         assertFalse(said.contains("was reached"), said);
     }
 }

@@ -83,13 +83,14 @@ class RotatedLogsTest {
         assertTrue(late.run("logs", "--node", "2").contains("log times are UTC (from the times in the metadata log)"));
     }
 
-    /** All nodes had one clock, and DescribeQuorum showed the voters 1, 2 and 3 then. */
+    /** All nodes had one clock, and DescribeQuorum showed the voters 1, 2 and 3 then. No text log covers their change. */
     @Test
     void theEpochThatAStartRepeatsIsNoDifferenceOfTheClocks() {
         String answer = LoggedCapture.of("logs/production/restart-invents-clock-skew", "copies")
             .run("voters", "--at", "17:46:33");
 
-        assertTrue(answer.startsWith("Committed voters at that time: 1, 2, 3 ("), answer);
+        assertTrue(answer.contains("to 1, 2, 3 (the change took effect between 17:46:17.952Z and 17:47:09.989Z, probably by "
+            + "17:46:33Z)"), answer);
         assertFalse(answer.contains("clocks differ"), answer);
     }
 

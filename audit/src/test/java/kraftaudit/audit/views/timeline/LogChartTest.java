@@ -1,6 +1,7 @@
 package kraftaudit.audit.views.timeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -14,13 +15,15 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.replay.quorum.QuorumHistory;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.Stalls;
-import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
@@ -31,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chart of the metadata log, compared with what live quorums answered. */
 class LogChartTest {
+    private static final LogChart.Levels UNKNOWN = (time, logEnd) -> new LogChart.Level(0, 0, logEnd.applyAsLong(time));
     private static final Path STALLS = Path.of("src/test/voters/removal-stalls.tar.xz");
     private static final Path POLLED = Path.of("src/test/resources/polled-histories.tar.xz");
 
@@ -69,7 +73,7 @@ class LogChartTest {
             long answered = Instant.parse(poll[1]).toEpochMilli();
             long live = Long.parseLong(poll[4]);
             if (answered <= timeline.timeTo() && live >= 0) {
-                assertTrue(chart.atLeast(Axis.TIME, asked) <= live, line);
+                assertTrue(chart.highWatermark(Axis.TIME, asked).atLeast() <= live, line);
                 // Between two records whose times were read, the line is interpolated.
                 assertTrue(live <= chart.logEnd(Axis.TIME, answered) + 1, line);
                 if (chart.stalls().get(0).covers(Axis.TIME, asked)) {
@@ -97,7 +101,7 @@ class LogChartTest {
             epoch = Math.max(epoch, Integer.parseInt(poll[3]));
             if (live > 0 && Integer.parseInt(poll[3]) == epoch) {
                 // A record has the time at which its leader began to write it.
-                assertTrue(chart.atLeast(Axis.TIME, asked - 100) <= live, line);
+                assertTrue(chart.highWatermark(Axis.TIME, asked - 100).atLeast() <= live, line);
                 chart.stalls().stream().filter(stall -> stall.covers(Axis.TIME, asked) && stall.covers(Axis.TIME, answered))
                     .forEach(stall -> assertTrue(live <= stall.highWatermark(), line));
             }
@@ -147,11 +151,40 @@ class LogChartTest {
         Set<Long> bounds = new HashSet<>();
         for (long time = timeline.clock().first(); time < timeline.clock().last(); time += 700) {
             // The picture estimates the times of the records between those that it knows.
-            long drawn = chart(timeline).atLeast(Axis.TIME, time);
+            long drawn = chart(timeline).highWatermark(Axis.TIME, time).atLeast();
             assertTrue(atLeast(time - 1000) <= drawn && drawn <= atLeast(time + 1000), time + ": " + drawn);
             bounds.add(drawn);
         }
         assertTrue(bounds.size() > 2, bounds.toString());
+    }
+
+    /** The only voter has flushed 15 records, and the proofs only reach offset 3. */
+    @Test
+    void theEndOfTheLogHasOneLowerBound() throws Exception {
+        Path sample = Samples.all().resolve("made/later-batch");
+        for (Timeline timeline : List.of(timeline(sample), Timeline.of(report))) {
+            assertEquals(15, chart(timeline).committedEnd());
+            assertEquals(15, chart(timeline).highWatermark(Axis.TIME, timeline.timeTo()).atLeast());
+        }
+        QuorumHistory answers = QuorumHistory.of(report.analysis().quorum());
+        assertEquals("15", AnswerWords.range(answers.present().highWatermark()));
+        for (String command : List.of("voters", "describe")) {
+            String text = Ran.run(command, sample.toString(), "--at=9").flat();
+            assertTrue(text.contains("The files show that the high watermark reached 9"), text);
+            assertFalse(text.contains("no file shows"), text);
+        }
+    }
+
+    /** There are no text logs. Three fetch timeouts earlier, the live high watermark rose from 429 to 431. */
+    @Test
+    void theLineFollowsTheLogWhereTheRangeIsWide() throws Exception {
+        Timeline timeline = timeline(Captures.unpacked(Path.of("src/test/watermarks/late-return.tar.xz")));
+        long time = Instant.parse("2027-01-08T11:30:50Z").toEpochMilli();
+        LogChart.Level level = chart(timeline).highWatermark(Axis.TIME, time);
+
+        assertTrue(level.atMost() - level.atLeast() > 200, level::toString);
+        assertEquals(430, level.estimate(), 1);
+        assertTrue(texts(timeline).contains("high watermark, probably"));
     }
 
     private long atLeast(long time) throws Exception {
@@ -205,7 +238,7 @@ class LogChartTest {
         List<Spell> spells = LongStream.of(300_000, 310_000, 600_000).mapToObj(after -> new Spell(start + after,
             start + after + 5000, Symbol.DOWN, List.of("clients waited"), new Figure.Field("Clients", ""))).toList();
         LogChart chart = new LogChart(new LogChart.Stretch(times.build(), offset -> true, new LogChart.Place(start, 0),
-            new LogChart.Place(end, 1000)), new Bounds(List.of(), List.of()), 0, 1000, List.of(), List.of(), List.of(), spells);
+            new LogChart.Place(end, 1000)), UNKNOWN, 1000, List.of(), List.of(), List.of(), spells);
         StringBuilder svg = new StringBuilder();
         SvgPen pen = new SvgPen(svg, Palette.LIGHT, "");
         ChartBrush brush = new ChartBrush(chart, new Viewport(Axis.TIME, start, end, 800), 200, 0, ChartBrush.HEIGHT);
@@ -259,7 +292,7 @@ class LogChartTest {
             new LogChart.Place(clock.timeAt(5_000_000), 5_000_000), new LogChart.Place(clock.timeAt(5_000_010), 5_000_010)),
             List.of("10 records lost"), false);
         LogChart week = new LogChart(new LogChart.Stretch(clock, offset -> true, new LogChart.Place(start, 0),
-            new LogChart.Place(end, 10_000_000)), new Bounds(List.of(), List.of()), 0, 10_000_000, List.of(), List.of(lost),
+            new LogChart.Place(end, 10_000_000)), UNKNOWN, 10_000_000, List.of(), List.of(lost),
             List.of(), List.of());
         StringBuilder svg = new StringBuilder();
         SvgPen pen = new SvgPen(svg, Palette.LIGHT, "");

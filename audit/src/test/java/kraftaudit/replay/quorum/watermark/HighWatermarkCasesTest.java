@@ -82,7 +82,7 @@ class HighWatermarkCasesTest {
     void describeHasTheRangeOfATimeWithoutRecords() throws Exception {
         String text = Ran.run("describe", "--at=15:48:56", capture("removed-leader-goes-on/copies")).flat();
 
-        assertTrue(text.matches(".*LeaderId: none shown .*HighWatermark: [0-9]+ to 85 .*"), text);
+        assertTrue(text.matches(".*LeaderId: none shown .*HighWatermark: [0-9]+ to 85[ ,].*"), text);
     }
 
     /** The leader, which was not copied, was removing a voter. */
@@ -123,8 +123,8 @@ class HighWatermarkCasesTest {
             .at("/clusters/0/answers/0");
         long atLeast = answer.at("/quorum/highWatermarkAtLeast").asLong();
 
-        // The sample has ten records a second.
-        assertTrue(65 <= atLeast && atLeast <= 77, answer::toString);
+        // The sample has ten records a second, and a last fetch can bring those of two seconds.
+        assertTrue(55 <= atLeast && atLeast <= 77, answer::toString);
         assertEquals(78, answer.at("/quorum/highWatermarkAtMost").asLong());
         assertEquals("ACKNOWLEDGEMENTS", answer.at("/quorum/highWatermarkBasis").asText());
         assertEquals(List.of(atLeast, 13L), List.of(answer.get("highWatermark").asLong(), answer.get("exposedEnd").asLong()));

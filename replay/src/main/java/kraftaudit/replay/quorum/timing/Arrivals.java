@@ -14,6 +14,8 @@ final class Arrivals {
     private final long written;
     private final int followersNeeded;
     private final int followers;
+    /** So many followers have to log the record before their next fetches date its commit. */
+    private final int linesNeeded;
     /** At most one for each follower. */
     private final List<Witness.Arrival> logged = new ArrayList<>();
 
@@ -24,6 +26,11 @@ final class Arrivals {
         List<Integer> others = change.voters().stream().filter(id -> !leader.equals(OptionalInt.of(id))).toList();
         followers = others.size();
         followersNeeded = change.majority() - (change.voters().size() - followers);
+        // A follower can be cut off right after its line. The leader's text log shows that wait, or else another follower has to
+        // be there to take its place.
+        boolean hasLeadersLine = witnesses.stream()
+            .anyMatch(witness -> leader.equals(OptionalInt.of(witness.node())) && witness.arrivalOf(change).isPresent());
+        linesNeeded = followersNeeded + (hasLeadersLine ? 0 : 1);
         for (int follower : others) {
             witnesses.stream().filter(witness -> witness.node() == follower)
                 .flatMap(witness -> witness.arrivalOf(change).stream()).min(Comparator.comparingLong(Witness.Arrival::latest))
@@ -45,12 +52,12 @@ final class Arrivals {
             .sorted(Comparator.comparingLong(Witness.Arrival::earliest)).toList();
     }
 
-    /** The first followers that got the record from its own leader and may have fetched again, if they make a majority. */
+    /** The first followers that got the record from its own leader and may have fetched again, if they are enough. */
     private Optional<List<Witness.Arrival>> majority() {
         List<Witness.Arrival> first = logged.stream()
             .filter(arrival -> isFromItsLeader(arrival) && arrival.next() != NextFetch.MISSING)
-            .sorted(Comparator.comparingLong(Witness.Arrival::latest)).limit(followersNeeded).toList();
-        return first.size() == followersNeeded ? Optional.of(first) : Optional.empty();
+            .sorted(Comparator.comparingLong(Witness.Arrival::latest)).limit(linesNeeded).toList();
+        return first.size() == linesNeeded ? Optional.of(first) : Optional.empty();
     }
 
     private boolean isFromItsLeader(Witness.Arrival arrival) {
@@ -62,12 +69,7 @@ final class Arrivals {
         return majority().stream().flatMap(List::stream).allMatch(arrival -> arrival.next() == NextFetch.SEEN);
     }
 
-    /** The earliest time for the last line of that majority; the time of the record if there is none. */
-    long majorityLoggedAfter() {
-        return majority().stream().flatMap(List::stream).mapToLong(Witness.Arrival::earliest).reduce(written, Math::max);
-    }
-
-    /** The latest time for that line; empty if no majority logged the record. */
+    /** The latest time for the last line of that majority; empty if no majority logged the record. */
     OptionalLong majorityLoggedBy() {
         return majority().stream().flatMap(List::stream).mapToLong(arrival -> Math.max(written, arrival.latest())).max();
     }

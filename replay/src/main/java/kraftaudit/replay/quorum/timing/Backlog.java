@@ -7,13 +7,13 @@ import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.quorum.watermark.Bounds;
-import kraftaudit.replay.quorum.watermark.Term;
+import kraftaudit.replay.quorum.watermark.Estimate;
 import kraftaudit.replay.quorum.watermark.Waits.Wait;
 
 /**
  * Finds the waits that follow from the size of one leader's batches. A fetch brings a limited number of bytes, and a follower on
  * a slow link may get only one answer in each fetch timeout. That changes nothing in a quiet cluster, but after a burst of
- * writes, it takes a while until they have certainly arrived.
+ * writes, it takes a while until they have certainly arrived. That explains late commits, and bounds nothing.
  */
 final class Backlog {
     /** This many offsets are quicker to read than to bisect. */
@@ -80,7 +80,7 @@ final class Backlog {
     private void add(long bytes, long first, long last) {
         double arrived = Math.max(fetched, first) + timeout * Math.min(1, 2.0 * bytes / fetchBytes);
         if (arrived > first + timeout) {
-            waits.add(new Wait(first, (long) arrived + (Term.FETCH_TIMEOUTS_OF_LAG - 1) * timeout));
+            waits.add(new Wait(first, (long) arrived + (Estimate.FETCH_TIMEOUTS_OF_LAG - 1) * timeout));
         }
         fetched = Math.max(arrived, last);
     }

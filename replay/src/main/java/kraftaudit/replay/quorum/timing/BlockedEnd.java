@@ -29,7 +29,7 @@ record BlockedEnd(Bounds.AtMost bound, long since, List<Integer> stopped) {
             return Optional.empty();
         }
         Map<Integer, Long> stuckUntil = new HashMap<>();
-        evidence.waits().hints(epoch).stream().filter(hint -> hint.asWait(evidence.waits().timeout(epoch)).until() >= lastWrite)
+        evidence.waits().hints(epoch).stream().filter(hint -> hint.lastsUntil(lastWrite, evidence.waits().timeout(epoch)))
             .forEach(hint -> stuckUntil.merge(hint.node(), hint.last(), Math::max));
         List<Integer> stopped = voters.get().ids().stream().filter(id -> hasStopped(quorum, main, id)).toList();
         stuckUntil.keySet().removeAll(stopped);

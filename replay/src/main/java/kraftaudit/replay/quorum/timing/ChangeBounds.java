@@ -55,14 +55,14 @@ final class ChangeBounds {
      */
     List<Commit> lower(Bounds seen) {
         long begins = Math.max(written, seen.lastBelow(change.offset()).map(Bounds.AtMost::until).orElse(written));
-        return Stream.of(byMajority(), byAcknowledgements(), byTimeout(begins)).flatMap(Optional::stream)
+        return Stream.of(byMajority(), byOnlyVoter()).flatMap(Optional::stream)
             .filter(commit -> commit.time() >= begins).toList();
     }
 
-    /** Once a majority has logged the record, their next fetches commit it. If those are not seen, the leader must show them. */
+    /** Once a majority has logged the record, their next fetches commit it. If those are not seen, a line must show that. */
     private Optional<Commit> byMajority() {
-        OptionalLong logged = arrivals.majorityLoggedBy();
-        boolean isAcknowledged = logged.isPresent() && (arrivals.majorityFetchedAgain() || stillLedAfter(logged.getAsLong()));
+        boolean isAcknowledged = arrivals.majorityLoggedBy().isPresent()
+            && (arrivals.majorityFetchedAgain() || evidence.wasSeenCommitted(change.offset(), epoch));
         if (!isAcknowledged) {
             return Optional.empty();
         }
@@ -80,26 +80,10 @@ final class ChangeBounds {
         return wasWriting && resumed > due + Bounds.LONGEST_HEALTHY_WAIT_MS ? resumed + Bounds.NEXT_FETCH_MS : due;
     }
 
-    /** A follower can fail between its line and its next fetch, and the leader then goes on for one more timeout. */
-    private boolean stillLedAfter(long time) {
-        boolean outlastedTimeout = canResign()
-            && leadersLastRecord > time + evidence.timeoutOf(evidence.leaderOf(change.epoch())).patience();
-        return outlastedTimeout || evidence.wasSeenCommitted(change.offset(), epoch);
-    }
-
-    /** With one voter, a leader never resigns, even if it is not that voter (LeaderState.timeUntilCheckQuorumExpires). */
-    private boolean canResign() {
-        return change.voters().size() > 1;
-    }
-
-    /** The last batch that a follower holds came with a later fetch. The only voter commits with its own flush. */
-    private Optional<Commit> byAcknowledgements() {
-        return evidence.acknowledgementsOf(change).flatMap(sign -> {
-            long arrived = sign.followers().isEmpty() ? written : evidence.waits().possible(epoch).endFor(sign.by());
-            long time = sign.followers().isEmpty() ? flushed() : arrived + Bounds.NEXT_FETCH_MS;
-            return arrived > Math.max(sign.by(), leadersLastRecord) ? Optional.empty()
-                : Optional.of(new Commit.ByAcknowledgements(change.offset() + 1, time, sign));
-        });
+    /** The only voter commits with its own flush. The segments of followers have no time at which they were fetched. */
+    private Optional<Commit> byOnlyVoter() {
+        return evidence.acknowledgementsOf(change).filter(sign -> sign.followers().isEmpty())
+            .map(_ -> new Commit.ByOnlyVoter(change.offset() + 1, flushed()));
     }
 
     /** The commit of the next write also commits the change. */
@@ -112,21 +96,5 @@ final class ChangeBounds {
 
     private long flushed() {
         return Math.min(written + Bounds.SLOWEST_FETCH_MS, evidence.nextRecordAfter(change).orElse(Long.MAX_VALUE));
-    }
-
-    /**
-     * A leader resigns if no majority of the new voters fetches for 1.5 fetch timeouts, which is its patience. They need one
-     * fetch to get the record and another to acknowledge it, so a leader that wrote for twice that long had committed it. That
-     * is counted from their lines, if those show that they got the record later.
-     */
-    private Optional<Commit> byTimeout(long begins) {
-        FetchTimeout timeout = evidence.timeoutOf(evidence.leaderOf(change.epoch()));
-        long wouldResign = Math.max(Math.max(begins, arrivals.majorityLoggedAfter()) + 2 * timeout.patience(),
-            Math.min(evidence.waits().possible(epoch).endFor(written), leadersLastRecord));
-        // A fetch that was already waiting can extend the leader's time once more.
-        if (!canResign() || leadersLastRecord <= wouldResign + Bounds.LONGEST_HEALTHY_WAIT_MS) {
-            return Optional.empty();
-        }
-        return Optional.of(new Commit.ByTimeout(change.offset() + 1, wouldResign, timeout));
     }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.quorum.watermark.Bounds;
-import kraftaudit.replay.quorum.watermark.CommitSign;
 
 /** Evidence that the high watermark had reached a value by a time on the leader's clock. */
 public sealed interface Commit extends Bounds.AtLeast {
@@ -22,7 +21,6 @@ public sealed interface Commit extends Bounds.AtLeast {
             case LATER_RECORD -> Bounds.Basis.PROOF;
             case TEXT_LOGS -> Bounds.Basis.TEXT_LOG;
             case ACKNOWLEDGEMENTS -> Bounds.Basis.ACKNOWLEDGEMENTS;
-            case FETCH_TIMEOUT -> Bounds.Basis.FETCH_TIMEOUT;
         };
     }
 
@@ -87,19 +85,11 @@ public sealed interface Commit extends Bounds.AtLeast {
         }
     }
 
-    /** The segments show that a majority had acknowledged a voters record. */
-    record ByAcknowledgements(long highWatermark, long time, CommitSign.Acknowledged sign) implements Commit {
+    /** The leader is the only new voter, and has flushed the voters record. */
+    record ByOnlyVoter(long highWatermark, long time) implements Commit {
         @Override
         public TimeBasis basis() {
             return TimeBasis.ACKNOWLEDGEMENTS;
-        }
-    }
-
-    /** The leader went on writing after a voters record for longer than it leads without a majority. */
-    record ByTimeout(long highWatermark, long time, FetchTimeout timeout) implements Commit {
-        @Override
-        public TimeBasis basis() {
-            return TimeBasis.FETCH_TIMEOUT;
         }
     }
 }

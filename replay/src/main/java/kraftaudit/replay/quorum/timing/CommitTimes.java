@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.RecordAt;
@@ -26,6 +27,7 @@ import kraftaudit.replay.quorum.watermark.Bounds.AtLeast;
 import kraftaudit.replay.quorum.watermark.Bounds.AtMost;
 import kraftaudit.replay.quorum.watermark.Ceiling;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
+import kraftaudit.replay.quorum.watermark.Estimate;
 import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.quorum.watermark.Term;
@@ -34,7 +36,8 @@ import kraftaudit.replay.traces.RaftMessage;
 
 /**
  * Reads the dated {@link Bounds} of one branch from its {@link TimedEvidence}, and answers for a time or a change.
- * {@link ChangeBounds} has the bounds around a voter change, and {@link Terms} those between the changes.
+ * {@link ChangeBounds} has the bounds around a voter change, and {@link Terms} those between the changes. The
+ * {@link Estimate} is kept apart from them.
  */
 public final class CommitTimes {
     private final QuorumEvidence quorum;
@@ -46,6 +49,7 @@ public final class CommitTimes {
     private final Set<WrittenChange> committed = new HashSet<>();
     private final Optional<BlockedEnd> blockedEnd;
     private final Bounds bounds;
+    private final Estimate estimate;
 
     private CommitTimes(QuorumEvidence quorum, Branch branch) {
         this.quorum = quorum;
@@ -56,6 +60,7 @@ public final class CommitTimes {
             epoch -> evidence.leaderOf(OptionalInt.of(epoch)));
         blockedEnd = BlockedEnd.of(quorum, branch, evidence);
         bounds = readBounds();
+        estimate = new ProbableTerms(quorum, branch, evidence).estimate();
     }
 
     private Bounds readBounds() {
@@ -87,11 +92,9 @@ public final class CommitTimes {
         ofCommitted.forEach(change -> lower.addAll(change.lower(seen)));
         Terms terms = new Terms(quorum, branch, evidence);
         terms.acknowledgedAtEnd().ifPresent(lower::add);
-        List<Term> all = new ArrayList<>(terms.all());
-        List<Term> timed = terms.timed(new Bounds(lower, upper, all, offsets));
+        List<Term> timed = terms.timed(new Bounds(lower, upper));
         ofCommitted.forEach(change -> change.byTimedWrites(timed).ifPresent(lower::add));
-        all.addAll(timed);
-        return new Bounds(lower, upper, all, offsets);
+        return new Bounds(lower, upper, timed, offsets);
     }
 
     /** A leader that steps down logs its last high watermark. Nobody can raise that until the next one is elected. */
@@ -145,18 +148,35 @@ public final class CommitTimes {
 
     /** The range of the high watermark at a time. If the clocks disagree, it allows for each of them. */
     public Bounds.Range at(long time) {
+        return at(time, this::logEnd);
+    }
+
+    /** The same for a picture, which asks for too many times to look up the end of the log in the files. */
+    public Bounds.Range at(long time, LongUnaryOperator logEnd) {
         Skew skew = skewAt(time);
-        return bounds.at(clocks.earliestReading(time, skew), time + skew.ahead(), Watermarks.of(quorum, branch)
-                .logEnds()::orZero);
+        return bounds.at(clocks.earliestReading(time, skew), time + skew.ahead(), logEnd);
     }
 
     /** The range at the end of the copies. It never includes a voter change that is not committed. */
     public Bounds.Range present() {
-        Watermarks watermarks = Watermarks.of(quorum, branch);
-        Bounds.Range range = bounds.at(Bounds.END, Bounds.END,
-            time -> time == Bounds.END ? Math.max(0, watermarks.end()) : watermarks.logEnds().orZero(time));
+        Bounds.Range range = bounds.at(Bounds.END, Bounds.END, this::logEnd);
         long limit = Math.max(verdicts.present().atLeast(), verdicts.firstUncommitted());
         return range.atLeast() <= limit ? range : new Bounds.Range(verdicts.present().lower(), range.hold(), range.atMost());
+    }
+
+    /** How far the high watermark had probably got within the range of a time, or of {@link Bounds#END}. */
+    public long estimateAt(long time, Bounds.Range range) {
+        return estimateAt(time, range, this::logEnd);
+    }
+
+    /** The same for a picture. */
+    public long estimateAt(long time, Bounds.Range range, LongUnaryOperator logEnd) {
+        return estimate.at(time, range, logEnd);
+    }
+
+    private long logEnd(long time) {
+        Watermarks watermarks = Watermarks.of(quorum, branch);
+        return time == Bounds.END ? Math.max(0, watermarks.end()) : watermarks.logEnds().orZero(time);
     }
 
     /** When a change took effect, provided that it was committed. Its record can be gone, if a text log shows it. */
@@ -166,13 +186,15 @@ public final class CommitTimes {
         Optional<Commit> by = known.firstAbove(offset).filter(Commit.class::isInstance).map(Commit.class::cast);
         if (change.time().isEmpty()) {
             // Only a checkpoint has the new voters. Their record was written after the last earlier one that is copied.
-            return withSkew(evidence.lastRecordBelow(offset), by, false);
+            return withSkew(evidence.lastRecordBelow(offset), by, false, OptionalLong.empty());
         }
         long written = change.time().getAsLong();
         long begins = known.lastBelow(offset).map(AtMost::until).filter(until -> until != Bounds.END).orElse(written);
         // The next leader's clock can be behind, so that its proof seems older than the change.
         long from = Math.min(Math.max(written, begins), by.map(Commit::time).orElse(Long.MAX_VALUE));
-        return withSkew(OptionalLong.of(from), by, begins > written);
+        OptionalLong probablyBy = estimate.committedBy(offset, from).stream()
+            .filter(time -> time < by.map(Commit::time).orElse(Bounds.END)).findFirst();
+        return withSkew(OptionalLong.of(from), by, begins > written, probablyBy);
     }
 
     private Bounds withOwnBounds(WrittenChange change) {
@@ -183,10 +205,11 @@ public final class CommitTimes {
     }
 
     /** Where the clocks disagree, the beginning moves back here, and {@link TookEffect#until} moves the end forward. */
-    private TookEffect withSkew(OptionalLong from, Optional<Commit> by, boolean wasHeldUp) {
+    private TookEffect withSkew(OptionalLong from, Optional<Commit> by, boolean wasHeldUp, OptionalLong probablyBy) {
         Skew skew = LongStream.concat(from.stream(), by.stream().mapToLong(Commit::time)).mapToObj(this::skewAt)
             .reduce(Skew.NONE, Skew::orWider);
-        return new TookEffect(from.stream().map(time -> time - skew.ahead()).findFirst(), by, wasHeldUp, skew);
+        return new TookEffect(from.stream().map(time -> time - skew.ahead()).findFirst(), by, wasHeldUp, skew,
+            probablyBy.stream().map(time -> time + skew.behind()).findFirst());
     }
 
     /**

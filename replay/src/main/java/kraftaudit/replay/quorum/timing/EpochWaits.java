@@ -1,6 +1,5 @@
 package kraftaudit.replay.quorum.timing;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,12 +7,12 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LeaderLists;
 import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.copy.Cause;
-import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.order.CopyDates;
@@ -21,11 +20,10 @@ import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.sightings.CheckedZones;
 import kraftaudit.replay.quorum.watermark.Bounds;
-import kraftaudit.replay.quorum.watermark.Term;
 import kraftaudit.replay.quorum.watermark.Waits;
 import kraftaudit.replay.quorum.watermark.Waits.Wait;
 
-/** Collects the {@link Waits} of each leader of a branch: those that it logged, and those that other files cannot rule out. */
+/** Collects the {@link Waits} that each leader of a branch logged, and what other files show about their causes. */
 final class EpochWaits {
     /** A busy controller writes a line this long after it has timed the event. */
     private static final long LATE_LINE_MS = 500;
@@ -39,9 +37,7 @@ final class EpochWaits {
     private final long fetchBytes;
     private final Map<Integer, LoggedWaits> logs = new HashMap<>();
     private final StuckFollowers followers = new StuckFollowers();
-    private final Map<Integer, List<Wait>> beforeCheckpoints = new HashMap<>();
     private final Map<Integer, Waits> backlogs = new ConcurrentHashMap<>();
-    private final Map<Integer, Waits> possible = new ConcurrentHashMap<>();
 
     EpochWaits(QuorumEvidence quorum, Branch branch, TimedEvidence evidence) {
         this.quorum = quorum;
@@ -54,30 +50,11 @@ final class EpochWaits {
             logs.put(witness.node(), new LoggedWaits(quorum.textLogs().ofNode(witness.node()).stream()
                 .flatMap(log -> CheckedZones.ofController(log, branch, records.clock()).stream()).toList()));
         }
-        branch.copies().stream().flatMap(name -> quorum.cluster().copy(name).stream()).forEach(this::readCheckpoints);
         int last = branch.held().lastEpoch().orElse(-1);
         // With the default timeout, a follower that gets no answers does not keep its leader.
         if (pieces.containsKey(last) && timeout(last) > QuorumSetting.FETCH_TIMEOUT.byDefault()) {
             branch.lastVoters().ifPresent(voters -> readQuorumStates(branch, voters, last));
         }
-    }
-
-    /** A leader writes a checkpoint as soon as its last record is committed, so a late one hints at a wait. */
-    private void readCheckpoints(CopyHistory copy) {
-        for (CheckpointFacts checkpoint : copy.checkpoints()) {
-            int epoch = checkpoint.id().epoch();
-            if (evidence.leaderOf(OptionalInt.of(epoch)).equals(copy.id().nodeId())) {
-                DatedProofs.written(checkpoint).map(written -> waitBefore(checkpoint, written))
-                    .ifPresent(wait -> beforeCheckpoints.computeIfAbsent(epoch, first -> new ArrayList<>()).add(wait));
-            }
-        }
-    }
-
-    /** If the followers were further behind than the fetch timeout allows, nothing shows since when. */
-    private Wait waitBefore(CheckpointFacts checkpoint, long written) {
-        int epoch = checkpoint.id().epoch();
-        boolean wereStuck = written - checkpoint.timestamp() > Term.FETCH_TIMEOUTS_OF_LAG * timeout(epoch);
-        return new Wait(wereStuck && pieces.containsKey(epoch) ? began(epoch) : checkpoint.timestamp(), written);
     }
 
     /**
@@ -146,21 +123,11 @@ final class EpochWaits {
         return followers.of(epoch);
     }
 
-    /** All waits that there may have been. */
-    Waits possible(int epoch) {
-        return possible.computeIfAbsent(epoch, this::findPossible);
-    }
-
-    private Waits findPossible(int epoch) {
-        long timeout = timeout(epoch);
-        List<Wait> waits = new ArrayList<>(logged(epoch));
-        // A wait is only logged when it ends. It began after the report before the idle one, and can last until the next.
-        idle(epoch).forEach(idle -> waits.add(new Wait(idle.from() - LoggedWaits.USUAL_PERIOD_MS,
-            idle.until() + LoggedWaits.USUAL_PERIOD_MS)));
-        waits.addAll(new Waits(hints(epoch).stream().map(hint -> hint.asWait(timeout)).toList()).joined());
-        waits.addAll(backlog(epoch).all());
-        waits.addAll(beforeCheckpoints.getOrDefault(epoch, List.of()));
-        return new Waits(waits);
+    /** The logged waits, with those that the leader's reports show before they have ended. */
+    Waits reported(int epoch) {
+        // An idle time can last until the next report.
+        return new Waits(Stream.concat(logged(epoch).stream(),
+            idle(epoch).stream().map(idle -> new Wait(idle.from(), idle.until() + LoggedWaits.USUAL_PERIOD_MS))).toList());
     }
 
     /** The waits that the size of the batches allows. */

@@ -10,8 +10,8 @@ import kraftaudit.replay.quorum.evidence.QuorumEvidence;
  * @param millis    the longest that it can have been
  * @param isAssumed whether neither the leader's settings nor its text log show it
  */
-public record FetchTimeout(long millis, boolean isAssumed) {
-    /** Assuming the default would date a stalled change too early wherever the timeout was raised. */
+record FetchTimeout(long millis, boolean isAssumed) {
+    /** Assuming the default would take a leader for frozen wherever the timeout was raised. */
     private static final FetchTimeout GENEROUS = new FetchTimeout(30_000, true);
 
     /** The longest value that the leader has had. If that is unknown, the other controllers probably have the same. */
@@ -24,7 +24,7 @@ public record FetchTimeout(long millis, boolean isAssumed) {
                 .findFirst().orElse(GENEROUS);
     }
 
-    /** For the range of the high watermark between two voter changes. No verdict rests on this value. */
+    /** For the estimate of the high watermark. No bound rests on this value. */
     long likely() {
         return this == GENEROUS ? QuorumSetting.FETCH_TIMEOUT.byDefault() : millis;
     }

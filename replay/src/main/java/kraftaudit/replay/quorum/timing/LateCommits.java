@@ -36,9 +36,10 @@ public record LateCommits(List<LateSpell> all) {
     /** The times after a burst of writes in which commits may have been late, and which no leader's text log covers. */
     public static List<Wait> unobserved(QuorumEvidence quorum) {
         return quorum.cluster().main().stream().flatMap(main -> {
-            EpochWaits waits = CommitTimes.of(quorum, main).evidence().waits();
-            return main.held().ranges().stream().map(EpochRange::epoch).distinct().flatMap(epoch -> waits.backlog(epoch).joined()
-                .stream().filter(burst -> waits.logOf(epoch).covered(burst.from(), burst.from()).isEmpty()));
+            TimedEvidence evidence = CommitTimes.of(quorum, main).evidence();
+            return main.held().ranges().stream().map(EpochRange::epoch).distinct().flatMap(epoch -> evidence.waits()
+                .backlog(epoch).joined().stream()
+                .filter(burst -> evidence.timesWithEveryWait(epoch, burst.from(), burst.from()).isEmpty()));
         }).toList();
     }
 

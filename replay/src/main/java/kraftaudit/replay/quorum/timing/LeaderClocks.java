@@ -23,6 +23,8 @@ final class LeaderClocks {
     private static final long TOLERANCE_MS = Witness.TOLERANCE_MS;
 
     private final List<Term> terms;
+    /** The indexes of the terms that can have a skew at all. A picture asks for a time in each column of pixels. */
+    private final int[] suspects;
     /** The nodes that voted for the leader, for each epoch whose election is copied. */
     private final Map<Integer, List<Integer>> electors = new HashMap<>();
     private final List<Witness> witnesses;
@@ -46,12 +48,14 @@ final class LeaderClocks {
                 electors.put(span.epoch(), election.grantingVoters().stream().map(VoterKey::id).toList()));
         }
         terms = List.copyOf(byEpoch.values());
+        suspects = IntStream.range(0, terms.size()).filter(i -> byElections(i).widest() > 0
+            || witnesses.stream().anyMatch(witness -> witness.isEverOutOfStep(terms.get(i).epoch()))).toArray();
     }
 
     /** The widest skew of the leaders that can have led at a time. */
     Skew at(long time) {
         Skew widest = Skew.NONE;
-        for (int i = 0; i < terms.size(); i++) {
+        for (int i : suspects) {
             Term term = terms.get(i);
             if (term.first() - Witness.NEAR_MS <= time && time <= term.last() + Witness.NEAR_MS) {
                 Skew skew = byElections(i).orWider(byTextLogs(term.epoch(), time));

@@ -67,13 +67,15 @@ final class LoggedWaits {
     }
 
     /**
-     * The parts of a term that the log covers. After its last report, it covers the rest of the term if no report is missing.
+     * The parts of a term that the log covers. After its last report, it goes on until it was copied if no report is missing.
      *
-     * @param until the leader's last write
+     * @param until  the leader's last write
+     * @param copied the log was copied no earlier than this
      */
-    List<Covered> covered(long from, long until) {
-        return covered.stream().filter(time -> time.until() >= from && time.from() <= until)
-            .map(time -> new Covered(Math.max(from, time.from()), time.nextReport() >= until ? Bounds.END : time.until(),
-                time.period())).toList();
+    List<Covered> covered(long from, long until, long copied) {
+        return covered.stream().filter(time -> time.until() >= from && time.from() <= until).map(time -> {
+            long end = time.nextReport() >= Math.min(until, copied) ? Math.max(time.until(), copied) : time.until();
+            return new Covered(Math.max(from, time.from()), end >= until ? Bounds.END : end, time.period());
+        }).toList();
     }
 }

@@ -5,22 +5,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
-import kraftaudit.replay.quorum.watermark.Term;
-import kraftaudit.replay.quorum.watermark.Waits.Wait;
+import kraftaudit.replay.quorum.watermark.Estimate;
 import kraftaudit.replay.traces.RaftMessage;
 
 /**
- * Finds the hints that a follower kept fetching without getting further. Such a follower keeps its leader from resigning, so the
- * fetch timeout says nothing about that time.
+ * Finds the hints that a follower kept fetching without getting further. Such a follower keeps its leader from resigning, and
+ * explains why that leader commits late or not at all.
  */
 public final class StuckFollowers {
     private final Map<Integer, List<Hint>> byEpoch = new HashMap<>();
 
     /** @param first when the follower was first seen to be stuck, on its own clock */
     record Hint(int node, Sign sign, long first, long last) {
-        /** It has waited for a fetch timeout before it complains, and complains again after the next one. */
-        Wait asWait(long timeout) {
-            return new Wait(first - timeout - Witness.TOLERANCE_MS, last + Term.FETCH_TIMEOUTS_OF_LAG * timeout);
+        /** A follower that is still stuck complains again after the next fetch timeout. */
+        boolean lastsUntil(long time, long timeout) {
+            return last + Estimate.FETCH_TIMEOUTS_OF_LAG * timeout >= time;
         }
     }
 

@@ -3,9 +3,7 @@ package kraftaudit.replay.quorum.timing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -23,26 +21,22 @@ import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Term;
 import kraftaudit.replay.quorum.watermark.Waits;
 import kraftaudit.replay.quorum.watermark.Watermarks;
-import kraftaudit.replay.traces.ControllerRegistration;
 
-/** Finds the bounds that need no voter change: those of leaders that kept writing, and of their followers. */
+/** Finds the bounds that need no voter change: those of the leaders' text logs, and of the copies of their followers. */
 final class Terms {
-    /** The line of releases whose leaders resign without a majority. */
-    private static final Release FIRST_THAT_RESIGNS = Release.parse("3.7").orElseThrow();
     /** The line of releases whose controllers time their writes, and its first metadata.version. */
     private static final Release FIRST_THAT_TIMES = Release.parse("4.0").orElseThrow();
     private static final int FIRST_LEVEL_THAT_TIMES = 22;
 
     /** A leader gathers writes for 25 ms by default, and is sometimes late. */
     private static final long LINGER_MS = 100;
+    private static final int TIMEOUTS_OF_A_SLOW_FETCH = 3;
 
     private final QuorumEvidence quorum;
     private final Branch branch;
     private final TimedEvidence evidence;
     private final RecordTimes records;
     private final Watermarks watermarks;
-    /** Every term asks for these, and each takes a pass over all epochs. */
-    private final Map<CopyHistory, Long> heldEnds = new IdentityHashMap<>();
 
     Terms(QuorumEvidence quorum, Branch branch, TimedEvidence evidence) {
         this.quorum = quorum;
@@ -50,56 +44,6 @@ final class Terms {
         this.evidence = evidence;
         records = evidence.records();
         watermarks = Watermarks.of(quorum, branch);
-    }
-
-    /** One for each stretch of the log that has the same leader and the same voters. */
-    List<Term> all() {
-        List<Term> terms = new ArrayList<>();
-        for (EpochRange range : branch.held().ranges()) {
-            long first = Math.max(range.baseOffset(), branch.forkOffset().orElse(0));
-            if (first < range.endOffset()) {
-                addTerms(range, first, terms);
-            }
-        }
-        return terms;
-    }
-
-    /** Goes back from the last voters of an epoch. The leader's timer keeps running through a change to several voters. */
-    private void addTerms(EpochRange range, long first, List<Term> terms) {
-        OptionalInt leader = evidence.leaderOf(OptionalInt.of(range.epoch()));
-        FetchTimeout timeout = evidence.timeoutOf(leader);
-        boolean resigns = resigns(leader, range.endOffset() - 1);
-        long lastWatched = range.endOffset() - 1;
-        for (long end = range.endOffset(); end > first;) {
-            long from = Math.max(first, branch.state().voters().at(end - 1).offset());
-            Optional<VoterSet> voters = votersAt(end);
-            boolean isAlone = voters.filter(set -> set.voters().size() == 1).isPresent();
-            if (isAlone && leader.stream().allMatch(voters.get()::hasId)) {
-                // What the only voter writes together with a second one waits for that one.
-                term(Term.Kind.ONLY_VOTER, voters.get(), from, Math.min(end, lastWatched), timeout).ifPresent(terms::add);
-            } else if (!isAlone && voters.isPresent() && resigns) {
-                term(Term.Kind.FETCHING, voters.get(), from, lastWatched, timeout).ifPresent(terms::add);
-            } else {
-                // The leader of a single voter never resigns, even if it has removed itself.
-                lastWatched = from;
-            }
-            end = from;
-        }
-    }
-
-    /** Empty if no copy has the times of these two records. */
-    private Optional<Term> term(Term.Kind kind, VoterSet voters, long first, long last, FetchTimeout timeout) {
-        OptionalLong began = records.at(first);
-        OptionalLong lastWrite = records.at(last);
-        if (began.isEmpty() || lastWrite.isEmpty()) {
-            return Optional.empty();
-        }
-        int epoch = branch.held().epochAt(first).orElseThrow();
-        boolean isAlone = kind == Term.Kind.ONLY_VOTER;
-        return Optional.of(new Term(kind, first, heldByMajority(voters), began.getAsLong(), lastWrite.getAsLong(),
-            isAlone ? Bounds.SLOWEST_FETCH_MS : Term.FETCH_TIMEOUTS_OF_LAG * timeout.likely(),
-            isAlone ? Bounds.SLOWEST_FETCH_MS : Term.FETCH_TIMEOUTS_OF_LAG * timeout.millis(),
-            isAlone ? new Waits(evidence.waits().logged(epoch)) : evidence.waits().possible(epoch)));
     }
 
     /**
@@ -114,7 +58,7 @@ final class Terms {
             OptionalLong began = records.at(range.baseOffset());
             OptionalLong lastWrite = records.at(range.endOffset() - 1);
             if (began.isPresent() && lastWrite.isPresent() && range.baseOffset() >= branch.forkOffset().orElse(0)) {
-                evidence.waits().logOf(range.epoch()).covered(began.getAsLong(), lastWrite.getAsLong())
+                evidence.timesWithEveryWait(range.epoch(), began.getAsLong(), lastWrite.getAsLong())
                     .forEach(covered -> timed(range, covered, lastWrite.getAsLong(), others).ifPresent(terms::add));
             }
         }
@@ -130,33 +74,33 @@ final class Terms {
         long until = Math.min(covered.until(), lastWrite);
         long end = others.at(until, until, watermarks.logEnds()::orZero).atLeast();
         if (covered.until() == Bounds.END) {
-            end = Math.max(end, Math.max(evidence.lastLoggedIn(range.epoch()), acknowledgedTo(leader, range)));
+            end = Math.max(end, evidence.lastLoggedIn(range.epoch()));
         }
+        end = Math.max(end, acknowledgedTo(leader, range, until));
         long threshold = evidence.loggedWaitOf(leader);
         // Only the controller's writes are timed, and it writes once the election's own records are committed.
         long active = others.firstAbove(range.baseOffset()).map(Bounds.AtLeast::time).orElse(Bounds.END);
         List<Waits.Wait> waits = new ArrayList<>(evidence.waits().logged(range.epoch()));
         records.electionOf(range.epoch()).ifPresent(elected -> waits.add(new Waits.Wait(elected, active)));
-        return Optional.of(new Term(Term.Kind.TIMED, range.baseOffset(), Math.min(end, range.endOffset()), covered.from(),
-            Math.min(covered.until(), lastWrite + threshold), threshold, threshold, new Waits(waits)));
+        return Optional.of(new Term(range.baseOffset(), Math.min(end, range.endOffset()), covered.from(),
+            Math.min(covered.until(), lastWrite + threshold), threshold, new Waits(waits)));
     }
 
-    /** The followers' copies only count if they are no later than that of the leader, and so than its text log. */
-    private long acknowledgedTo(OptionalInt leader, EpochRange range) {
-        long own = leader.stream().mapToObj(quorum.cluster().series()::of).flatMap(List::stream)
-            .mapToLong(copy -> copy.held().sharedEnd(branch.held())).max().orElse(0);
+    /**
+     * The followers' copies only count if they are no later than that of the leader, and so than its text log. A later one can
+     * show the end of a wait that the text log does not have yet.
+     *
+     * @param covered the end of the time that the text log covers
+     */
+    private long acknowledgedTo(OptionalInt leader, EpochRange range, long covered) {
+        long own = evidence.copiedEndOf(leader);
         boolean isLast = range.endOffset() == branch.held().endOffset();
-        return isLast && own == range.endOffset() ? acknowledgedAtEnd().map(Bounds.AtLeast::highWatermark).orElse(0L) : 0;
+        return isLast && records.at(own - 1, range.epoch()).orElse(Bounds.END) <= covered
+            ? acknowledgedBy(own).map(Bounds.AtLeast::highWatermark).orElse(0L) : 0;
     }
 
     private Optional<VoterSet> votersAt(long highWatermark) {
         return watermarks.spanAt(highWatermark).flatMap(VoterSpan::voters).filter(set -> !set.voters().isEmpty());
-    }
-
-    /** The metadata.version shows the oldest release that a leader can have had, and its text log the actual one. */
-    private boolean resigns(OptionalInt leader, long offset) {
-        return levelAt(offset) >= ControllerRegistration.FIRST_LEVEL || branch.state().voters().at(offset).value().isPresent()
-            || ran(FIRST_THAT_RESIGNS, leader, offset);
     }
 
     private int levelAt(long offset) {
@@ -171,23 +115,15 @@ final class Terms {
             .filter(release -> release.isAtLeast(least)).isPresent();
     }
 
-    /** A voter that was not copied can have everything. */
-    private long heldByMajority(VoterSet voters) {
-        return voters.reachedByMajority(voter -> copiesOf(voter).mapToLong(copy -> heldEnds.computeIfAbsent(copy, this::heldEnd))
-            .max().orElse(Long.MAX_VALUE)).orElse(0);
-    }
-
-    /** Retention can have left a copy with nothing but later records. */
-    private long heldEnd(CopyHistory copy) {
-        return copy.held().isEmpty() ? Long.MAX_VALUE : copy.held().divergence(branch.held()).orElse(copy.held().endOffset());
-    }
-
     /**
      * What a majority had acknowledged to the last leader when it was copied. That leader counts its own log, and a follower has
      * reported what it got before its last fetch.
      */
     Optional<Bounds.AtLeast> acknowledgedAtEnd() {
-        long logEnd = branch.held().endOffset();
+        return acknowledgedBy(branch.held().endOffset());
+    }
+
+    private Optional<Bounds.AtLeast> acknowledgedBy(long logEnd) {
         long openChange = watermarks.verdicts().firstUncommitted();
         return acknowledgedUpTo(logEnd).filter(bound -> bound.highWatermark() <= openChange)
             .or(() -> openChange < logEnd ? acknowledgedUpTo(openChange) : Optional.empty());
@@ -218,14 +154,14 @@ final class Terms {
     }
 
     /**
-     * If the followers just failed, their leader has gone on until it resigned. One whose copy ends earlier than that can have
-     * been slow, and have got more with its last fetch.
+     * A fetch brings the records of a whole round trip. A follower whose copy ends well before its leader's log can have been
+     * slow, and have got more with its last fetch.
      */
     private long beforeLastFetch(CopyHistory follower, int epoch) {
         long held = follower.held().sharedEnd(branch.held());
-        long slowFetch = Term.FETCH_TIMEOUTS_OF_LAG * evidence.waits().timeout(epoch);
+        long slowFetch = Math.max(Bounds.SLOWEST_FETCH_MS, TIMEOUTS_OF_A_SLOW_FETCH * evidence.waits().timeout(epoch));
         return records.at(held - 1, epoch).stream()
-            .map(last -> last - (evidence.lastRecordOf(epoch) - last <= slowFetch ? Bounds.LONGEST_HEALTHY_WAIT_MS : slowFetch))
+            .map(last -> last - (evidence.lastRecordOf(epoch) - last <= slowFetch ? Bounds.SLOWEST_FETCH_MS : slowFetch))
             .map(fetched -> Math.min(held - 1, watermarks.logEnds().orZero(fetched))).findFirst().orElse(0);
     }
 

@@ -6,8 +6,6 @@ public enum TimeBasis {
     LATER_RECORD,
     /** The lines of one or more nodes, which no checksum covers. */
     TEXT_LOGS,
-    /** A majority of the new voters hold later batches of the same leader, or that leader is the only voter. */
-    ACKNOWLEDGEMENTS,
-    /** The leader would have resigned if a majority had not been fetching. A follower that gets no answers fetches too. */
-    FETCH_TIMEOUT
+    /** The leader is the only voter, and commits with its own flush. */
+    ACKNOWLEDGEMENTS
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -111,6 +112,26 @@ final class TimedEvidence {
 
     EpochWaits waits() {
         return waits;
+    }
+
+    /**
+     * The parts of a term in which a wait that its leader's text log lacks did not happen. After its last report, a quiet log has
+     * no line that shows how far it reaches. It then counts as far as the leader's other files do.
+     *
+     * @param until the leader's last write
+     */
+    List<LoggedWaits.Covered> timesWithEveryWait(int epoch, long from, long until) {
+        OptionalInt leader = leaderOf(OptionalInt.of(epoch));
+        LongStream lastLines = leader.stream().mapToObj(quorum.textLogs()::ofNode).flatMap(List::stream)
+            .flatMapToLong(log -> log.last().utc().stream());
+        long copied = lastLines.reduce(records.at(copiedEndOf(leader) - 1).orElse(-1), Math::max);
+        return waits.logOf(epoch).covered(from, until, copied);
+    }
+
+    /** How far the copies of a node have this branch; 0 if it has none. */
+    long copiedEndOf(OptionalInt node) {
+        return node.stream().mapToObj(quorum.cluster().series()::of).flatMap(List::stream)
+            .mapToLong(copy -> copy.held().sharedEnd(branch.held())).max().orElse(0);
     }
 
     /** The shortest wait that a leader logs. */

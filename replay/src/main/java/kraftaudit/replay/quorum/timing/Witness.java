@@ -186,6 +186,12 @@ final class Witness {
             .filter(delay -> delay >= -NEAR_MS).min();
     }
 
+    /** Whether any of its lines about a record of an epoch is earlier or later than the tolerance allows. */
+    boolean isEverOutOfStep(int epoch) {
+        return echoes.getOrDefault(epoch, List.of()).stream().anyMatch(line -> timeOfSubject(line, epoch).stream()
+            .anyMatch(written -> Math.abs(latest(line) - written) > TOLERANCE_MS));
+    }
+
     /** Whether its lines show that it kept up with the leader of an epoch, so that a long delay must come from a clock. */
     boolean keptUp(int epoch, boolean mayHaveVoted) {
         return PromptLines.areIn(lines, epoch, mayHaveVoted, echoes.getOrDefault(epoch, List.of()),

@@ -69,12 +69,11 @@ public final class Acknowledgements {
             return Optional.empty();
         }
         List<Integer> ids = first.stream().map(Follower::id).sorted().toList();
-        long by = first.stream().mapToLong(Follower::lastBatch).max().orElse(record.timestamp());
         List<Integer> assumed = ids.stream().filter(id -> !isLogged(id)).toList();
-        return Optional.of(new CommitSign.Acknowledged(ids, by, assumed));
+        return Optional.of(new CommitSign.Acknowledged(ids, assumed));
     }
 
-    /** The earliest copy that shows it, because that dates the commit best. */
+    /** Empty unless one of its copies shows that it fetched again. */
     private Optional<Follower> acknowledging(Voter voter) {
         for (CopyHistory copy : cluster.series().of(voter.id())) {
             if (VoterDisks.isOf(voter, copy.id()) && copy.held().sharedEnd(branch.held()) > record.offset() + 1) {

@@ -7,11 +7,9 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
@@ -26,9 +24,8 @@ import kraftaudit.reader.batch.Sorted;
  * a checkpoint, a later write, a later change       at least H by the time in it                    PROOF
  * a line that names it                              at least H by that line                         TEXT_LOG
  * a majority holds a later batch of the same leader at least the earlier batch, by their next fetch ACKNOWLEDGEMENTS
- * the only voter wrote a batch, and then another    at least the first, once it was flushed         ACKNOWLEDGEMENTS
- * the leader's text log has no wait at T            at least what it wrote 2 s earlier              LOGGED_WAITS
- * the leader still wrote at T                       at least what it wrote 3 fetch timeouts earlier FETCH_TIMEOUT
+ * the only voter wrote a batch                      at least that batch, once it was flushed        ACKNOWLEDGEMENTS
+ * the leader's text log covers T and has no wait    at least what it wrote 2 s earlier              LOGGED_WAITS
  * the log ended at H at T                           at most H at T                                  Raft
  * the leader logged that it waited at H             at most H until that line                       a text log
  * the leader stepped down at H                      at most H until the next election               a text log
@@ -40,19 +37,15 @@ import kraftaudit.reader.batch.Sorted;
  * <li>The high watermark never falls. So a lower bound also holds later, and an upper bound also holds earlier.
  * <li>If two bounds contradict each other, a proof or a logged high watermark wins. An upper bound wins over the other bases,
  *     because they assume something.
- * <li>Kafka counts majorities among the new voters as soon as a change is written. So a leader that keeps writing says nothing
- *     beyond a voter change, until another bound has passed that change.
- * <li>No bound assumes that the followers keep up. During one of the {@link Waits}, a {@link Term} only shows what was written
- *     before that wait. The leader logs some waits, and others follow from the bytes to be fetched or from a follower's trouble.
+ * <li>A leader does not time its voter changes. So its text log says nothing beyond one, until another bound has passed it.
+ * <li>No bound assumes that a majority which fetches also keeps up. What follows from the fetch timeout is the {@link Estimate}.
  * </ol>
  *
  * <p>A record is committed once a lower bound has passed it, and is held up while an upper bound stays at or below it. It took
- * effect between those two times. If a change is known to be committed and its leader kept writing, it was most likely committed
- * within three fetch timeouts. That dates the change, but never decides it.
+ * effect between those two times.
  *
  * <p>{@link Acknowledgements} has the conditions under which a later batch counts. {@code timing.CommitTimes} collects the bounds
- * and puts them on the leader's clock, and {@code timing.FetchTimeout} finds the timeout. If no file shows it, a range assumes
- * Kafka's default of 2 s, and a verdict or the end of a term assumes 30 s.
+ * and puts them on the leader's clock.
  */
 public final class Bounds {
     /** The time of the present. Evidence without a date only counts then. */
@@ -70,8 +63,7 @@ public final class Bounds {
     private final Map<Basis, List<AtLeast>> lower = new EnumMap<>(Basis.class);
     /** By their times. Each one is higher than the one before. */
     private final List<AtMost> upper = new ArrayList<>();
-    /** The terms of each kind, by the time from which each gives a bound. */
-    private final Map<Term.Kind, NavigableMap<Long, Term>> terms = new EnumMap<>(Term.Kind.class);
+    private final Trail timed;
     private final NavigableSet<Long> changes;
 
     /** What a lower bound rests on, the strongest first. */
@@ -82,9 +74,7 @@ public final class Bounds {
         /** Assumes that the followers did not get both batches with one last fetch. */
         ACKNOWLEDGEMENTS,
         /** Assumes that the leader's text log has every long wait of the time that it covers. */
-        LOGGED_WAITS,
-        /** Assumes that the followers got an answer to every fetch, unless a file hints otherwise. */
-        FETCH_TIMEOUT;
+        LOGGED_WAITS;
 
         public boolean isAssumed() {
             return compareTo(TEXT_LOG) > 0;
@@ -102,14 +92,6 @@ public final class Bounds {
 
     /** A lower bound that has nothing more to say about its evidence. */
     public record Reached(long highWatermark, long time, Basis restsOn) implements AtLeast {
-    }
-
-    /** The lower bound that a {@link Term} gives for a time. */
-    public record Trailing(long highWatermark, long time, Term term) implements AtLeast {
-        @Override
-        public Basis restsOn() {
-            return term.kind().basis();
-        }
     }
 
     /**
@@ -136,7 +118,7 @@ public final class Bounds {
     public record Range(List<AtLeast> lower, Optional<AtMost> hold, long atMost) {
         /** 0 if nothing is known to have been committed. */
         public long atLeast() {
-            return atLeast(Basis.FETCH_TIMEOUT);
+            return atLeast(Basis.LOGGED_WAITS);
         }
 
         /** The same without any weaker evidence than this. */
@@ -151,7 +133,10 @@ public final class Bounds {
         }
     }
 
-    /** @param changes the offsets of the voter changes */
+    /**
+     * @param leaders the times that the text log of a leader covers
+     * @param changes the offsets of the voter changes
+     */
     public Bounds(Collection<? extends AtLeast> atLeast, Collection<AtMost> atMost, Collection<Term> leaders,
         Collection<Long> changes) {
         this.changes = new TreeSet<>(changes);
@@ -167,8 +152,7 @@ public final class Bounds {
         Collections.reverse(upper);
         addRising(atLeast.stream().filter(bound -> bound.restsOn().isAssumed()
             && holdAt(bound.time()).filter(hold -> hold.contradicts(bound)).isEmpty()));
-        leaders.stream().filter(term -> term.committedWritesUntil(END) >= term.began())
-            .forEach(term -> terms.computeIfAbsent(term.kind(), kind -> new TreeMap<>()).put(term.began() + term.lag(), term));
+        timed = new Trail(leaders);
     }
 
     public Bounds(Collection<? extends AtLeast> atLeast, Collection<AtMost> atMost) {
@@ -210,17 +194,9 @@ public final class Bounds {
         }
         long reached = new Range(highest, hold, atMost).atLeast();
         long nextChange = Objects.requireNonNullElse(changes.ceiling(reached), atMost);
-        for (NavigableMap<Long, Term> ofKind : terms.values()) {
-            // If the latest term shows nothing yet, what an earlier one has shown still holds.
-            for (Term term : ofKind.headMap(earliest, true).descendingMap().values()) {
-                long end = trailing(term, earliest, Math.min(nextChange, atMost), logEnd);
-                if (end > reached) {
-                    highest.add(new Trailing(end, earliest, term));
-                }
-                if (end > 0 || term.firstOffset() < reached) {
-                    break;
-                }
-            }
+        long trailing = timed.at(earliest, reached, Math.min(nextChange, atMost), logEnd);
+        if (trailing > reached) {
+            highest.add(new Reached(trailing, earliest, Basis.LOGGED_WAITS));
         }
         highest.sort(Comparator.comparing(AtLeast::restsOn));
         return new Range(List.copyOf(highest), hold, atMost);
@@ -229,16 +205,6 @@ public final class Bounds {
     private Optional<AtMost> holdAt(long time) {
         int first = Sorted.first(upper.size(), i -> upper.get(i).holdsAt(time));
         return first < upper.size() ? Optional.of(upper.get(first)) : Optional.empty();
-    }
-
-    /** 0 if the term shows nothing. */
-    private static long trailing(Term term, long time, long limit, LongUnaryOperator logEnd) {
-        // A leader can freeze before it has flushed or sent its latest record, and then writes no further one.
-        long followed = term.kind() == Term.Kind.TIMED ? limit : logEnd.applyAsLong(time) - 1;
-        long old = logEnd.applyAsLong(term.committedWritesUntil(time));
-        long end = Math.min(Math.min(old, followed), Math.min(term.endOffset(), limit));
-        // A leader commits nothing until it has committed a record of its own.
-        return end > term.firstOffset() ? end : 0;
     }
 
     // ---- one record ----

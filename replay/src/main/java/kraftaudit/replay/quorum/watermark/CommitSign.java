@@ -16,9 +16,8 @@ public sealed interface CommitSign {
      * A majority of the new voters acknowledged the change to the leader that wrote it. See {@link Acknowledgements}.
      *
      * @param followers ids of the followers in that majority; empty if the leader is the only voter
-     * @param by        when the last of them had fetched again at the latest, in milliseconds since 1970
      * @param assumed   ids of those that no text log shows to have got the change before their last batch was written
      */
-    record Acknowledged(List<Integer> followers, long by, List<Integer> assumed) implements CommitSign {
+    record Acknowledged(List<Integer> followers, List<Integer> assumed) implements CommitSign {
     }
 }

@@ -3,6 +3,7 @@ package kraftaudit.replay.quorum.watermark;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,25 +19,17 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The model, row by row. The log has 100 records, and the record at offset n was written at second n. The evidence is written as:
  *
  * <pre>
- * proof H T, line H T, ack H T, timeout H T   at least H by second T, or by the end
+ * proof H T, line H T, ack H T                at least H by second T, or by the end
  * hold H T                                    at most H until second T, or to the end
- * term FROM LAST TIMEOUT [LONGEST [HELD]]     a leader wrote from one second to another; the only voter has the timeout 0
+ * timed FROM LAST [END]                       a leader's text log has no wait between two seconds; it got to that offset
+ * term FROM LAST TIMEOUT [HELD]               a leader wrote from one second to another, which only gives an estimate
  * change OFFSET                               a voter change
  * </pre>
  */
 class BoundsTest {
     private static final long LOG_END = 100;
     private static final Map<String, Basis> BASES = Map.of("proof", Basis.PROOF, "line", Basis.TEXT_LOG,
-        "ack", Basis.ACKNOWLEDGEMENTS, "timeout", Basis.FETCH_TIMEOUT);
-
-    /** The leader wrote offset 30 at second 30, and then froze until second 90. */
-    @ParameterizedTest
-    @CsvSource({"term 0 99 0", "term 0 99 2"})
-    void aRecordDoesNotCountBeforeItsLeaderHasWrittenAnother(String evidence) {
-        Bounds.Range range = bounds(evidence).at(millis("80"), millis("80"), time -> Math.min(31, logEnd(time)));
-
-        assertEquals(30, range.atLeast());
-    }
+        "ack", Basis.ACKNOWLEDGEMENTS);
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -58,28 +51,41 @@ class BoundsTest {
         so does a line                               | hold 40 end; line 41 end         | end | 41..100 TEXT_LOG
         a later proof does not                       | hold 40 60; proof 41 61          | 50  | 0..40
         a hold refutes an acknowledgement            | hold 40 60; ack 41 45            | 70  | 0..71
-        and a timeout                                | hold 40 60; timeout 41 43        | 70  | 0..71
-        a leader trails by three timeouts            | term 0 99 2                      | 50  | 45..51 FETCH_TIMEOUT
-        with any timeout                             | term 0 99 10                     | 50  | 21..51 FETCH_TIMEOUT
-        not before it has led for so long            | term 40 99 10                    | 69  | 0..70
-        and not after its last write                 | term 0 30 2                      | 50  | 25..51 FETCH_TIMEOUT
-        its last records wait at the end too         | term 0 99 2                      | end | 94..100 FETCH_TIMEOUT
-        an assumed timeout counts while it goes on   | term 0 99 2 10                   | 50  | 45..51 FETCH_TIMEOUT
-        but not shortly before it stops              | term 0 99 2 10                   | 98  | 70..99 FETCH_TIMEOUT
-        the next leader starts again                 | term 0 30 2; term 40 99 2        | 45  | 25..46 FETCH_TIMEOUT
-        and then takes over                          | term 0 30 2; term 40 99 2        | 46  | 41..47 FETCH_TIMEOUT
-        no further than a majority was copied        | term 0 99 2 2 30                 | 50  | 30..51 FETCH_TIMEOUT
-        nothing if they lack its first record        | term 30 99 2 2 30                | 50  | 0..51
-        no further than a hold                       | term 0 99 2; hold 40 60          | 50  | 40..40 FETCH_TIMEOUT
-        a voter change stops it                      | term 0 99 2; change 20           | 50  | 20..51 FETCH_TIMEOUT
-        until another bound passes that              | term 0 99 2; change 20; ack 21 22 | 50 | 45..51 FETCH_TIMEOUT
-        the only voter just flushes                  | term 0 99 0                      | 50  | 49..51 ACKNOWLEDGEMENTS
+        one that logged no wait trails by 2 s        | timed 0 99                       | 50  | 49..51 LOGGED_WAITS
+        not before its text log begins               | timed 49 99                      | 50  | 0..51
+        and not after it ends                        | timed 0 30                       | 50  | 29..51 LOGGED_WAITS
+        no further than it is known to have got      | timed 0 99 30                    | 50  | 30..51 LOGGED_WAITS
+        nothing if that is not beyond its election   | timed 30 99 30                   | 50  | 0..51
+        no further than a hold                       | timed 0 99; hold 40 60           | 50  | 40..40 LOGGED_WAITS
+        a voter change stops it                      | timed 0 99; change 20            | 50  | 20..51 LOGGED_WAITS
+        until another bound passes that              | timed 0 99; change 20; ack 21 22 | 50  | 49..51 LOGGED_WAITS
         """)
     void theRangeAtATime(String rule, String evidence, String second, String expected) {
         Bounds.Range range = bounds(evidence).at(millis(second), millis(second), BoundsTest::logEnd);
 
         assertEquals(expected, range.atLeast() + ".." + range.atMost()
             + range.reaching(Math.max(1, range.atLeast())).map(bound -> " " + bound.restsOn()).orElse(""));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a leader trails by three timeouts            | term 0 99 2                      | 50  | 45
+        with any timeout                             | term 0 99 10                     | 50  | 21
+        not before it has led for so long            | term 40 99 10                    | 69  | 0
+        and not after its last write                 | term 0 30 2                      | 50  | 25
+        its last records wait at the end too         | term 0 99 2                      | end | 94
+        the next leader starts again                 | term 0 30 2; term 40 99 2        | 45  | 25
+        and then takes over                          | term 0 30 2; term 40 99 2        | 46  | 41
+        no further than a majority was copied        | term 0 99 2 30                   | 50  | 30
+        no higher than the upper bound               | term 0 99 2; hold 40 60          | 50  | 40
+        no lower than the lower bound                | term 0 99 2; line 49 50          | 50  | 49
+        """)
+    void theEstimateAtATime(String rule, String evidence, String second, long expected) {
+        Estimate estimate = new Estimate(Arrays.stream(evidence.split("; ")).map(statement -> statement.split(" "))
+            .filter(words -> words[0].equals("term")).map(words -> term(words, 3 * millis(words[3]), 4)).toList());
+        Bounds.Range range = bounds(evidence).at(millis(second), millis(second), BoundsTest::logEnd);
+
+        assertEquals(expected, estimate.at(millis(second), range, BoundsTest::logEnd));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -93,7 +99,7 @@ class BoundsTest {
         a wait that has ended leaves it open         | hold 40 50                       | OPEN after 50
         one that lasts is a stall                    | hold 40 end                      | STALLED after end
         whatever the followers hold                  | hold 40 end; ack 41 end          | STALLED after end
-        a leader that keeps writing does not commit it | term 0 99 2; change 40         | OPEN
+        a text log without a wait does not commit it | timed 0 99; change 40            | OPEN
         """)
     void theChangeAtOffset40(String rule, String evidence, String expected) {
         Bounds bounds = bounds(evidence);
@@ -104,9 +110,9 @@ class BoundsTest {
 
     @Test
     void aWrongClockWidensBothEnds() {
-        Bounds.Range range = bounds("term 0 99 2").at(millis("45"), millis("55"), BoundsTest::logEnd);
+        Bounds.Range range = bounds("timed 0 99").at(millis("45"), millis("55"), BoundsTest::logEnd);
 
-        assertEquals(List.of(40L, 56L), List.of(range.atLeast(), range.atMost()));
+        assertEquals(List.of(44L, 56L), List.of(range.atLeast(), range.atMost()));
     }
 
     private static Bounds bounds(String evidence) {
@@ -119,7 +125,8 @@ class BoundsTest {
             long offset = Long.parseLong(words[1]);
             switch (words[0]) {
                 case "hold" -> upper.add(new AtMost(offset, millis(words[2]), Stall.Sign.LEADER_WAITED, Optional.empty()));
-                case "term" -> terms.add(term(offset, words));
+                case "timed" -> terms.add(term(words, 2000, 3));
+                case "term" -> { }
                 case "change" -> changes.add(offset);
                 default -> lower.add(new Reached(offset, millis(words[2]), BASES.get(words[0])));
             }
@@ -127,12 +134,9 @@ class BoundsTest {
         return new Bounds(lower, upper, terms, changes);
     }
 
-    private static Term term(long offset, String[] words) {
-        boolean isAlone = millis(words[3]) == 0;
-        return new Term(isAlone ? Term.Kind.ONLY_VOTER : Term.Kind.FETCHING, offset,
-            words.length > 5 ? Long.parseLong(words[5]) : LOG_END, millis(words[1]), millis(words[2]),
-            isAlone ? 2000 : 3 * millis(words[3]), isAlone ? 2000 : 3 * millis(words[Math.min(4, words.length - 1)]),
-                    new Waits(List.of()));
+    private static Term term(String[] words, long lag, int placeOfEnd) {
+        return new Term(Long.parseLong(words[1]), words.length > placeOfEnd ? Long.parseLong(words[placeOfEnd]) : LOG_END,
+            millis(words[1]), millis(words[2]), lag, new Waits(List.of()));
     }
 
     private static long logEnd(long time) {

@@ -12,9 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WaitsTest {
     private static final Wait FROM_30_TO_60 = new Wait(30_000, 60_000);
 
-    private static Term fetching(long firstSecond, long lastSecond, Wait... waits) {
-        return new Term(Term.Kind.FETCHING, firstSecond, 100, 1000 * firstSecond, 1000 * lastSecond, 6000, 6000,
-            new Waits(List.of(waits)));
+    private static Term term(long firstSecond, long lastSecond, Wait... waits) {
+        return new Term(firstSecond, 100, 1000 * firstSecond, 1000 * lastSecond, 6000, new Waits(List.of(waits)));
     }
 
     private static long lowerBound(long second, Term... terms) {
@@ -25,28 +24,28 @@ class WaitsTest {
     @ParameterizedTest
     @CsvSource({"30, 25", "40, 30", "59, 30", "60, 55"})
     void duringAWaitOnlyEarlierWritesCount(long second, long expected) {
-        assertEquals(expected, lowerBound(second, fetching(0, 99, FROM_30_TO_60)));
+        assertEquals(expected, lowerBound(second, term(0, 99, FROM_30_TO_60)));
     }
 
     @Test
     void aBacklogIsCommittedWaitByWait() {
-        assertEquals(40, lowerBound(65, fetching(0, 99, FROM_30_TO_60, new Wait(40_000, 70_000))));
+        assertEquals(40, lowerBound(65, term(0, 99, FROM_30_TO_60, new Wait(40_000, 70_000))));
     }
 
     @Test
     void aWaitThatOutlastsItsTermNeverEnds() {
-        assertEquals(30, lowerBound(90, fetching(0, 50, FROM_30_TO_60)));
+        assertEquals(30, lowerBound(90, term(0, 50, FROM_30_TO_60)));
     }
 
     @Test
     void whatAnEarlierTermShowedStillHolds() {
-        assertEquals(15, lowerBound(50, fetching(0, 20), fetching(30, 99, FROM_30_TO_60)));
+        assertEquals(15, lowerBound(50, term(0, 20), term(30, 99, FROM_30_TO_60)));
     }
 
     @ParameterizedTest
     @CsvSource({"20, 19", "50, 30", "70, 69", "95, 80"})
     void timedWritesReachAsFarAsTheirLeaderIsKnownToHaveCommitted(long second, long expected) {
-        Term timed = new Term(Term.Kind.TIMED, 0, 80, 0, 99_000, 2000, 2000, new Waits(List.of(FROM_30_TO_60)));
+        Term timed = new Term(0, 80, 0, 99_000, 2000, new Waits(List.of(FROM_30_TO_60)));
         assertEquals(expected, lowerBound(second, timed));
     }
 
