@@ -17,6 +17,7 @@ import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.verdict.compliance.ComplianceWords;
 import kraftaudit.audit.verdict.compliance.Decision;
 import kraftaudit.audit.verdict.compliance.NextStep;
+import kraftaudit.gui.explore.OpenMoments;
 import kraftaudit.gui.explore.PeriodVerdict;
 
 /** The verdict of {@code check} with its controls, and the ways to change the question and to export the answer. */
@@ -92,16 +93,26 @@ final class ComplianceSheet {
         }, problem::setText);
     }
 
+    private void add(NextStep step, Paragraphs out) {
+        out.add(new VBox(4, Paragraphs.coded("Next: " + steps.text(step), "plain"), steps.of(step)));
+    }
+
+    /** No button makes the statement for all moments. It comes from the command line, or from a saved session. */
+    private static String accepted(String id) {
+        return id.equals("unwitnessed") ? "You stated for every moment without a witness both that nothing was restored and "
+            + "that no voter change was lost" : "You accepted " + id;
+    }
+
     private void describe(PeriodVerdict verdict, Paragraphs out) {
         Decision decision = verdict.decision();
         Compliance compliance = decision.compliance();
         out.text(compliance.summary(), "strong");
         out.text("Period: " + decision.period() + ". Only these controls decide the verdict.", "small");
-        for (NextStep step : decision.allSteps()) {
-            out.add(new VBox(4, Paragraphs.coded("Next: " + step.text(), "plain"), steps.of(step)));
-        }
+        decision.steps().forEach(step -> add(step, out));
+        OpenMoments.of(verdict).forEach(open -> out.add(steps.of(open)));
+        decision.periods().forEach(step -> add(step, out));
         new TreeMap<>(verdict.request().accepted()).forEach((id, reason) -> out.add(
-            Controls.row(8, steps.withdrawal(id), Paragraphs.whole("You accepted " + id + ": " + reason, "plain"))));
+            Controls.row(8, steps.withdrawal(id), Paragraphs.whole(accepted(id) + ": " + reason, "plain"))));
         compliance.notes().forEach(note -> out.text(note, "small"));
         decision.controls().forEach((control, judged) -> {
             Paragraphs text = new Paragraphs();

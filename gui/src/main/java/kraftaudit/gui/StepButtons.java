@@ -5,28 +5,36 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.verdict.compliance.NextStep;
+import kraftaudit.gui.explore.OpenMoments;
+import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.replay.lineage.Break;
 
 /** The buttons that carry out the next steps of a verdict. Afterwards, the new verdict is shown. */
 record StepButtons(MainWindow window, CaptureTab tab, CaptureView view, Label problem) {
+    private static final String REASON = "Your reason, such as a ticket";
+
     /** One row for a step. */
     Node of(NextStep step) {
         FlowPane row = new FlowPane(8, 4);
         List<String> options = step.options();
         if (options.contains("--accept")) {
-            row.getChildren().add(acceptance(valueOf("--accept", options).split("=")[0]));
+            lostChange(step).ifPresent(id -> row.getChildren().add(acceptance(id)));
         } else if (options.contains("--profile")) {
             row.getChildren().add(Controls.button("This Kafka does not implement KIP-1262",
                 () -> reload(tab.services().withProfile(Profiles.none()))));
@@ -37,6 +45,41 @@ record StepButtons(MainWindow window, CaptureTab tab, CaptureView view, Label pr
         }
         step.ways().forEach(way -> row.getChildren().add(of(way)));
         return row;
+    }
+
+    /** The text of a step, without an option that would state something else than the buttons do. */
+    String text(NextStep step) {
+        return step.options().contains("--accept") && lostChange(step).isEmpty()
+            ? step.text().replaceAll("with( --accept \\S+=REASON)+", "below") : step.text();
+    }
+
+    /** The id of the change that a step offers to give up. Moments without a witness have a form of their own. */
+    private Optional<String> lostChange(NextStep step) {
+        String id = valueOf("--accept", step.options()).split("=")[0];
+        boolean isMoment = OpenMoments.of(verdict()).stream().anyMatch(open -> open.names().containsKey(id));
+        return verdict().ids().contains(id) && !isMoment ? Optional.of(id) : Optional.empty();
+    }
+
+    /** A form for one claim. The reason is stored under the id of each ticked moment, and so covers no other. */
+    Node of(OpenMoments open) {
+        VBox form = new VBox(4, Paragraphs.whole("If you know that " + open.claim() + ", you can state that for:", "plain"));
+        Map<String, CheckBox> boxes = new LinkedHashMap<>();
+        open.names().forEach((id, name) -> {
+            CheckBox box = new CheckBox(name);
+            box.setId("moment-" + id);
+            box.setMnemonicParsing(false);
+            box.setWrapText(true);
+            box.setSelected(true);
+            boxes.put(id, box);
+        });
+        Node reason = field("reason-" + open.control().id(), REASON, "State that " + open.claim(),
+            typed -> state(reasons -> boxes.keySet().stream().filter(id -> boxes.get(id).isSelected())
+                .forEach(id -> reasons.put(id, typed))));
+        boxes.values().forEach(box -> box.selectedProperty()
+            .subscribe(_ -> reason.setDisable(boxes.values().stream().noneMatch(CheckBox::isSelected))));
+        form.getChildren().addAll(boxes.values());
+        form.getChildren().add(reason);
+        return form;
     }
 
     private Node of(NextStep.Way way) {
@@ -59,8 +102,7 @@ record StepButtons(MainWindow window, CaptureTab tab, CaptureView view, Label pr
     }
 
     private Node acceptance(String id) {
-        return field("reason-" + id, "Your reason, such as a ticket", "Accept with this reason",
-            reason -> state(reasons -> reasons.put(id, reason)));
+        return field("reason-" + id, REASON, "Accept with this reason", reason -> state(reasons -> reasons.put(id, reason)));
     }
 
     private Node zone() {
@@ -90,8 +132,12 @@ record StepButtons(MainWindow window, CaptureTab tab, CaptureView view, Label pr
         return options.get(options.indexOf(option) + 1);
     }
 
+    private PeriodVerdict verdict() {
+        return view.exploration().verdicts().shown().get();
+    }
+
     private ComplianceRequest request() {
-        return view.exploration().verdicts().shown().get().request();
+        return verdict().request();
     }
 
     /** A bound that the options do not name stays. */
@@ -102,15 +148,16 @@ record StepButtons(MainWindow window, CaptureTab tab, CaptureView view, Label pr
     }
 
     private void beginAfterBreak() {
-        view.exploration().verdicts().shown().get().history().stream().flatMap(period -> period.breaks().stream())
+        verdict().history().stream().flatMap(period -> period.breaks().stream())
             .filter(event -> event.during().hasEnd()).map(Break::firstSecondAfter).max(Comparator.naturalOrder())
             .ifPresent(second -> ask(within(List.of("--since", Instant.ofEpochMilli(second).toString()))));
     }
 
     private void state(Consumer<Map<String, String>> change) {
-        Map<String, String> reasons = new HashMap<>(request().accepted());
+        ComplianceRequest latest = view.exploration().verdicts().latest();
+        Map<String, String> reasons = new HashMap<>(latest.accepted());
         change.accept(reasons);
-        ask(request().withAccepted(reasons));
+        ask(latest.withAccepted(reasons));
     }
 
     private void ask(ComplianceRequest request) {

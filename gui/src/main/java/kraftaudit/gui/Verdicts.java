@@ -21,6 +21,7 @@ final class Verdicts {
     private final ReadOnlyBooleanWrapper isDeciding = new ReadOnlyBooleanWrapper();
     /** The number of the latest request. Answers to earlier ones are dropped. */
     private long asked;
+    private ComplianceRequest pending = ComplianceRequest.DEFAULT;
 
     Verdicts(Explorer explorer, Executor background) {
         this.explorer = explorer;
@@ -36,6 +37,11 @@ final class Verdicts {
         return isDeciding.getReadOnlyProperty();
     }
 
+    /** The request that is being decided, or else the shown one. A change to it does not undo the change before. */
+    ComplianceRequest latest() {
+        return isDeciding.get() ? pending : shown.get().request();
+    }
+
     /** The period of the shown verdict, in the zone of the window. */
     ChosenPeriod period() {
         return ChosenPeriod.of(shown.get().period(), Zone.current());
@@ -47,6 +53,7 @@ final class Verdicts {
      */
     void ask(ComplianceRequest request, Runnable answered, Consumer<String> refused) {
         long number = ++asked;
+        pending = request;
         isDeciding.set(true);
         background.execute(() -> {
             PeriodVerdict verdict;

@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javafx.event.ActionEvent;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.TextField;
@@ -54,9 +56,21 @@ class SignOffTest {
     }
 
     private void accept(String id, String reason) {
-        type("reason-" + id, reason);
-        opened.run(() -> opened.window().lookup("#reason-" + id).fireEvent(new ActionEvent()));
+        submit("reason-" + id, reason);
         opened.shows("controls", "You accepted " + id + ": " + reason);
+    }
+
+    private void submit(String field, String reason) {
+        type(field, reason);
+        opened.run(() -> opened.window().lookup("#" + field).fireEvent(new ActionEvent()));
+    }
+
+    /** Fills in the first form of the sheet, and returns the statements that a report would then have. */
+    private List<String> stateFirst(String reason) {
+        submit(opened.get(() -> opened.window().lookup("#controls-page").lookupAll(".text-field").stream().map(Node::getId)
+            .filter(id -> id != null && id.startsWith("reason-")).findFirst().orElseThrow()), reason);
+        opened.shows("controls", ": " + reason);
+        return opened.get(() -> opened.view().exploration().verdicts().shown().get().decision().statements());
     }
 
     private void chooseQuarter(String quarter, String verdict) {
@@ -101,10 +115,10 @@ class SignOffTest {
         chooseQuarter("Q4 2026", "FAIL");
         assertFalse(opened.words("controls").contains("; No copy has"), "the evidence repeats the reason");
         accept("add-4-at-54", "ticket 812");
-        accept("unwitnessed", "nothing else was changed");
+        stateFirst("nothing else was changed");
         press("controls", "Use this period");
         opened.shows("controls", "Quorum history: PASS");
-        assertExportIsThatOfCheck("--accept", "add-4-at-54=ticket 812", "--accept", "unwitnessed=nothing else was changed",
+        assertExportIsThatOfCheck("--accept", "add-4-at-54=ticket 812", "--accept", "blackout-at-52=nothing else was changed",
             Samples.folder("lost-voter-change").toString());
 
         Path session = folder.resolve("session.json");
@@ -115,6 +129,38 @@ class SignOffTest {
         opened.run(opened.window()::showVerdict);
         press("controls", "Withdraw");
         opened.shows("controls", "Quorum history: FAIL");
+    }
+
+    /** Kafka 4.4.0 lost the addition of controller 4 while all controllers were down. The capture has no text logs. */
+    @Test
+    void statingThatNothingWasRestoredSaysNothingAboutAnElection() throws IOException {
+        Path copies = Path.of("src/test/resources/change-lost-unseen.tar.xz");
+        String restore = "The operator stated that nothing was restored from 2026-12-30 08:15:09Z to 08:15:32Z: \"no backup\".";
+        opened.open(List.of(copies));
+        opened.run(opened.window()::showVerdict);
+        opened.shows("controls", "Quorum history: INCOMPLETE");
+
+        assertEquals(List.of(restore), stateFirst("no backup"));
+        opened.shows("controls", "Quorum history: INCOMPLETE");
+        assertEquals(List.of(restore, "The operator stated that no voter change was lost in the election at "
+            + "2026-12-30 08:15:32Z: \"no ticket\"."), stateFirst("no ticket"));
+        opened.shows("controls", "Quorum history: PASS");
+        assertExportIsThatOfCheck("--accept", "blackout-at-26=no backup", "--accept", "election-at-26=no ticket",
+            copies.toString());
+    }
+
+    @Test
+    void aStatementCoversOnlyTheTickedElections() {
+        opened.open(List.of(Path.of("../audit/src/test/packed/pauses.tar.xz")));
+        opened.run(opened.window()::showVerdict);
+        opened.shows("controls", "State that no voter change was lost");
+        opened.run(() -> ((CheckBox) opened.window().lookup("#moment-election-at-331")).setSelected(false));
+
+        stateFirst("ticket 2");
+        opened.shows("controls", "Quorum history: INCOMPLETE");
+        stateFirst("ticket 1");
+        assertEquals(Map.of("election-at-162", "ticket 2", "election-at-331", "ticket 1", "election-at-374", "ticket 2"),
+            opened.get(() -> opened.view().exploration().verdicts().shown().get().request().accepted()));
     }
 
     /** Only the text log of controller 3, the old leader, shows that the addition of controller 4 was lost. */
