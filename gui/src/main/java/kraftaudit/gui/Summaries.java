@@ -1,14 +1,12 @@
 package kraftaudit.gui;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.words.CauseWords;
-import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
@@ -16,7 +14,6 @@ import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
 import kraftaudit.audit.verdict.answers.Overview;
-import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Sources;
 import kraftaudit.audit.views.loglines.MaskedLine;
 import kraftaudit.audit.views.logs.LogRow;
@@ -35,9 +32,7 @@ import kraftaudit.gui.explore.MomentAnswer;
 import kraftaudit.gui.explore.PartitionEntry;
 import kraftaudit.gui.explore.Scope;
 import kraftaudit.gui.explore.Story;
-import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Meaning;
 
 /** Writes the content of the details pane for whatever has the focus. */
@@ -121,7 +116,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         Scope scope = excerpt.scope();
         out.text(EntryWords.capital(scope.words()), "title");
         if (scope.principal().isEmpty()) {
-            impacts(out, excerpt);
+            new ImpactSummary(exploration, cluster.overview().coverage()).write(out, excerpt);
         }
         List<String> replicas = scope.type() == Scope.Type.PARTITION ? exploration.explorer().replicas(scope.name()) : List.of();
         if (!replicas.isEmpty()) {
@@ -138,39 +133,6 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
             out.link("Access at the cursor", () -> links.open(Drawer.Section.ACCESS));
         }
         out.link("Show the whole cluster again", () -> exploration.choose(Scope.ALL));
-    }
-
-    private void impacts(Paragraphs out, Excerpt excerpt) {
-        List<Diagnosis> others = excerpt.diagnoses().stream().filter(diagnosis -> diagnosis.incident().isEmpty()).toList();
-        if (!others.isEmpty()) {
-            out.text(others.size() == 1 ? "A diagnosis names it." : others.size() + " diagnoses name it.", "strong");
-            out.list(others, (list, diagnosis) -> list.link(EntryWords.word(diagnosis.urgency()) + "  " + diagnosis.summary(),
-                () -> exploration.tell(Story.of(diagnosis))));
-        }
-        Map<Boolean, List<Excerpt.Impact>> byPlanned = excerpt.impacts().stream()
-            .collect(Collectors.partitioningBy(impact -> impact.incident().planned()));
-        List<Excerpt.Impact> incidents = byPlanned.get(false);
-        Coverage coverage = cluster.overview().coverage();
-        String period = Overview.period(coverage).map(words -> " (examined: " + words + ")").orElse("");
-        out.text(incidents.isEmpty() ? "No incident in the metadata log affected it" + period + "."
-            : "Affected by " + Names.count(incidents.size(), "incident") + period + ".", "strong");
-        out.list(incidents, this::impact);
-        if (!incidents.isEmpty()) {
-            out.text("These are the times in the metadata log. The problem may have begun some seconds earlier.", "small");
-        }
-        CoverageWords.sentence(coverage).ifPresent(sentence -> out.text(sentence, "small"));
-        if (!byPlanned.get(true).isEmpty()) {
-            out.heading("Routine");
-            out.list(byPlanned.get(true), this::impact);
-        }
-    }
-
-    private void impact(Paragraphs out, Excerpt.Impact impact) {
-        Incident incident = impact.incident();
-        out.link(Times.second(impact.from().timestamp()) + ": " + impact.words(),
-            () -> exploration.tell(exploration.landmarks().storyOf(incident)));
-        out.text(IncidentWords.sentence(incident.planned() ? IncidentWords.summary(incident) : IncidentWords.trigger(incident)),
-            "small");
     }
 
     // ---- marks and rows ----

@@ -138,9 +138,33 @@ class QuestionsTest {
         String deleted = truth.path("routine").findValuesAsText("what").stream().filter(what -> what.endsWith(" is deleted"))
             .reduce((earlier, later) -> later).orElseThrow().replace(" is deleted", "");
         search(robot, deleted);
-        opened.shows("summary", "No incident in the metadata log affected it");
+        opened.shows("summary", "The records that could be examined show no outage of it");
+        opened.shows("summary", "Not examined: the earlier history of 6 deleted topics");
         opened.rows(tables().changes(),
             rows -> !rows.isEmpty() && rows.stream().allMatch(row -> row.words().contains(deleted)));
+    }
+
+    /** Node 3 was killed and its partitions got new leaders. Node 1 then froze, which no record shows (truth.md). */
+    @Slow
+    @Test
+    void aTopicHasTheOutagesThatClientsFelt(FxRobot robot) {
+        open("causes/killed-and-frozen.tar.xz");
+
+        search(robot, "orders");
+        String summary = opened.shows("summary", "Topic orders");
+        assertTrue(summary.contains("Affected by 2 incidents"), summary);
+        assertTrue(summary.contains("20:22:42Z: the leader of partition orders-2 was down for 9 s"), summary);
+        assertTrue(summary.contains("20:22:51Z: the leader of 2 partitions (orders) has been down since"), summary);
+    }
+
+    /** Without a quorum leader, Kafka records no outage. */
+    @Slow
+    @Test
+    void thereIsNoAllClearWhileTheQuorumIsDown(FxRobot robot) {
+        open("members/brokers-gone.tar.xz");
+
+        search(robot, "orders");
+        assertTrue(opened.shows("summary", "Whether it was affected is unknown").contains("The quorum has no leader"));
     }
 
     /** A start of this capture destroyed messages of orders-3, scratch-0 and clicks-0, among others (truth.json). */

@@ -1,28 +1,38 @@
 package kraftaudit.gui.explore;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.facts.history.ClientImpact;
+import kraftaudit.audit.facts.history.ClientOutage;
 import kraftaudit.audit.facts.replicas.MessageLoss;
+import kraftaudit.audit.facts.words.ClientWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.state.Origin;
 
 /**
  * The history of one scope.
  *
- * @param changes empty until the changes have been read
+ * @param episodes what the metadata log recorded
+ * @param felt     what clients felt before Kafka had noticed a fault
+ * @param changes  empty until the changes have been read
  */
-public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Episode> episodes,
+public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Episode> episodes, ClientImpact felt,
                       Optional<List<ChangeEntry>> changes, List<LogEntry> logs) {
     public List<ChangeEntry> changes(Span span) {
         List<ChangeEntry> all = changes.orElse(List.of());
@@ -111,9 +121,29 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
         Map<Incident, List<Episode>> byIncident = new IdentityHashMap<>();
         episodes.forEach(episode -> explorer.incidentOf(episode)
             .ifPresent(incident -> byIncident.computeIfAbsent(incident, any -> new ArrayList<>()).add(episode)));
-        return explorer.analysis().incidents().stream().filter(byIncident::containsKey)
-            .map(incident -> new Impact(incident, byIncident.get(incident).get(0).from(), words(byIncident.get(incident))))
-            .toList();
+        return explorer.analysis().incidents().stream()
+            .flatMap(incident -> impact(incident, byIncident.getOrDefault(incident, List.of())).stream()).toList();
+    }
+
+    private Optional<Impact> impact(Incident incident, List<Episode> recorded) {
+        ClientImpact its = incident.planned() ? new ClientImpact(List.of()) : felt.during(incident.absences());
+        String words = Stream.concat(ClientWords.clause(its, explorer.analysis().last()).stream(),
+            recorded.isEmpty() ? Stream.empty() : Stream.of(words(recorded))).collect(Collectors.joining("; "));
+        return Stream.concat(its.episodes().stream(), recorded.stream()).map(Episode::from)
+            .min(Comparator.comparingLong(Origin::offset)).map(from -> new Impact(incident, from, words));
+    }
+
+    /** The outages of this scope that are part of no incident, because Kafka never recorded their fault. */
+    public List<ClientOutage> unrecorded() {
+        Set<Notice> recorded = explorer.analysis().unplanned().stream().flatMap(incident -> incident.absences().stream())
+            .map(Absence::notice).collect(Collectors.toSet());
+        return felt.outages().stream().filter(outage -> !recorded.contains(outage.absence().notice())).toList();
+    }
+
+    /** The diagnoses that are not over and name no partition, so that they leave open whether they affect this scope. */
+    public List<Diagnosis> unsettled() {
+        return explorer.diagnoses().stream()
+            .filter(diagnosis -> diagnosis.urgency() != Urgency.OVER && diagnosis.partitions().isEmpty()).toList();
     }
 
     /** The incidents that reached this scope, worst first, without the routine. */

@@ -23,6 +23,8 @@ import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.history.ClientImpact;
+import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.replicas.Outlook;
 import kraftaudit.audit.print.Page;
@@ -348,9 +350,11 @@ public final class Explorer {
     /** @param index empty while the changes are being read */
     public Excerpt excerpt(Scope scope, Optional<ChangeIndex> index) {
         Optional<List<ChangeEntry>> changes = index.map(all -> all.of(scope));
+        ClientImpact ofAll = new ClientImpact(ClientOutages.of(analysis()).all());
         if (scope.isAll()) {
-            return new Excerpt(this, scope, timeline, analysis().health().episodes(), changes, logs);
+            return new Excerpt(this, scope, timeline, analysis().health().episodes(), ofAll, changes, logs);
         }
+        ClientImpact felt = ofAll.only(scope::includes);
         List<Episode> episodes = analysis().health().episodes().stream().filter(scope::includes).toList();
         Set<LogLine> lines = ChosenLogs.of(report.textLogs(), List.of(), scope.ofLogs()).nodes().stream()
             .flatMap(node -> node.rows().stream()).map(LogRow::line).collect(Collectors.toSet());
@@ -368,10 +372,11 @@ public final class Explorer {
         Set<String> rows = Set.of("broker " + scope.name(), "node " + scope.name());
         Set<Incident> affecting = Collections.newSetFromMap(new IdentityHashMap<>());
         episodes.forEach(episode -> incidentOf(episode).ifPresent(affecting::add));
+        analysis().unplanned().stream().filter(incident -> !felt.during(incident.absences()).isEmpty()).forEach(affecting::add);
         Timeline narrowed = WindowLanes.narrowed(timeline, analysis(), episodes, marks,
             row -> scope.broker().isEmpty() || rows.contains(row),
             mark -> logged.contains(mark) || aside.contains(mark.locator())
                 || quorumMarks.figure(mark).orElse(null) instanceof IncidentFigure band && affecting.contains(band.incident()));
-        return new Excerpt(this, scope, narrowed, episodes, changes, chosen);
+        return new Excerpt(this, scope, narrowed, episodes, felt, changes, chosen);
     }
 }

@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
 
@@ -34,6 +36,12 @@ public record ClientImpact(List<ClientOutage> outages) {
     public ClientImpact only(Predicate<Episode> wanted) {
         return new ClientImpact(outages.stream().map(outage -> new ClientOutage(outage.absence(), outage.isCertain(),
             outage.episodes().stream().filter(wanted).toList())).toList());
+    }
+
+    /** The part that some absences caused, such as the ones of an incident. */
+    public ClientImpact during(List<Absence> absences) {
+        Set<Notice> notices = absences.stream().map(Absence::notice).collect(Collectors.toSet());
+        return new ClientImpact(outages.stream().filter(outage -> notices.contains(outage.absence().notice())).toList());
     }
 
     public ClientImpact leadersDown() {
