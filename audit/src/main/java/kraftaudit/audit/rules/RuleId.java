@@ -121,7 +121,7 @@ public enum RuleId {
     C10(about(CHECKPOINTS).under(FILES_INTACT).symptomOf(C02, C05, C09)),
     C11(about(CHECKPOINTS).under(FILES_INTACT).symptomOf(C02, C03, C04).with(Trait.KNOWN_BUG_OF_KAFKA)),
     C12(about(CHECKPOINTS).under(VOTERS_KNOWN).symptomOf(C02).symptomOf(MemberFault.ANY_FAULT)),
-    I01(about(FILES).under(FILES_INTACT).symptomOf(M15)),
+    I01(about(FILES).leavingOpen(CLUSTER_ID_SAME).symptomOf(M15)),
     I04(about(FILES).under(FILES_INTACT)),
     I05(about(FILES).under(FILES_INTACT).symptomOf(N01)),
     I06(about(FILES).under(FILES_INTACT).symptomOf(MemberFault.FAULTY_NODE)),

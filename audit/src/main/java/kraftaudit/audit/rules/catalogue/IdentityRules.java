@@ -43,7 +43,7 @@ import kraftaudit.replay.quorum.clusterid.UnnamedVoters;
 final class IdentityRules {
     static final List<Rule> ROWS = List.of(
         rule(RuleId.I01, "Every meta.properties has the format that Kafka writes", IRREGULAR, Set.of(),
-            (in, v) -> readings(in, v, DirectoryScan::metaProperties, IRREGULAR, "no meta.properties")),
+            IdentityRules::metaProperties),
         rule(RuleId.I02, "Every quorum-state has the format that Kafka writes", IRREGULAR, Set.of(),
             (in, v) -> readings(in, v, DirectoryScan::quorumState, IRREGULAR, "no quorum-state")),
         rule(RuleId.I03, "Every leader-epoch-checkpoint has the format that Kafka writes", IRREGULAR, Set.of(),
@@ -92,6 +92,21 @@ final class IdentityRules {
         List<Integer> today = main.staticVoters().ids();
         return !today.isEmpty() && !today.contains(copy.id().nodeId().orElse(-1))
             && state.leaderEpoch() < main.held().lastEpoch().orElse(-1);
+    }
+
+    /** Version 2 lets a node do without a cluster id. In a file that has one, only the log can show that Kafka knows it. */
+    private static void metaProperties(ClusterInput input, Verdict verdict) {
+        readings(input, verdict, DirectoryScan::metaProperties, IRREGULAR, "no meta.properties");
+        if (input.cluster().main().isEmpty() || input.cluster().recordsClusterId()) {
+            return;
+        }
+        for (FormattedIds.Node node : FormattedIds.nodes(input.cluster())) {
+            if (node.scan().metaProperties().flatMap(FileReading::value)
+                .filter(meta -> meta.version() == 2 && meta.clusterId().isPresent()).isPresent()) {
+                verdict.broken(node.where(), "meta.properties version", "1, because the log records no cluster id",
+                    "2; a Kafka without KIP-1262 refuses the file");
+            }
+        }
     }
 
     /** Reports the oddities in one small file of each log directory. */
