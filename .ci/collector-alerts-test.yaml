@@ -10,6 +10,7 @@ tests:
       - {series: 'kraft_audit_collector_last_good_round_timestamp_seconds{node_id="1"}', values: 0+60x1500}
       - {series: 'kraft_audit_collector_newest_record_timestamp_seconds{node_id="1"}', values: 0+60x1500}
       - {series: 'kraft_audit_collector_gaps{node_id="1"}', values: 2+0x1500}
+      - {series: 'kraft_audit_collector_text_log{node_id="1"}', values: 1+0x1500}
       - {series: 'kraft_audit_collector_up{node_id="2"}', values: 1+0x1500}
       - {series: 'kraft_audit_collector_max_age_seconds{node_id="2"}', values: 93600+0x1500}
       - {series: 'kraft_audit_collector_last_good_round_timestamp_seconds{node_id="2"}', values: 0+0x1470 88200+0x30}
@@ -83,3 +84,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="KRaftEvidenceWasDeleted", node_id="1"}', value: 1}
           - {labels: '{alertname="KRaftLogIsDamaged", node_id="2"}', value: 1}
+
+  - name: 1 never had a text log, 2 has lost it, and 3 had none only while its pod started
+    interval: 1m
+    input_series:
+      - {series: 'kraft_audit_collector_up{node_id="1"}', values: 1+0x30}
+      - {series: 'kraft_audit_collector_text_log{node_id="1"}', values: 0+0x30}
+      - {series: 'kraft_audit_collector_text_log{node_id="2"}', values: 1+0x10 0+0x20}
+      - {series: 'kraft_audit_collector_text_log{node_id="3"}', values: 1+0x25 0+0x5}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="KRaftCollectorHasNoTextLog", node_id="1"}', value: 1}
+          - {labels: '{alertname="KRaftCollectorHasNoTextLog", node_id="2"}', value: 1}

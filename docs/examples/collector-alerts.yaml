@@ -22,6 +22,13 @@ groups:
         for: 5m
         annotations:
           summary: "The evidence of node {{ $labels.node_id }} is out of date."
+      # A new pod has no server.log until Kafka has started. If a node logs only to its console on purpose, silence this for it.
+      - alert: KRaftCollectorHasNoTextLog
+        expr: kraft_audit_collector_text_log == 0
+        for: 15m
+        annotations:
+          summary: "No server.log of node {{ $labels.node_id }} is collected, so an election can make the report INCOMPLETE."
+          description: "For the reason and the next step, run: kraft-audit collect --status {{ $labels.folder }}"
       - alert: KRaftEvidenceHasNewGap
         expr: kraft_audit_collector_gaps > min_over_time(kraft_audit_collector_gaps[1d])
         annotations:

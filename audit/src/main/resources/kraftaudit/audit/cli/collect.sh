@@ -568,7 +568,10 @@ is_own() {
 # candidates: the folders that can have the text logs of the current node, one on each line
 candidates() {
     printf '%s%s\n%s\n' "$named" "${home%/*}" "${home%/*/*}" | while IFS= read -r base; do printf '%s\n' "$base" "$base/logs" "$base/log"; done
-    cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\000' '\n' | awk 'sub(/^-Dkafka\.logs\.dir=/, "")'
+    # head names each file, and so the process whose working directory is the base of a relative folder.
+    head -n 9999 /proc/[0-9]*/cmdline 2>/dev/null | tr '\000' '\n' | awk '
+        /^==> \/proc\/[0-9]+\/cmdline <==$/ { base = substr($2, 1, length($2) - length("cmdline")) "cwd/" }
+        sub(/^-Dkafka\.logs\.dir=/, "") { print (substr($0, 1, 1) == "/" ? "" : base) $0 }'
     printf '%s\n' "${LOG_DIR-}" "${KAFKA_HOME:+$KAFKA_HOME/logs}" @USUAL@
 }
 

@@ -20,6 +20,8 @@ import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -121,6 +123,25 @@ class ShortLogsTest {
         assertTrue(collect(way, 1, data(1)).contains(NONE));
         assertFalse(collect(way, 1, data(1), elsewhere).contains(NONE));
         assertTrue(stored().contains("[RaftManager id=1] Completed transition"));
+    }
+
+    /** This is what kafka-run-class.sh passes when it is started as bin/kafka-server-start.sh. A shell stands in for Kafka. */
+    @ParameterizedTest
+    @EnumSource
+    @EnabledOnOs(OS.LINUX)
+    void aRelativeFolderIsResolvedInTheDirectoryOfItsProcess(Way way) throws Exception {
+        Path home = Files.createDirectories(folder.resolve("opt/kafka home/bin")).getParent();
+        Files.move(logs(1), home.resolve("logs"));
+        Process kafka = new ProcessBuilder("sh", "-c", "echo started; read line", "java", "-Dkafka.logs.dir=bin/../logs",
+            "kafka.Kafka").directory(home.toFile()).start();
+        try {
+            assertEquals("started", kafka.inputReader().readLine());
+            assertFalse(collect(way, 1, data(1)).contains(NONE));
+        } finally {
+            kafka.destroyForcibly().waitFor();
+        }
+        assertTrue(stored().contains("[RaftManager id=1] Completed transition"));
+        assertEquals(way == Way.SCRIPT, collect(way, 1, data(1)).contains(NONE), "the collector remembers the folder");
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,7 +171,7 @@ public final class Collector implements AutoCloseable {
         });
         int first = notices.size();
         if (!nodes.containsKey("") && areTextLogsDue(now)) {
-            collectTextLogs(directories.isEmpty() ? failures.keySet() : directories.keySet(), directories.values(), now);
+            collectTextLogs(directories.isEmpty() ? failures.keySet() : directories.keySet(), directories, now);
             textLogFailure = failureFrom(first);
         }
         if (!months.isEmpty() && months.size() == directories.size()) {
@@ -254,30 +255,47 @@ public final class Collector implements AutoCloseable {
     }
 
     /** The logs of a single node lie beside its copies, which tells a reader whose they are. */
-    private void collectTextLogs(Set<String> names, Collection<Path> directories, Instant now) {
+    private void collectTextLogs(Set<String> names, Map<String, Path> directories, Instant now) {
         textLogsRead = now;
         String inMonth = names.size() == 1 ? names.iterator().next() + "/logs" : "logs";
-        if (logs.isPresent()) {
-            collectTextLogs(logs.get(), Optional.empty(), inMonth, now);
-            return;
-        }
-        Map<Path, Instant> found = logFolders.find(directories, now);
-        found.forEach((source, since) -> collectTextLogs(source, Optional.of(since), inMonth, now));
+        Map<Path, Optional<Instant>> wanted = new LinkedHashMap<>();
+        logs.ifPresentOrElse(folder -> wanted.put(folder, Optional.empty()),
+            () -> findTextLogs(directories.values(), now).forEach((folder, since) -> wanted.put(folder, Optional.of(since))));
+        List<Path> collected = new ArrayList<>();
+        wanted.forEach((source, shortSince) -> {
+            try {
+                if (!textLogs.containsKey(source)) {
+                    textLogs.put(source, new TextLogFollower(destination, source, shortSince, notices::add));
+                }
+                textLogs.get(source).collect(inMonth, now);
+                collected.add(source);
+            } catch (IOException failure) {
+                notices.add(Notice.failure(source, failure));
+            }
+        });
+        directories.forEach((name, directory) -> noteTextLog(name, directory, collected, now));
+    }
+
+    private Map<Path, Instant> findTextLogs(Collection<Path> directories, Instant now) {
+        List<Path> earlier = nodes.values().stream().flatMap(node -> node.lastTextLog().stream())
+            .map(log -> log.file().getParent()).toList();
+        Map<Path, Instant> found = logFolders.find(directories, earlier, now);
         if (!directories.isEmpty() && found.isEmpty() != hasMissedTextLogs) {
             hasMissedTextLogs = found.isEmpty();
             notices.add(new Notice(Kind.EVENT, hasMissedTextLogs ? "found no text log of this node. " + LogFolders.ADVICE
                 : "has now found the text logs of this node in " + found.keySet().iterator().next()));
         }
+        return found;
     }
 
-    private void collectTextLogs(Path source, Optional<Instant> shortSince, String inMonth, Instant now) {
-        try {
-            if (!textLogs.containsKey(source)) {
-                textLogs.put(source, new TextLogFollower(destination, source, shortSince, notices::add));
-            }
-            textLogs.get(source).collect(inMonth, now);
-        } catch (IOException failure) {
-            notices.add(Notice.failure(source, failure));
+    /** A node can do without a text log by design, so only the loss of one is a failure. */
+    private void noteTextLog(String name, Path directory, List<Path> collected, Instant now) {
+        List<Path> own = collected.stream().filter(folder -> logs.isPresent() || logFolders.belongsTo(folder, directory))
+            .toList();
+        TextLogStatus status = TextLogStatus.of(own, directory, nodes.get(name).lastTextLog(), now);
+        nodes.put(name, nodes.get(name).with(status));
+        if (status.isLost()) {
+            notices.add(new Notice(Kind.FAILURE, "lost the text log of " + name + ": " + status.lack().orElseThrow()));
         }
     }
 

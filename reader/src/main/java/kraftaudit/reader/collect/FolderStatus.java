@@ -35,6 +35,11 @@ public record FolderStatus(Path folder, LastRound round, List<Journal.Gap> gaps,
         return folders.stream().map(folder -> of(folder, now)).toList();
     }
 
+    /** Where the collector remembers its nodes and their text logs. */
+    public Path statusFile() {
+        return folder.resolve(StoredFiles.COLLECTOR_WORK_FOLDER).resolve(LastRound.FILE);
+    }
+
     private static boolean isOfCollector(Path folder) {
         try {
             return Files.exists(folder.resolve(StoredFiles.COLLECTOR_WORK_FOLDER)) || !Months.in(folder).isEmpty();

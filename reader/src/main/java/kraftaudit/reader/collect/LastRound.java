@@ -33,11 +33,12 @@ public record LastRound(Instant time, boolean follows, Optional<Disk> disk, List
      * @param source    Kafka's log directory
      * @param goodRound when its copy last had all of Kafka's records
      * @param problem   the current or else the last one
+     * @param textLog   empty if no round has looked for it, or only one of a release before 0.9.0
      */
     public record Node(String name, String source, Optional<Instant> goodRound, Optional<NewestRecord> newest,
-        Optional<Problem> problem) {
+        Optional<Problem> problem, Optional<TextLogStatus> textLog) {
         static Node unseen(String name, String source) {
-            return new Node(name, source, Optional.empty(), Optional.empty(), Optional.empty());
+            return new Node(name, source, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         public Optional<Problem> currentProblem() {
@@ -45,17 +46,26 @@ public record LastRound(Instant time, boolean follows, Optional<Disk> disk, List
         }
 
         Node at(Path directory) {
-            return new Node(name, directory.toString(), goodRound, newest, problem);
+            return new Node(name, directory.toString(), goodRound, newest, problem, textLog);
         }
 
         Node caughtUp(Optional<NewestRecord> record, Instant now) {
-            return new Node(name, source, Optional.of(now), record.or(() -> newest), problem);
+            return new Node(name, source, Optional.of(now), record.or(() -> newest), problem, textLog);
+        }
+
+        Node with(TextLogStatus status) {
+            return new Node(name, source, goodRound, newest, problem, Optional.of(status));
+        }
+
+        Optional<TextLogStatus.Log> lastTextLog() {
+            return textLog.flatMap(TextLogStatus::last);
         }
 
         Node after(Optional<Notice> failure, Instant now) {
             Instant since = currentProblem().map(Problem::since).orElse(now);
             return new Node(name, source, goodRound, newest, failure.map(any -> new Problem(any.text(), since, Optional.empty()))
-                .or(() -> currentProblem().map(ended -> new Problem(ended.text(), since, Optional.of(now)))).or(() -> problem));
+                .or(() -> currentProblem().map(ended -> new Problem(ended.text(), since, Optional.of(now)))).or(() -> problem),
+                textLog);
         }
     }
 
@@ -72,6 +82,9 @@ public record LastRound(Instant time, boolean follows, Optional<Disk> disk, List
             node.newest().ifPresent(record -> saved.put(key + "newest", record.text()));
             node.problem().ifPresent(one -> saved.putAll(Map.of(key + "problem", one.text(), key + "since", "" + one.since())));
             node.problem().flatMap(Problem::until).ifPresent(until -> saved.put(key + "until", "" + until));
+            node.textLog().flatMap(TextLogStatus::lack).ifPresent(lack -> saved.put(key + "text-log-lack", lack));
+            node.lastTextLog().ifPresent(log ->
+                saved.putAll(Map.of(key + "text-log", "" + log.file(), key + "text-log-written", "" + log.written())));
         }
         return saved;
     }
@@ -86,7 +99,7 @@ public record LastRound(Instant time, boolean follows, Optional<Disk> disk, List
             LastRound round = new LastRound(Instant.parse(saved.getProperty("time", "")),
                 Boolean.parseBoolean(saved.getProperty("follows")), Optional.of(disk), nodes);
             return nodes.isEmpty() ? Optional.empty() : Optional.of(round);
-        } catch (DateTimeException | NumberFormatException | NoSuchElementException unusable) {
+        } catch (DateTimeException | IllegalArgumentException | NoSuchElementException unusable) {
             return Optional.empty();
         }
     }
@@ -94,7 +107,11 @@ public record LastRound(Instant time, boolean follows, Optional<Disk> disk, List
     private static Node node(Function<String, Optional<String>> saved) {
         Optional<Problem> problem = saved.apply("problem").map(text ->
             new Problem(text, Instant.parse(saved.apply("since").orElseThrow()), saved.apply("until").map(Instant::parse)));
+        Optional<String> lack = saved.apply("text-log-lack");
+        Optional<TextLogStatus.Log> log = saved.apply("text-log").map(file ->
+            new TextLogStatus.Log(Path.of(file), Instant.parse(saved.apply("text-log-written").orElseThrow())));
         return new Node(saved.apply("name").orElseThrow(), saved.apply("source").orElseThrow(),
-            saved.apply("good-round").map(Instant::parse), saved.apply("newest").map(NewestRecord::parse), problem);
+            saved.apply("good-round").map(Instant::parse), saved.apply("newest").map(NewestRecord::parse), problem,
+            lack.isEmpty() && log.isEmpty() ? Optional.empty() : Optional.of(new TextLogStatus(lack, log)));
     }
 }

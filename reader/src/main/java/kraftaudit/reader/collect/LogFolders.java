@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,10 +15,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,7 +37,7 @@ public final class LogFolders {
     public static final String ADVICE = "Without one, `check` can be INCOMPLETE after an election. Add the folder of server.log "
         + "as a PATH. If Kafka logs only to its console, save that output beside the copy";
 
-    private static final Pattern OPTION = Pattern.compile(" -Dkafka\\.logs\\.dir=(/\\S+)");
+    private static final Pattern OPTION = Pattern.compile(" -Dkafka\\.logs\\.dir=(\\S+)");
     private static final int FIRST_TIMESTAMP = 27;
     /** Reading the logs of other nodes again takes at most this share of the time. */
     private static final int REST = 100;
@@ -42,6 +45,8 @@ public final class LogFolders {
     private final List<Path> paths;
     /** For each folder of the node, the time from which its files are wanted. */
     private final Map<Path, Instant> found = new LinkedHashMap<>();
+    /** For each log directory, its own folders among those. */
+    private final Map<Path, Set<Path>> own = new HashMap<>();
     private final Map<Path, Instant> nextLook = new HashMap<>();
 
     /** What the lines with the node's id show. */
@@ -51,9 +56,13 @@ public final class LogFolders {
         this.paths = paths;
     }
 
-    /** Returns all folders that were found so far. A restart of Kafka can add one, so each round asks again. */
-    Map<Path, Instant> find(Collection<Path> directories, Instant now) {
-        for (Path candidate : candidates(directories).filter(Files::isDirectory).toList()) {
+    /**
+     * Returns all folders that were found so far. A restart of Kafka can add one, so each round asks again.
+     *
+     * @param earlier where an earlier run found logs. While Kafka is down, no process names that folder
+     */
+    Map<Path, Instant> find(Collection<Path> directories, List<Path> earlier, Instant now) {
+        for (Path candidate : Stream.concat(candidates(directories), earlier.stream()).filter(Files::isDirectory).toList()) {
             long begun = System.nanoTime();
             if (!now.isBefore(nextLook.getOrDefault(candidate, now))) {
                 directories.forEach(directory -> look(candidate, directory));
@@ -64,12 +73,28 @@ public final class LogFolders {
         return found;
     }
 
+    /** Whether a folder that was found has the logs of the node with this log directory. */
+    boolean belongsTo(Path folder, Path directory) {
+        return found.containsKey(folder) && own.getOrDefault(directory, Set.of()).contains(folder);
+    }
+
+    /** Kafka's start script gives a relative folder if it was itself started by a relative path. Only Linux shows the base. */
+    private static Stream<String> namedBy(ProcessHandle process) {
+        Path base = Path.of("/proc", Long.toString(process.pid()), "cwd");
+        return process.info().commandLine().stream().flatMap(line -> OPTION.matcher(line).results()).flatMap(option -> {
+            try {
+                return Stream.of(base.resolve(option.group(1)).toRealPath().toString());
+            } catch (IOException | InvalidPathException _) {
+                return Stream.empty();
+            }
+        });
+    }
+
     private Stream<Path> candidates(Collection<Path> directories) {
         Stream<Path> above = directories.stream().flatMap(own -> Stream.of(own.resolve(".."), own.resolve("../..")));
         Stream<Path> near = Stream.concat(paths.stream(), above)
             .flatMap(folder -> Stream.of(folder, folder.resolve("logs"), folder.resolve("log")));
-        Stream<String> ofProcesses = ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream())
-            .flatMap(line -> OPTION.matcher(line).results()).map(option -> option.group(1));
+        Stream<String> ofProcesses = ProcessHandle.allProcesses().flatMap(LogFolders::namedBy);
         Stream<String> named = Stream.of(ofProcesses, Stream.ofNullable(System.getenv("LOG_DIR")),
             Stream.ofNullable(System.getenv("KAFKA_HOME")).map(home -> home + "/logs"), USUAL.stream()).flatMap(some -> some);
         return Stream.concat(near, named.map(Path::of)).map(folder -> folder.toAbsolutePath().normalize()).distinct();
@@ -81,11 +106,12 @@ public final class LogFolders {
             Path folder = candidate.toRealPath();
             LogListing log = LogListing.of(directory);
             Instant since = firstRecord(log).minus(EARLIER);
-            Set<Sign> signs = found.containsKey(folder) ? Set.of()
+            Set<Sign> signs = belongsTo(folder, directory) ? Set.of()
                 : signs(TextLogFollower.ofQuorum(folder, since), NodeState.of(directory), log);
             boolean isLikely = signs.contains(paths.stream().anyMatch(candidate::startsWith) ? Sign.NODE : Sign.OWN_FILE);
             if (signs.contains(Sign.OWN_CLUSTER) || isLikely && !signs.contains(Sign.OTHER_CLUSTER)) {
-                found.put(folder, since);
+                found.merge(folder, since, BinaryOperator.minBy(Instant::compareTo));
+                own.computeIfAbsent(directory, _ -> new HashSet<>()).add(folder);
             }
         } catch (IOException unreadable) {
             // Nothing shows that the folder belongs to this node.

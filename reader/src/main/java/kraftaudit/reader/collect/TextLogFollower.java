@@ -34,6 +34,7 @@ final class TextLogFollower {
     private static final Pattern NAME = Pattern.compile("(server|controller|sta[tg]e-change|log-cleaner|kafka-authorizer"
         + "|kafkaServer-gc|kafkaServer)(?:[-_.][0-9][-_.0-9T]*)?(\\.log|(?<=kafkaServer)\\.out).*");
     private static final Set<String> OF_QUORUM = Set.of("server.log", "controller.log", "kafkaServer.out");
+    private static final Set<String> OF_ELECTIONS = Set.of("server.log", "kafkaServer.out");
     private static final Pattern OTHER_COMPRESSION = Pattern.compile(".*\\.(zip|xz|bz2|zst|lz4)");
     /** A gzip file that ends too early and is younger than this is still being written. */
     private static final Duration COMPRESSING = Duration.ofMinutes(1);
@@ -128,6 +129,14 @@ final class TextLogFollower {
     static List<Path> ofQuorum(Path folder, Instant since) throws IOException {
         return list(folder).stream().filter(file -> OF_QUORUM.contains(family(file)) && Files.isRegularFile(file))
             .filter(file -> file.toFile().lastModified() >= since.toEpochMilli()).toList();
+    }
+
+    /** The logs with the lines of the Raft client, which controller.log lacks. Rotated ones count only without a server.log. */
+    static List<Path> ofElections(Path folder) throws IOException {
+        Stream<Path> logs = Files.isRegularFile(folder.resolve("server.log"))
+            ? OF_ELECTIONS.stream().sorted().map(folder::resolve)
+            : list(folder).stream().filter(file -> OF_ELECTIONS.contains(family(file)));
+        return logs.filter(Files::isRegularFile).toList();
     }
 
     static InputStream content(FileChannel channel, Path file) throws IOException {

@@ -13,11 +13,20 @@ public record StatusDocument(int schemaVersion, boolean works, List<Node> nodes)
     /**
      * @param state       the name of a {@link NodeStatus.State}; later releases can add others
      * @param lastProblem the one that was resolved last; null while there is a current one
+     * @param textLog     null if that is unknown, as it is for a collector before 0.9.0
      */
     public record Node(String folder, Optional<Integer> nodeId, String state, boolean works, Optional<String> lastGoodRound,
         Optional<Long> newestOffset, Optional<String> newestRecordTime, List<Gap> gaps, Optional<Long> freeBytes,
         Optional<Long> reserveBytes, Optional<Boolean> sharedWithKafka, Optional<Sealed> lastSeal, Optional<Problem> problem,
-        Optional<Problem> lastProblem, Optional<List<String>> deletedCopies, Optional<List<Damage>> damage) {
+        Optional<Problem> lastProblem, Optional<List<String>> deletedCopies, Optional<List<Damage>> damage,
+        Optional<TextLog> textLog) {
+    }
+
+    /**
+     * @param file    the log that was collected most recently; null if there never was one
+     * @param problem why none is collected
+     */
+    public record TextLog(boolean collected, Optional<String> file, Optional<String> lastWritten, Optional<String> problem) {
     }
 
     /** A file of Kafka that was damaged when it was collected. */
@@ -52,7 +61,9 @@ public record StatusDocument(int schemaVersion, boolean works, List<Node> nodes)
             status.folder().lastSeal().map(seal -> new Sealed(seal.month().toString(), seal.sha256())),
             problem.filter(own -> own.until().isEmpty()), problem.filter(own -> own.until().isPresent()),
             Optional.of(status.deletedCopies()), Optional.of(status.damage().stream()
-                .map(damage -> new Damage(damage.file(), damage.position(), iso(damage.noticed()))).toList()));
+                .map(damage -> new Damage(damage.file(), damage.position(), iso(damage.noticed()))).toList()),
+            node.textLog().map(own -> new TextLog(own.isCollected(), own.last().map(log -> log.file().toString()),
+                own.last().flatMap(log -> iso(log.written())), own.lack())));
     }
 
     private static Optional<String> iso(Instant time) {

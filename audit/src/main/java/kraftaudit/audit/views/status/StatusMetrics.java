@@ -25,6 +25,8 @@ public final class StatusMetrics {
             status -> Optional.of((long) status.deletedCopies().size())),
         new Gauge("damaged_files", "How often one of Kafka's files was damaged when it was collected.",
             status -> Optional.of((long) status.damage().size())),
+        new Gauge("text_log", "1 if the node's server.log is collected, and 0 if the collector has none.",
+            status -> status.node().textLog().map(log -> log.isCollected() ? 1L : 0L)),
         new Gauge("free_bytes", "The free space at the last round.", status -> status.disk().map(LastRound.Disk::free)),
         new Gauge("reserve_bytes", "The free space at which collecting pauses.",
             status -> status.disk().map(LastRound.Disk::reserve)));

@@ -13,6 +13,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.reader.collect.Journal;
 import kraftaudit.reader.collect.LastRound;
 import kraftaudit.reader.collect.RedactedCopy;
+import kraftaudit.reader.collect.TextLogStatus;
 
 /** The status for people. */
 public final class StatusText {
@@ -23,7 +24,9 @@ public final class StatusText {
 
     public static String of(List<NodeStatus> nodes, Instant now) {
         long failing = nodes.stream().filter(node -> !node.state().works()).count();
-        String all = Names.count(nodes.size(), "node") + ".";
+        long lacking = nodes.stream().filter(node -> node.node().textLog().flatMap(TextLogStatus::lack).isPresent()).count();
+        String all = Names.count(nodes.size(), "node") + "."
+            + (lacking == 0 ? "" : " No text log is collected for " + Names.count(lacking, "node") + ".");
         Page page = new Page(Style.PLAIN).line(0, 2,
             failing == 0 ? "Collecting works for " + all : "Collecting needs attention for " + failing + " of " + all);
         for (NodeStatus node : nodes) {
@@ -34,6 +37,7 @@ public final class StatusText {
             }
             explanation(node, now).ifPresent(sentence -> page.line(2, 2, sentence));
             page.table(2, rows(node, now));
+            node.node().textLog().filter(log -> !log.isCollected()).ifPresent(log -> page.line(2, 2, advice(log, node)));
         }
         return page.toString();
     }
@@ -52,6 +56,20 @@ public final class StatusText {
         };
     }
 
+    private static String advice(TextLogStatus log, NodeStatus node) {
+        return "Without a text log, `kraft-audit check` can be INCOMPLETE after an election, so fix this before Kafka deletes "
+            + "its old logs. Give the collector the folder of server.log as a further PATH, and let its account read the files. "
+            + "If Kafka logs only to its console, or not at INFO, add a file appender for server.log."
+            + (log.isLost() ? " If you removed the log on purpose, stop the collector and delete " + node.folder().statusFile()
+                + "." : "");
+    }
+
+    private static String textLog(TextLogStatus status, Instant now) {
+        Optional<String> written = status.last().map(log -> "last written at " + withAge(log.written(), now));
+        return status.lack().map(lack -> "none: " + lack + written.map(words -> ". The one before was " + words).orElse(""))
+            .orElseGet(() -> status.last().orElseThrow().file() + ", " + written.orElseThrow());
+    }
+
     private static List<List<String>> rows(NodeStatus status, Instant now) {
         LastRound.Node node = status.node();
         List<List<String>> rows = new ArrayList<>();
@@ -60,6 +78,7 @@ public final class StatusText {
         rows.add(List.of("last good round", node.goodRound().map(round -> withAge(round, now)).orElse("none")));
         rows.add(List.of("newest record", node.newest()
             .map(record -> withAge(record.time(), now) + ", offset " + Names.number(record.offset())).orElse("unknown")));
+        rows.add(List.of("text log", node.textLog().map(log -> textLog(log, now)).orElse("unknown")));
         rows.add(List.of("gaps", gaps(status.gaps())));
         if (!status.deletedCopies().isEmpty()) {
             rows.add(List.of("deleted", Names.some(status.deletedCopies().stream()) + ". Restore that from a backup, or "
