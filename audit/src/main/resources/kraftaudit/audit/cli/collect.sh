@@ -481,7 +481,7 @@ lines() {
     esac 2>/dev/null || printf '\nunread\n'
 }
 
-# shortened: the lines about the quorum, starts and stops. Where only the time of an entry matters, its message is left out.
+# shortened: the lines of a short log. Where only the time of an entry matters, its message is left out.
 # Kafka's coordinators print ids that clients choose, line breaks included, so lines that can be part of one are marked.
 shortened() {
     tr -d '\000\r' | awk '
@@ -510,17 +510,19 @@ shortened() {
             }
             count = 0
         }
-        function begin(kept, first) {
+        function begin(kept, applied, first) {
             entry = $0
             kept = context == "" && /@KEPT@/
             fatal = context == "" && /WARN|ERROR|FATAL/ && /@FATAL_ENTRY@/
+            applied = context == "" && index($0, "] Replayed ") && /@APPLIED@/
             if (!kept && !fatal && !/@OF_KAFKA@/) return
             first = latest == "" || substr($0, 1, 16) < substr(latest, 1, 16)
             if (first || kept && /@START@/) keep_latest()
             latest = $0
-            pending = !kept && !fatal
+            pending = !kept && !fatal && !applied
             if (fatal && match($0, /@FATAL@/)) hold(cut($0, "ERROR", substr($0, RSTART, RLENGTH) " "))
             else if (kept) hold($0)
+            else if (applied && match($0, /@APPLIED@/)) hold(cut($0, "INFO", substr($0, RSTART, RLENGTH) " "))
             else if (first) keep_latest()
         }
         BEGIN { reach = -1 }

@@ -33,6 +33,11 @@ public record Entry(Writer writer, Origin origin, long line, Stamp stamp, Level 
         return Sniffer.OTHER_PROGRAMS.stream().anyMatch(logger::startsWith);
     }
 
+    /** Whether {@code collect} or {@code redact} has left out its text, or the end of it. */
+    public boolean isLeftOut() {
+        return message.endsWith(LogRewriter.MARKER);
+    }
+
     /** The characters of its texts, and never more than it took in the file. */
     public int length() {
         int length = message.length() + logger.length() + 1;

@@ -76,6 +76,7 @@ public final class Shortener {
         boolean isOfCoordinator = ShortLog.COORDINATOR.isIn(line);
         boolean isKept = !isOfCoordinator && ShortLog.KEPT.isIn(line);
         isFatal = !isOfCoordinator && ShortLog.FATAL_ENTRY.isIn(line);
+        Optional<String> applied = part(ShortLog.APPLIED, !isOfCoordinator && line.contains("] Replayed ") ? line : "");
         if (!isKept && !isFatal && !ShortLog.OF_KAFKA.isIn(line)) {
             return;
         }
@@ -84,11 +85,13 @@ public final class Shortener {
             keepLatest();
         }
         latest = line;
-        isLatestKept = isKept || isFatal;
+        isLatestKept = isKept || isFatal || applied.isPresent();
         if (isFatal) {
             held.add(cut(line, "ERROR", part(ShortLog.FATAL, line).orElseThrow() + " "));
         } else if (isKept) {
             held.add(line);
+        } else if (applied.isPresent()) {
+            held.add(cut(line, "INFO", applied.get() + " "));
         } else if (isFirst) {
             keepLatest();
         }
