@@ -22,6 +22,7 @@ final class ServerLog {
     void follows(long time, int epoch) {
         line(time, "Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=" + epoch
             + ", highWatermark=Optional.empty)");
+        line(time, "Setting the next offset of the listener to 0 since there are no snapshots");
     }
 
     void leads(long time, int epoch) {
@@ -54,10 +55,14 @@ final class ServerLog {
     }
 
     private void line(long time, String message) {
+        line(time, message, message.startsWith("Completed transition") ? "QuorumState" : "KafkaRaftClient");
+    }
+
+    private void line(long time, String message, String logger) {
         String millis = Long.toString(1000 + time % 1000).substring(1);
         text.append('[').append(Instant.ofEpochSecond(time / 1000).toString().replace("Z", "." + millis + "Z"))
             .append("] INFO [RaftManager id=").append(node).append("] ").append(message)
-            .append(" (org.apache.kafka.raft.KafkaRaftClient)\n");
+            .append(" (org.apache.kafka.raft." + logger + ")\n");
     }
 
     /** Adds the file to a node's directory, unless it has no line. */

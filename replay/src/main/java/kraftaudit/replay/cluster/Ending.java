@@ -20,13 +20,20 @@ public record Ending(Kind kind, LogTime at, LogLine line, Optional<LogEvent> sta
         FAILED_START,
         /** It ended with a fatal error later, or the kernel says that it killed it. */
         HALTED,
-        /** Another process follows, and no line says why. A kill, a power loss and a missing file all look like this. */
-        VANISHED
+        /** Another process follows, although the log would show a shutdown or a fatal error. It was killed, or lost power. */
+        VANISHED,
+        /** Another process follows, and the lines that would show how this one ended can be missing. */
+        NOT_SHOWN
     }
 
     /** Whether a line states a fatal error. */
     public boolean isFailure() {
         return kind == Kind.FAILED_START || kind == Kind.HALTED;
+    }
+
+    /** Whether a line shows the end. Otherwise it came at some time between the last line and the next start. */
+    public boolean isLogged() {
+        return kind != Kind.VANISHED && kind != Kind.NOT_SHOWN;
     }
 
     /** The line that comes closest to the root of the matter. */

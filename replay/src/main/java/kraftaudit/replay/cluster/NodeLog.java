@@ -20,11 +20,12 @@ import kraftaudit.replay.traces.RaftMessage;
  * @param failedCalls its latest calls to other nodes that failed, by their first time
  * @param raftLines what it logged about its voters and its metadata log, in order
  * @param controllerLines what it logged as the active controller about the time that its events took, and about its last writes
+ * @param coverage  the times in which a missing line means something
  * @param continuedIn the part with which the same log ends, if the node went on under another cluster id
  */
 public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
     List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls,
-    List<RaftLine> raftLines, List<RaftLine> controllerLines, Optional<NodeLog> continuedIn) {
+    List<RaftLine> raftLines, List<RaftLine> controllerLines, LogCoverage coverage, Optional<NodeLog> continuedIn) {
     public NodeLog {
         files = List.copyOf(files);
         offsets = List.copyOf(offsets);
@@ -60,9 +61,12 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
     public record Truncation(String partition, long offset, long highWatermark, LogTime time, LogLine line) {
     }
 
-    /** @param mayBeForged whether it stands where a client's group id could have put it */
+    /**
+     * @param mayBeForged whether it stands where a client's group id could have put it
+     * @param state       that of the Raft client after this line
+     */
     @SuppressWarnings("exports")
-    public record RaftLine(LogTime time, LogLine line, RaftMessage message, boolean mayBeForged) {
+    public record RaftLine(LogTime time, LogLine line, RaftMessage message, boolean mayBeForged, RaftState state) {
         /** Whether it shows that the node read a voters record. The ids are in ascending order. */
         public boolean showsVoters(long offset, List<Integer> ids) {
             return !mayBeForged && message instanceof RaftMessage.Voters read && read.offset() == offset

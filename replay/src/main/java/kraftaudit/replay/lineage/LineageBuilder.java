@@ -36,7 +36,7 @@ record LineageBuilder(List<Break> copied) {
                 generations.add(new Generation(one.ended().get(), TextLogs.NONE, Optional.of(event), List.of()));
             }
         }
-        RestoredDisks.of(present).ifPresent(ofCopies::add);
+        RestoredDisks.of(present, left).ifPresent(ofCopies::add);
         if (ofCopies.stream().allMatch(event -> event.basis() == Break.Basis.EARLIER_COPIES)) {
             unsorted(present).ifPresent(ofCopies::add);
         }
@@ -91,7 +91,7 @@ record LineageBuilder(List<Break> copied) {
             node.processes().stream().filter(process -> process.first().millis() < end).toList(),
             node.events().stream().filter(event -> event.first().millis() < end).toList(),
             node.failedCalls().stream().filter(calls -> calls.first().millis() < end).toList(),
-            without(node, Interval.since(end)).raftLines(), node.controllerLines(), Optional.empty());
+            without(node, Interval.since(end)).raftLines(), node.controllerLines(), node.coverage(), Optional.empty());
     }
 
     /** The lines about the common past stay. A node that the present log does not know leaves with all its lines. */
@@ -118,6 +118,6 @@ record LineageBuilder(List<Break> copied) {
         List<NodeLog.RaftLine> lines = node.raftLines().stream().filter(line -> line.message() == RaftMessage.Break.GAP
             || line.message() instanceof RaftMessage.LastLine || !time.overlaps(Interval.at(line.time().millis()))).toList();
         return new NodeLog(node.nodeId(), node.clusterId(), node.files(), node.zoneSource(), node.offsets(), node.processes(),
-            node.events(), node.failedCalls(), lines, node.controllerLines(), node.continuedIn());
+            node.events(), node.failedCalls(), lines, node.controllerLines(), node.coverage(), node.continuedIn());
     }
 }

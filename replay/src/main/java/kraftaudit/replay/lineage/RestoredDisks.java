@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.VoterSet;
@@ -21,7 +22,7 @@ import kraftaudit.replay.traces.VoterDisks;
 
 /**
  * Finds a restore before the first start. No record contradicts another yet, but a majority of the voters were last seen without
- * committed records that other copies have.
+ * committed records that other copies have, or that the text logs show.
  */
 final class RestoredDisks {
     /** A copy can have records that its voter had not synced yet. Even a slow disk needs less than this. */
@@ -38,11 +39,32 @@ final class RestoredDisks {
         lastWritten = new LogPlaces(history).end();
     }
 
-    static Optional<Break> of(CaptureHistory history) {
+    static Optional<Break> of(CaptureHistory history, TextLogs logs) {
         if (history.conflict()) {
             return Optional.empty();
         }
-        return history.main().flatMap(Branch::lastVoters).flatMap(voters -> new RestoredDisks(history).among(voters));
+        return history.main().flatMap(Branch::lastVoters).flatMap(voters -> {
+            RestoredDisks disks = new RestoredDisks(history);
+            return disks.among(voters).or(() -> LaterCommit.first(disks.main, disks.lastWritten, logs)
+                .flatMap(commit -> disks.without(commit, voters)));
+        });
+    }
+
+    /** A majority had the commit, so each majority that was seen afterwards should have it. */
+    private Optional<Break> without(LaterCommit commit, VoterSet voters) {
+        List<CopyHistory> restored = lastSeen(voters, (last, _) -> CopyDates.isDisk(last)
+            && (noted(last) < 0 || noted(last) > commit.time() + LaterCommit.CLOCKS_DIFFER_MS));
+        if (restored.size() < voters.majority()) {
+            return Optional.empty();
+        }
+        long seen = restored.stream().mapToLong(RestoredDisks::noted).reduce(commit.time(), Math::max);
+        return Optional.of(new Break(Break.Kind.RESTORE, Break.Doubt.NOT_STARTED, Break.Basis.TEXT_LOG, Interval.at(seen),
+            Optional.of(new Break.Fork(main.held().endOffset(), lastWritten, false)), commit.highWatermark(), nodesOf(restored),
+            List.of(), List.of(commit.line().toString())));
+    }
+
+    private static List<Integer> nodesOf(List<CopyHistory> copies) {
+        return copies.stream().map(copy -> copy.id().nodeId().orElseThrow()).sorted().toList();
     }
 
     private Optional<Break> among(VoterSet voters) {
@@ -54,9 +76,8 @@ final class RestoredDisks {
         CopyHistory longest = Collections.max(restored, BY_END);
         long seen = restored.stream().mapToLong(RestoredDisks::noted).reduce(lastWritten + 1, Math::max);
         Break.Fork fork = new Break.Fork(longest.held().endOffset(), written(longest), false);
-        List<Integer> nodes = restored.stream().map(copy -> copy.id().nodeId().orElseThrow()).sorted().toList();
         return Optional.of(new Break(Break.Kind.RESTORE, Break.Doubt.NOT_STARTED, Break.Basis.CURRENT_COPIES, Interval.at(seen),
-            Optional.of(fork), main.provenEnd(), nodes, List.of(),
+            Optional.of(fork), main.provenEnd(), nodesOf(restored), List.of(),
             List.of(Collections.max(history.copies(), BY_END).id().name(), longest.id().name())));
     }
 

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.EntryReader;
@@ -55,6 +56,7 @@ public final class LogScanner {
     private final EventBudget budget;
     private final Map<RaftMessage, RaftMessage> raftMessages = new HashMap<>();
     private boolean isShort;
+    private boolean lacksCalls;
     private int raftLines;
     private long overLimit;
     /** Entries about the quorum that were not understood, or not kept. */
@@ -113,6 +115,7 @@ public final class LogScanner {
         stamp = next.stamp();
         if (!stamp.isKnown() && next.logger().equals(ShortLog.OWN_LOGGER)) {
             isShort = true;
+            lacksCalls = !ShortLog.hasAllCalls(next);
             return;
         }
         switch (next.origin()) {
@@ -228,12 +231,12 @@ public final class LogScanner {
         boolean isRepeatable = text.startsWith(RaftMessages.LATEST_VOTERS, from);
         Optional<RaftMessage> parsed = isRepeatable ? voterSets.get(text, same -> RaftMessages.parse(text, from))
             : RaftMessages.parse(text, from);
-        parsed.ifPresent(said -> acceptRaft(run, said));
         if (RaftMessages.isTransition(text, from)) {
             run.lastTransition = stamp;
-            run.leadership.accept(text, from, finder.clientText.isInReach());
-            RaftMessages.listedVoters(text, from).ifPresent(said -> acceptRaft(run, said));
-            RaftMessages.stateLeft(text, from).ifPresent(said -> acceptRaft(run, said));
+            acceptRaft(run, Stream.of(parsed, RaftMessages.listedVoters(text, from), RaftMessages.stateLeft(text, from))
+                .flatMap(Optional::stream).toList(), Transition.parse(text, from));
+        } else if (parsed.isPresent()) {
+            acceptRaft(run, List.of(parsed.get()), Optional.empty());
         }
         return message == null ? null : inCampaign(run, message);
     }
@@ -246,11 +249,14 @@ public final class LogScanner {
     }
 
     /** Every start logs the same sets of voters again, and they are kept once. */
-    private void acceptRaft(Run run, RaftMessage message) {
+    private void acceptRaft(Run run, List<RaftMessage> messages, Optional<Transition> transition) {
         if (raftLines < MOST_RAFT_LINES) {
-            raftLines -= run.raft.dropsRepetitionBefore(message) ? 1 : 0;
-            RaftMessage kept = ++raftLines == MOST_RAFT_LINES ? RaftMessage.Break.GAP : message;
-            finder.clientText.watch(run.raft.add(stamp, entry.line(), raftMessages.computeIfAbsent(kept, first -> first)));
+            RaftLines.Step step = ++raftLines == MOST_RAFT_LINES
+                ? new RaftLines.Step(stamp, entry.line(), List.of(RaftMessage.Break.GAP), Optional.empty())
+                : new RaftLines.Step(stamp, entry.line(), messages.stream()
+                    .map(message -> raftMessages.computeIfAbsent(message, first -> first)).toList(), transition);
+            raftLines -= run.raft.add(step) ? 1 : 0;
+            finder.clientText.watch(step::doubt);
         } else {
             overLimit++;
             unreadOfQuorum++;
@@ -372,6 +378,8 @@ public final class LogScanner {
             budget.release(oldest);
         }
         runs.add(new Run(entry, stamp, file, dumps));
+        runs.getLast().isShort = isShort;
+        runs.getLast().lacksCalls = lacksCalls;
         return runs.getLast();
     }
 }

@@ -28,6 +28,10 @@ sealed interface Mark {
     record Edge(LogTime time, LogLine line) implements Mark {
     }
 
+    /** The Raft client starts again, in a log that lacks the other lines of that start. */
+    record Restart(LogTime time, LogLine line) implements Mark {
+    }
+
     /** What a run that begins with a start, or continues one, knows about its process. */
     record Facts(LogTime time, LogLine line, Run run, List<LogEvent> complaints) implements Mark {
     }

@@ -93,7 +93,7 @@ final class MissedRecords {
         for (Run run : runs) {
             if (hasCutClusterId(run)) {
                 holes.putIfAbsent(run.line.file(), MissedRecord.Kind.ENDS_OF_LINES);
-            } else if (run.leadership.lacksEnd()) {
+            } else if (run.raft.lacksEndOfLeadership()) {
                 holes.putIfAbsent(run.line.file(), MissedRecord.Kind.END_OF_LEADERSHIP);
             } else if (!namesVoters && hasReadVoters(run, clock)) {
                 holes.putIfAbsent(run.line.file(), MissedRecord.Kind.VOTERS_AT_START);

@@ -21,6 +21,7 @@ import kraftaudit.replay.catalogue.NameForms;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogCoverage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.LogZones;
@@ -80,7 +81,7 @@ public final class NodeLogs {
         byOwner.forEach((owner, own) -> {
             NodeClock clock = clocks.get(owner);
             own.forEach(run -> shortLogs.add(owner.node(), run, stamp -> clock.time(run, stamp)));
-            NodeLog node = node(owner, own, clock, order, continuations.after(own).isPresent(), trust);
+            NodeLog node = node(owner, own, clock, order, continuations.after(own).isPresent(), trust, records);
             if (node.nodeId().isPresent() || !node.events().isEmpty() || !node.processes().isEmpty()) {
                 parts.put(owner, node);
             }
@@ -106,7 +107,7 @@ public final class NodeLogs {
 
     private static NodeLog continued(NodeLog part, NodeLog last) {
         return new NodeLog(part.nodeId(), part.clusterId(), part.files(), part.zoneSource(), part.offsets(), part.processes(),
-            part.events(), part.failedCalls(), part.raftLines(), part.controllerLines(), Optional.of(last));
+            part.events(), part.failedCalls(), part.raftLines(), part.controllerLines(), part.coverage(), Optional.of(last));
     }
 
     /** Some layouts have whole seconds, so that only the file shows the order. */
@@ -119,9 +120,12 @@ public final class NodeLogs {
     }
 
     private static NodeLog node(Owner owner, List<Run> runs, NodeClock clock, Comparator<Mark> order, boolean isContinued,
-        Trust trust) {
+        Trust trust, RecordedTimes records) {
         OptionalInt nodeId = owner.id();
-        List<Mark> marks = new ArrayList<>();
+        RaftTrail trail = new RaftTrail(runs, clock);
+        Optional<String> clusterId = Optional.of(owner.cluster()).filter(id -> !id.isEmpty());
+        LogCoverage coverage = Stretches.of(trail, trust, records.lastOf(nodeId, clusterId));
+        List<Mark> marks = new ArrayList<>(trail.unannouncedStarts());
         Map<Burst.Key, List<LogEvent>> byKey = new LinkedHashMap<>();
         for (Run run : runs) {
             marks.addAll(marks(run, clock));
@@ -144,8 +148,7 @@ public final class NodeLogs {
         marks.sort(order);
         events.sort(Comparator.comparing(Mark.Event::new, order));
         boolean ofKafka = runs.stream().anyMatch(run -> run.origin != Entry.Origin.SYSTEM && !run.ambiguous);
-        List<KafkaProcess> processes = ofKafka ? Processes.of(marks, isContinued) : List.of();
-        processes = processes.stream().filter(trust::accepts).toList();
+        List<KafkaProcess> processes = ofKafka ? Processes.of(marks, coverage, isContinued) : List.of();
         if (nodeId.isEmpty()) {
             processes = processes.stream().filter(process -> process.startSeen() || process.ending().isPresent()).toList();
         }
@@ -153,10 +156,11 @@ public final class NodeLogs {
             .flatMap(mark -> mark.time().offset().stream()).distinct().toList();
         List<FailedCalls> calls = runs.stream().flatMap(run -> run.spells.calls(run.line.file(), stamp -> clock.time(run, stamp)))
             .sorted(Comparator.comparing(FailedCalls::first)).toList();
-        return new NodeLog(nodeId, Optional.of(owner.cluster()).filter(id -> !id.isEmpty()),
+        List<NodeLog.RaftLine> raftLines = runs.stream().filter(trust::accepts).flatMap(run -> trail.linesOf(run).stream())
+            .toList();
+        return new NodeLog(nodeId, clusterId,
             runs.stream().map(run -> run.line.file()).distinct().toList(), clock.source(), offsets, processes, events, calls,
-            RaftLines.of(runs.stream().filter(trust::accepts).toList(), clock, order), TimedLines.of(runs, clock),
-                    Optional.empty());
+            QuorumLines.of(raftLines, coverage, order), TimedLines.of(runs, clock), coverage, Optional.empty());
     }
 
     private static List<Mark> marks(Run run, NodeClock clock) {

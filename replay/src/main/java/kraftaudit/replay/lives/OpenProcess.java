@@ -11,6 +11,7 @@ import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogCoverage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.LogLine;
@@ -28,6 +29,7 @@ final class OpenProcess {
     /** The same for an orderly exit, unless the log shows that the shutdown finished. */
     private static final long EXIT_TAKES = 10 * 60_000;
 
+    private final LogCoverage coverage;
     private final LogTime first;
     private final LogLine line;
     private final List<LogEvent> events = new ArrayList<>();
@@ -40,7 +42,8 @@ final class OpenProcess {
     private Optional<ServerSettings> settings = Optional.empty();
     private Optional<String> jarRelease = Optional.empty();
 
-    OpenProcess(Mark mark) {
+    OpenProcess(Mark mark, LogCoverage coverage) {
+        this.coverage = coverage;
         first = mark.time();
         line = mark.line();
         last = first;
@@ -72,6 +75,15 @@ final class OpenProcess {
 
     boolean startSeen() {
         return has(Life.START) || has(Life.CONTROLLER_STARTS) || has(Life.BROKER_STARTS);
+    }
+
+    LogTime first() {
+        return first;
+    }
+
+    /** Whether a Raft client that starts at a time is this process's own. */
+    boolean isStartingAt(LogTime time) {
+        return time.equals(first) || startSeen() && !has(Life.READY) && statedEnding().isEmpty();
     }
 
     boolean beginsAt(LogLine other) {
@@ -112,17 +124,34 @@ final class OpenProcess {
         return halt;
     }
 
-    /** @param succeeded whether a later process has replaced it */
-    KafkaProcess close(boolean succeeded) {
+    /** @param next when a later process has replaced it */
+    KafkaProcess close(Optional<LogTime> next) {
+        boolean succeeded = next.isPresent();
         Optional<String> release = firstOf(Life.RELEASE).flatMap(event -> event.field(Field.RELEASE)).or(() -> jarRelease);
         Optional<Ending> ending = statedEnding();
         if (ending.isEmpty() && succeeded) {
-            ending = Optional.of(new Ending(Ending.Kind.VANISHED, last, lastLine, Optional.empty(), Optional.empty()));
+            Ending.Kind kind = isCovered(last, next.get()) ? Ending.Kind.VANISHED : Ending.Kind.NOT_SHOWN;
+            ending = Optional.of(new Ending(kind, last, lastLine, Optional.empty(), Optional.empty()));
         }
-        Optional<Startup> startup = startSeen() && !has(Life.READY) ? Optional.of(loading.startup(has(Life.REGISTERED)))
-            : Optional.empty();
         return new KafkaProcess(startSeen(), first, line, last, firstOf(Life.READY).map(LogEvent::first), release,
-            List.copyOf(incarnations), settings, ending, startup, succeeded ? List.of() : reported());
+            List.copyOf(incarnations), settings, ending, startup(ending), succeeded ? List.of() : reported());
+    }
+
+    /** Empty unless the log would show the end of the start. */
+    private Optional<Startup> startup(Optional<Ending> ending) {
+        if (!startSeen() || has(Life.READY)) {
+            return Optional.empty();
+        }
+        Startup startup = loading.startup(has(Life.REGISTERED));
+        // Loading one large partition can take minutes without a line.
+        boolean endsEarly = ending.isEmpty() && startup.phase() != Startup.Phase.LOADING_LOGS && coverage.wentOnAfter(last);
+        boolean isShown = ending.filter(Ending::isFailure).isPresent()
+            || isCovered(first, last) && !endsEarly && ending.filter(end -> end.kind() == Ending.Kind.NOT_SHOWN).isEmpty();
+        return isShown ? Optional.of(startup) : Optional.empty();
+    }
+
+    private boolean isCovered(LogTime from, LogTime until) {
+        return coverage.covers(LogCoverage.Lines.LIFE, from.millis(), until.millis());
     }
 
     private List<LogEvent> reported() {

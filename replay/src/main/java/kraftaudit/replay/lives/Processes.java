@@ -3,7 +3,9 @@ package kraftaudit.replay.lives;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogCoverage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogTime;
 
@@ -14,6 +16,7 @@ final class Processes {
 
     private final List<KafkaProcess> closed = new ArrayList<>();
     private final LogTime end;
+    private final LogCoverage coverage;
     private OpenProcess current;
     /** The process before the current one, as long as it may still be running. */
     private OpenProcess previous;
@@ -23,20 +26,21 @@ final class Processes {
     /** The last process that was still running when another one started. */
     private OpenProcess survivor;
 
-    private Processes(LogTime end) {
+    private Processes(LogTime end, LogCoverage coverage) {
         this.end = end;
+        this.coverage = coverage;
     }
 
     /**
      * @param marks       in order
      * @param isContinued whether a process of another cluster follows in the same log
      */
-    static List<KafkaProcess> of(List<Mark> marks, boolean isContinued) {
-        Processes processes = new Processes(marks.isEmpty() ? LogTime.UNKNOWN : marks.getLast().time());
+    static List<KafkaProcess> of(List<Mark> marks, LogCoverage coverage, boolean isContinued) {
+        Processes processes = new Processes(marks.isEmpty() ? LogTime.UNKNOWN : marks.getLast().time(), coverage);
         marks.forEach(processes::accept);
         processes.closeOthers();
         if (processes.current != null) {
-            processes.closed.add(processes.current.close(isContinued));
+            processes.closed.add(processes.current.close(Optional.of(processes.end).filter(_ -> isContinued)));
         }
         return processes.closed.stream().sorted(Comparator.comparing(KafkaProcess::first)).toList();
     }
@@ -44,14 +48,14 @@ final class Processes {
     private void accept(Mark mark) {
         LogEvent event = mark instanceof Mark.Event marked ? marked.event() : null;
         if (current == null) {
-            current = new OpenProcess(mark);
-        } else if (event != null && begins(event)) {
+            current = new OpenProcess(mark, coverage);
+        } else if (event != null && begins(event) || mark instanceof Mark.Restart && !current.isStartingAt(mark.time())) {
             closeOthers();
             previous = current;
-            current = new OpenProcess(mark);
+            current = new OpenProcess(mark, coverage);
         }
         if (loser != null && (mark.time().millis() - lost.millis() > GIVING_UP_TAKES || event != null && event.is(Life.SIGNAL))) {
-            closed.add(loser.close(false));
+            closed.add(loser.close(Optional.empty()));
             loser = null;
         }
         (loser == null ? current : loser).add(mark);
@@ -83,10 +87,10 @@ final class Processes {
             if (previous == survivor && previous.statedEnding().isEmpty()) {
                 current.releaseOutlivedHalt().ifPresent(halt -> previous.add(new Mark.Event(halt)));
             }
-            closed.add(previous.close(!previous.isWrittenAfter(current)));
+            closed.add(previous.close(previous.isWrittenAfter(current) ? Optional.empty() : Optional.of(current.first())));
         }
         if (loser != null) {
-            closed.add(loser.close(false));
+            closed.add(loser.close(Optional.empty()));
         }
         previous = null;
         loser = null;

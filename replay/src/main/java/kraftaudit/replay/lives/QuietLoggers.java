@@ -34,6 +34,10 @@ final class QuietLoggers {
         startsRaft |= text.startsWith("Starting SharedServer", from);
     }
 
+    boolean startsRaft() {
+        return startsRaft;
+    }
+
     boolean hasRaftInfo() {
         return hasRaftInfo;
     }

@@ -1,116 +1,132 @@
 package kraftaudit.replay.lives;
 
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.text.Stamp;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.RaftState;
 import kraftaudit.replay.traces.RaftMessage;
 
-/** The lines of one run that have a {@link RaftMessage}. Their order matters, so they are not folded like other events. */
+/** The lines of one run that are about its Raft client. Their order matters, so they are not folded like other events. */
 final class RaftLines {
-    private final List<Seen> seen = new ArrayList<>();
-    private final BitSet doubted = new BitSet(0);
+    private final List<Step> steps = new ArrayList<>();
 
-    private record Seen(Stamp stamp, long line, RaftMessage message) {
-    }
+    /** One line. A transition can have several messages, or none. */
+    static final class Step {
+        private final Stamp stamp;
+        private final long line;
+        private final List<RaftMessage> messages;
+        private Optional<Transition> transition;
+        private boolean mayBeForged;
 
-    /** Returns what marks the line as one that a client could have forged. */
-    Runnable add(Stamp stamp, long line, RaftMessage message) {
-        int index = seen.size();
-        seen.add(new Seen(stamp, line, message));
-        return () -> doubted.set(index);
+        Step(Stamp stamp, long line, List<RaftMessage> messages, Optional<Transition> transition) {
+            this.stamp = stamp;
+            this.line = line;
+            this.messages = messages;
+            this.transition = transition;
+        }
+
+        Stamp stamp() {
+            return stamp;
+        }
+
+        long line() {
+            return line;
+        }
+
+        List<RaftMessage> messages() {
+            return messages;
+        }
+
+        Optional<Transition> transition() {
+            return transition;
+        }
+
+        boolean mayBeForged() {
+            return mayBeForged;
+        }
+
+        /** Marks it as a line that a client could have forged. */
+        void doubt() {
+            mayBeForged = true;
+        }
+
+        /** Whether a transition is missing between the state that the node had entered last, and this line. */
+        boolean contradicts(Transition.State last) {
+            return transition.filter(next -> next.skips(last)).isPresent() || messages.stream()
+                .anyMatch(message -> message instanceof RaftMessage.Committed commit && commit.epoch() > last.epoch());
+        }
     }
 
     /**
-     * A waiting leader repeats its line with every record, and a stuck follower with every fetch. Only the first and the last one
-     * are kept.
-     * Returns whether this made room for the next one.
+     * A waiting leader repeats its line with every record, a stuck follower with every fetch, and a lonely voter with every
+     * election. Only the first and the last one are kept. Returns whether it took the place of such a repetition.
      */
-    boolean dropsRepetitionBefore(RaftMessage next) {
-        int last = seen.size() - 1;
-        boolean isRepeatable = next instanceof RaftMessage.Waits || next instanceof RaftMessage.FailedAppend;
-        boolean repeats = isRepeatable && last > 0 && seen.get(last).message().equals(next)
-            && seen.get(last - 1).message().equals(next);
+    boolean add(Step next) {
+        boolean repeats = steps.size() > 1 && (repeatsMessage(next) || continuesCampaign(next));
         if (repeats) {
-            seen.remove(last);
-            doubted.clear(last);
+            Optional<Transition.State> from = steps.removeLast().transition.flatMap(Transition::from);
+            next.transition = next.transition.map(own -> new Transition(from, own.to(), false));
         }
+        steps.add(next);
         return repeats;
     }
 
+    private boolean repeatsMessage(Step next) {
+        boolean isRepeatable = next.messages.stream()
+            .anyMatch(said -> said instanceof RaftMessage.Waits || said instanceof RaftMessage.FailedAppend);
+        return isRepeatable && steps.reversed().stream().limit(2).allMatch(earlier -> earlier.messages.equals(next.messages));
+    }
+
+    private boolean continuesCampaign(Step next) {
+        Step last = steps.getLast();
+        return last.messages.isEmpty() && last.transition.isPresent()
+            && next.transition.filter(own -> own.continuesCampaignOf(last.transition.get())).isPresent();
+    }
+
+    List<Step> steps() {
+        return steps;
+    }
+
     Stream<RaftMessage> messages() {
-        return seen.stream().map(Seen::message);
+        return steps.stream().flatMap(step -> step.messages.stream());
+    }
+
+    /** Whether it has a line that the Raft client logs at INFO whenever it starts. */
+    boolean hasStart() {
+        return messages().anyMatch(message -> message instanceof RaftMessage.Initialized || message == RaftMessage.Break.START);
     }
 
     /** Whether it has a line that the Raft client logs at INFO whenever it starts or finds a leader. */
     boolean hasState() {
-        return messages().anyMatch(message -> message instanceof RaftMessage.Initialized
-            || message instanceof RaftMessage.Entered || message == RaftMessage.Break.START);
+        return hasStart() || messages().anyMatch(RaftMessage.Entered.class::isInstance);
+    }
+
+    /** Whether the last lines of a leader are missing. They would show its last voter changes, which are those that get lost. */
+    boolean lacksEndOfLeadership() {
+        List<Step> chain = steps.stream().filter(step -> step.transition.isPresent()).toList();
+        for (int i = 1; i < chain.size(); i++) {
+            Transition.State entered = chain.get(i - 1).transition.orElseThrow().to();
+            if (entered.role() == RaftState.Role.LEADER && !chain.get(i - 1).mayBeForged && !chain.get(i).mayBeForged
+                && chain.get(i).transition.orElseThrow().from().filter(left -> left.role() != entered.role()).isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Passes on the lines that neither a start has repeated nor a client could have forged. */
     void outsideStarts(BiConsumer<Stamp, RaftMessage> receiver) {
         boolean inStart = false;
-        for (int i = seen.size() - 1; i >= 0; i--) {
-            RaftMessage message = seen.get(i).message();
-            inStart = message instanceof RaftMessage.Initialized || inStart && message != RaftMessage.Break.START;
-            if (!inStart && !doubted.get(i)) {
-                receiver.accept(seen.get(i).stamp(), message);
+        for (Step step : steps.reversed()) {
+            for (RaftMessage message : step.messages.reversed()) {
+                inStart = message instanceof RaftMessage.Initialized || inStart && message != RaftMessage.Break.START;
+                if (!inStart && !step.mayBeForged) {
+                    receiver.accept(step.stamp, message);
+                }
             }
         }
-    }
-
-    /** The lines of one node in their order, each once, and with a mark wherever some may be missing. */
-    static List<NodeLog.RaftLine> of(List<Run> runs, NodeClock clock, Comparator<Mark> order) {
-        List<NodeLog.RaftLine> lines = new ArrayList<>(gaps(runs, clock));
-        for (Run run : runs) {
-            for (int i = 0; i < run.raft.seen.size(); i++) {
-                Seen one = run.raft.seen.get(i);
-                lines.add(new NodeLog.RaftLine(clock.time(run, one.stamp()), new LogLine(run.line.file(), one.line()),
-                    one.message(), run.raft.doubted.get(i)));
-            }
-        }
-        lines.sort(Comparator.comparing(line -> new Mark.Edge(line.time(), line.line()), order));
-        // The console output repeats server.log.
-        Map<List<Object>, String> firstFile = new HashMap<>();
-        lines.forEach(line -> firstFile.putIfAbsent(List.of(line.time().millis(), line.message()), line.line().file()));
-        lines.removeIf(line -> !line.line().file().equals(firstFile.get(List.of(line.time().millis(), line.message()))));
-        return lines;
-    }
-
-    private static List<NodeLog.RaftLine> gaps(List<Run> runs, NodeClock clock) {
-        Set<String> families = runs.stream().filter(run -> !run.raft.seen.isEmpty()).map(Owners::family)
-            .collect(Collectors.toSet());
-        Set<String> files = runs.stream().map(run -> run.line.file()).collect(Collectors.toSet());
-        List<NodeLog.RaftLine> gaps = new ArrayList<>();
-        Optional<NodeLog.RaftLine> end = Optional.empty();
-        for (Run run : runs.stream().filter(any -> families.contains(Owners.family(any)))
-            .sorted(Comparator.comparing(any -> clock.time(any, any.first))).toList()) {
-            LogTime first = clock.time(run, run.first);
-            LogTime last = clock.time(run, run.last);
-            long covered = end.map(line -> line.time().millis()).orElse(Long.MIN_VALUE);
-            if (end.isEmpty() || Rotation.mayHideFile(end.get().line().file(), run.line.file(),
-                end.get().time(), first, files)) {
-                end.ifPresent(gaps::add);
-                gaps.add(new NodeLog.RaftLine(first, run.line, RaftMessage.Break.GAP, false));
-            }
-            if (last.millis() > covered) {
-                LogLine line = new LogLine(run.line.file(), run.lastLine);
-                end = Optional.of(new NodeLog.RaftLine(last, line, new RaftMessage.LastLine(), false));
-            }
-        }
-        end.ifPresent(gaps::add);
-        return gaps;
     }
 }

@@ -6,11 +6,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.traces.RaftMessage;
 
 /** When the metadata logs of a capture wrote the records that text logs name, in milliseconds since 1970. */
@@ -20,13 +23,22 @@ public final class RecordedTimes {
     private final Map<Integer, Set<Long>> electionsByEpoch = new HashMap<>();
     private final Map<Integer, Set<Long>> startsByController = new HashMap<>();
     private final Map<Integer, List<Piece>> piecesByEpoch = new HashMap<>();
+    private final Map<Holder, Long> lastByHolder = new HashMap<>();
     private final List<Participation> participations;
+
+    private record Holder(OptionalInt node, Optional<String> cluster) {
+    }
 
     private record Piece(Scan segment, long baseOffset, long endOffset) {
     }
 
     public RecordedTimes(List<DirectoryScan> scans) {
         participations = scans.stream().flatMap(scan -> Participation.in(scan).stream()).distinct().toList();
+        for (DirectoryScan scan : scans) {
+            scan.metaProperties().flatMap(FileReading::value).ifPresent(meta -> scan.segments().stream()
+                .flatMap(segment -> segment.runs().stream())
+                .forEach(run -> lastByHolder.merge(new Holder(meta.nodeId(), meta.clusterId()), run.lastTimestamp(), Math::max)));
+        }
         for (Scan segment : scans.stream().flatMap(scan -> scan.segments().stream()).toList()) {
             segment.events().forEach(this::add);
             for (kraftaudit.reader.batch.Run run : segment.runs()) {
@@ -52,6 +64,13 @@ public final class RecordedTimes {
     /** By the incarnation id of the broker. */
     public Map<String, Long> registrations() {
         return registrations;
+    }
+
+    /** The newest record in any copy of a node, which ran at least until then; -1 if there is none. */
+    long lastOf(OptionalInt node, Optional<String> cluster) {
+        return lastByHolder.entrySet().stream().filter(copy -> node.isPresent() && copy.getKey().node().equals(node))
+            .filter(copy -> cluster.isEmpty() || copy.getKey().cluster().equals(cluster)).mapToLong(Map.Entry::getValue).max()
+            .orElse(-1);
     }
 
     List<Participation> participations() {

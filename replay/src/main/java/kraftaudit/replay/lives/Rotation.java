@@ -19,23 +19,28 @@ final class Rotation {
         "(.*\\.log\\.([0-9]{4}(?:-[0-9]{2}){2,3}\\.)?)([0-9]{1,3})(\\.[a-z]+)?");
     /** An idle controller logs only its checkpoint, a moment after an hour has passed. */
     private static final Duration IDLE = Duration.ofMinutes(61);
+    /** No log fills a whole file in less time. */
+    private static final Duration AT_ONCE = Duration.ofSeconds(1);
 
-    private Rotation() {
+    private final Set<String> all;
+
+    /** @param all the names of all of the node's files */
+    Rotation(Set<String> all) {
+        this.all = all;
     }
 
     /**
      * @param last  the last line of the earlier file
      * @param first the first line of the later one
-     * @param all   the names of all of the node's files
      */
-    static boolean mayHideFile(String earlier, String later, LogTime last, LogTime first, Set<String> all) {
+    boolean mayHideFile(String earlier, String later, LogTime last, LogTime first) {
         Duration silence = Duration.ofMillis(first.millis() - last.millis());
-        if (silence.isNegative()) {
+        if (silence.isNegative() || earlier.equals(later)) {
             return false;
         }
         Matcher numbered = BY_SIZE.matcher(earlier);
         if (numbered.matches()) {
-            return !earlier.equals(later) && skipsNumber(numbered, BY_SIZE.matcher(later), silence, all);
+            return skipsNumber(numbered, BY_SIZE.matcher(later), silence);
         }
         // By default, Kafka begins a new server.log every hour.
         Matcher dated = BY_TIME.matcher(earlier);
@@ -45,11 +50,15 @@ final class Rotation {
         }
         // The name of a collected file does not show how Kafka rotated it, so the default applies.
         long period = (isDated ? PERIODS.get(dated.group(1).length() / "-00".length() - 2) : Duration.ofHours(1)).toMillis();
-        boolean skipsPeriod = (last.written() + silence.toMillis()) / period - last.written() / period > 1;
-        return skipsPeriod && !earlier.equals(later);
+        return (last.written() + silence.toMillis()) / period - last.written() / period > 1;
     }
 
-    private static boolean skipsNumber(Matcher one, Matcher next, Duration silence, Set<String> all) {
+    /** Whether Log4j has renamed a file, so that it has all lines up to the next one. */
+    static boolean wasRotated(String file) {
+        return BY_SIZE.matcher(file).matches() || BY_TIME.matcher(file).find();
+    }
+
+    private boolean skipsNumber(Matcher one, Matcher next, Duration silence) {
         if (next.matches() && Objects.equals(one.group(2), next.group(2))) {
             return Math.abs(number(one) - number(next)) > 1;
         }
@@ -59,9 +68,13 @@ final class Rotation {
         if (one.group(2) != null) {
             return next.matches() && number(next) > 1;
         }
-        // The newest rotated file has the number 1 in Log4j 1, and the highest number in Log4j 2.
-        return number(one) > 1 && all.stream().map(BY_SIZE::matcher).filter(Matcher::matches)
-            .noneMatch(other -> other.group(1).equals(one.group(1)) && number(other) < number(one));
+        // The newest rotated file has the number 1 in Log4j 1. In Log4j 2 it has the highest, so no name shows that it is there.
+        List<Integer> others = all.stream().map(BY_SIZE::matcher).filter(Matcher::matches)
+            .filter(other -> other.group(1).equals(one.group(1))).map(Rotation::number).toList();
+        if (number(one) == 1 && others.contains(2)) {
+            return false;
+        }
+        return silence.compareTo(AT_ONCE) > 0 || number(one) > 1 && !others.contains(number(one) - 1);
     }
 
     private static int number(Matcher name) {

@@ -36,6 +36,7 @@ final class Run {
     final LastWrites lastWrites = new LastWrites();
     final LogLoading loading = new LogLoading();
     final QuietLoggers loggers = new QuietLoggers();
+    final Filters filters = new Filters();
     /** The latest burst of each key. */
     Map<Burst.Key, Burst> open = new HashMap<>();
     /** Times whose offset from UTC the lines themselves show: the first, and those on both sides of a change. */
@@ -51,6 +52,10 @@ final class Run {
     String controllerIncarnation;
     String jarRelease = "";
     boolean hasStart;
+    /** Whether its file is a short log of {@code collect}. */
+    boolean isShort;
+    /** Whether that has only some of the requests that failed. */
+    boolean lacksCalls;
     boolean isStopping;
     boolean ofOtherProgram;
     /** Whether it is a start in ZooKeeper mode that failed. */
@@ -67,9 +72,9 @@ final class Run {
     long lastLine;
     /** Its last entry, whoever wrote it. */
     Stamp latest = Stamp.NONE;
+    long latestLine;
     /** Null if no transition of the Raft client was understood. */
     Stamp lastTransition;
-    final Leadership leadership = new Leadership();
     /** The entries at INFO that Kafka would write to server.log. The count stops at {@link MissedRecords#MANY_ENTRIES}. */
     int serverEntries;
     boolean hasContext;
@@ -84,6 +89,8 @@ final class Run {
         this.origin = entry.origin();
         this.line = new LogLine(file, entry.line());
         this.first = first;
+        latest = first;
+        latestLine = entry.line();
     }
 
     boolean has(String id) {
@@ -126,9 +133,11 @@ final class Run {
 
     void noteEntry(Entry entry, Stamp stamp, boolean beginsWithContext) {
         latest = stamp;
+        latestLine = entry.line();
+        filters.accept(entry);
         hasContext |= beginsWithContext;
         if (serverEntries < MissedRecords.MANY_ENTRIES && entry.origin() == Entry.Origin.LOGGER && entry.level() == Level.INFO
-            && SIDE_LOGGERS.stream().noneMatch(entry.logger()::startsWith)) {
+            && SIDE_LOGGERS.stream().noneMatch(entry.logger()::startsWith) && !entry.isLeftOut()) {
             serverEntries++;
         }
     }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.RaftState;
 import kraftaudit.replay.traces.RaftMessage;
 import kraftaudit.replay.traces.RaftMessage.Active;
 import kraftaudit.replay.traces.RaftMessage.Slow;
@@ -84,7 +85,8 @@ final class TimedLines {
     static List<NodeLog.RaftLine> of(List<Run> runs, NodeClock clock) {
         return runs.stream().flatMap(run -> Stream.concat(run.controller.seen.stream(), run.lastWrites.lines())
                 .map(one -> new NodeLog.RaftLine(
-                clock.time(run, one.stamp()), new LogLine(run.line.file(), one.line()), one.message(), false)))
+                clock.time(run, one.stamp()), new LogLine(run.line.file(), one.line()), one.message(), false,
+                RaftState.UNKNOWN)))
             .sorted(Comparator.comparing(NodeLog.RaftLine::time)).toList();
     }
 }

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.TextLogs;
 
 /**
@@ -51,12 +49,10 @@ final class Trust {
 
     /** Whether its lines about the quorum count. Those of a quiet run would seem to cover its time. */
     boolean accepts(Run run) {
-        return !misread.contains(run.line.file()) && !quietRuns.contains(run);
+        return understood(run) && !quietRuns.contains(run);
     }
 
-    /** A process seems to vanish whenever the lines of its shutdown are not understood. */
-    boolean accepts(KafkaProcess process) {
-        return process.ending().filter(end -> end.kind() == Ending.Kind.VANISHED && misread.contains(end.line().file()))
-            .isEmpty();
+    boolean understood(Run run) {
+        return !misread.contains(run.line.file());
     }
 }

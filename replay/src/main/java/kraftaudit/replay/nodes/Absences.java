@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogCoverage.Lines;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
@@ -73,7 +75,7 @@ public final class Absences {
     /** @param undone the times whose records a restore has taken back */
     public static Absences of(CaptureHistory history, TextLogs logs, Map<Integer, Long> retired, Map<Integer, Long> renewed,
         List<Interval> undone) {
-        return new Absences(history.main().map(main -> Term.of(history, main)).orElse(List.of()), logs.whole(),
+        return new Absences(history.main().map(main -> Term.of(history, main)).orElse(List.of()), logs,
             Sighting.of(history), retired, renewed, undone);
     }
 
@@ -222,7 +224,8 @@ public final class Absences {
         Optional<Sighting> seen = Optional.ofNullable(sightings.get(notice.node()))
             .filter(last -> last.time() < notice.time() && notice.time() - last.time() <= FENCED_WITHIN_MS);
         return seen.isPresent() && told(notice).anyMatch(log -> log.current().filter(Missing::serves)
-            .filter(process -> process.startSeen() && process.first().millis() < notice.time()).isPresent());
+            .filter(KafkaProcess::startSeen).map(process -> process.first().millis())
+            .filter(start -> start < notice.time() && log.coverage().covers(Lines.LIFE, start, start)).isPresent());
     }
 
     /** What became of a node at the end, if the files show that it went away and has not served since. */
@@ -330,7 +333,12 @@ public final class Absences {
         Sighting seen = sightings.get(log.nodeId().getAsInt());
         boolean isCurrent = (seen == null ? terms.end() : seen.time()) - log.last().millis() <= SLACK_MS;
         return Ends.restarts(log).stream().filter(notice -> terms.begunBy(notice.time()) > 0)
-            .filter(notice -> notice.back().isPresent() || isCurrent).map(this::explain);
+            .filter(notice -> notice.back().isPresent() || isCurrent && isStillAway(log)).map(this::explain);
+    }
+
+    /** Otherwise, the line with which its last start finished can be missing. */
+    private static boolean isStillAway(NodeLog log) {
+        return log.current().filter(process -> process.ending().isEmpty() && process.startup().isEmpty()).isEmpty();
     }
 
     /** The times when a node alone failed to reach a leader that wrote on. Nobody misses a controller that only follows. */

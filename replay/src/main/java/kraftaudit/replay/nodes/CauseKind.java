@@ -45,6 +45,7 @@ public enum CauseKind {
         return switch (ending.kind()) {
             case STOPPED, SHUTDOWN_UNFINISHED -> STOPPED;
             case VANISHED -> KILLED;
+            case NOT_SHOWN -> NOT_SHOWN;
             case FAILED_START, HALTED -> of(ending.cause().orElseThrow());
         };
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogCoverage.Lines;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
@@ -29,8 +30,8 @@ public record Comeback(CauseKind cause, LogEvent shownBy) {
         for (int i = 1; i < log.processes().size(); i++) {
             KafkaProcess earlier = log.processes().get(i - 1);
             KafkaProcess next = log.processes().get(i);
-            // Between two files, the lines of a whole process can be missing.
-            earlier.ending().filter(ending -> next.line().file().equals(ending.line().file()))
+            // Otherwise, the lines of a whole process can be missing.
+            earlier.ending().filter(ending -> log.coverage().covers(Lines.LIFE, ending.at().millis(), next.first().millis()))
                 // Only a process that had finished starting is sure to mark its disk as clean when it stops.
                 .filter(ending -> ending.kind() != Ending.Kind.STOPPED || earlier.startup().isEmpty())
                 .ifPresent(ending -> of(ending, during(earlier, events), loggedBy(next, events))

@@ -34,8 +34,9 @@ final class Ends {
     /** @param starts the processes that ended while the node was away */
     static Absence ended(Absence open, Optional<Ending> ending, List<KafkaProcess> starts) {
         boolean asked = open.notice().type() == Notice.Type.CONTROLLED_SHUTDOWN;
-        // A fatal error can lead to a controlled shutdown, and a missing file can hide the lines of one.
-        Optional<Ending> telling = ending.filter(end -> !asked || end.stated().isPresent());
+        // A fatal error can lead to a controlled shutdown.
+        Optional<Ending> telling = ending.filter(end -> end.kind() != Ending.Kind.NOT_SHOWN
+            && (!asked || end.stated().isPresent()));
         CauseKind cause = telling.map(CauseKind::of).orElse(asked ? CauseKind.STOPPED : CauseKind.NOT_SHOWN);
         List<Ending> failed = starts.stream().flatMap(start -> start.ending().stream()).filter(Ending::isFailure).toList();
         return open.endedBy(telling, failed, CutStarts.among(starts)).as(cause);
@@ -50,7 +51,7 @@ final class Ends {
         Optional<KafkaProcess> serving = notice.isEndOfCopy() ? lastServing(begunBy(from, log), Long.MAX_VALUE)
             : lastServing(log, from);
         Optional<Ending> ending = serving.flatMap(KafkaProcess::ending).filter(end -> isFollowed(serving.get(), notice)
-            || end.kind() != Ending.Kind.VANISHED && isIn(end, earliest, Math.max(until, from + Absences.SLACK_MS)));
+            || end.isLogged() && isIn(end, earliest, Math.max(until, from + Absences.SLACK_MS)));
         long away = ending.map(end -> end.at().millis()).orElse(from);
         List<KafkaProcess> others = byEnd.near(away, until).filter(process -> process != serving.orElse(null)).toList();
         Absence left = ended(open, ending, endedIn(others, away, until));
@@ -99,9 +100,7 @@ final class Ends {
         List<KafkaProcess> all = log.processes();
         for (int i = 1; i < all.size(); i++) {
             KafkaProcess next = all.get(i);
-            // Between two files, the lines of a shutdown can be missing.
-            Optional<Ending> ending = all.get(i - 1).ending()
-                .filter(end -> end.kind() != Ending.Kind.VANISHED || end.line().file().equals(next.line().file()));
+            Optional<Ending> ending = all.get(i - 1).ending().filter(end -> end.kind() != Ending.Kind.NOT_SHOWN);
             if (ending.isPresent() && all.get(i - 1).ready().isPresent()) {
                 LogTime shown = ending.get().kind() == Ending.Kind.VANISHED ? next.first() : ending.get().at();
                 OptionalLong back = all.subList(i, all.size()).stream().flatMap(later -> later.ready().stream())

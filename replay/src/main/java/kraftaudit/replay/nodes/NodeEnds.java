@@ -125,7 +125,7 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
             State state = switch (ending.kind()) {
                 case FAILED_START -> State.FAILED_START;
                 case HALTED -> State.HALTED;
-                case STOPPED, SHUTDOWN_UNFINISHED, VANISHED -> State.DOWN;
+                case STOPPED, SHUTDOWN_UNFINISHED, VANISHED, NOT_SHOWN -> State.DOWN;
             };
             // The text log can be copied after collect has looked for the process.
             long ended = ending.at().utc().orElse(-1);

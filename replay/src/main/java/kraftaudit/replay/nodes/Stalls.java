@@ -11,8 +11,8 @@ import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogCoverage.Lines;
 import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 
@@ -93,7 +93,7 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
         boolean fenced = open.notice().type() == Notice.Type.FAILURE || open.notice().type() == Notice.Type.DOWN;
         boolean behind = sighting.filter(seen -> missed - seen.time() >= BEHIND_MS).isPresent();
         return throughout(open, missed).filter(any -> !stopped && (fenced || behind))
-            .or(() -> sighting.filter(seen -> reaches(log, seen)).flatMap(seen -> byProcess(open, log, seen)))
+            .or(() -> sighting.filter(seen -> reaches(log, seen, Lines.LIFE)).flatMap(seen -> byProcess(open, log, seen)))
             .or(() -> around(open.notice(), log, STOOD_STILL).map(event -> open.reportedAs(CauseKind.FROZEN, event))
                 .or(() -> lateResignation(open, log)).filter(frozen -> fenced && frozen.hasWoken())).orElse(open);
     }
@@ -113,19 +113,16 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
             case STOPPED -> Optional.of(open.as(CauseKind.KILLED));
             // A frozen process keeps its ports open.
             case RUNNING -> Optional.of(open.as(CauseKind.FROZEN))
-                .filter(any -> (leftBehind || unanswered) && refusals.isEmpty());
+                .filter(any -> (leftBehind || unanswered) && refusals.isEmpty() && reaches(log, seen, Lines.CALLS));
             case UNKNOWN -> refusals.filter(any -> silentSince).map(calls -> open.shownAs(CauseKind.KILLED, calls));
         };
     }
 
-    /** Whether a text log would show a shutdown or a failed call at the end of the node's copy. */
-    private static boolean reaches(NodeLog log, Sighting seen) {
-        return hasInfo(log) && seen.time() - log.last().millis() <= Absences.SLACK_MS;
-    }
-
-    private static boolean hasInfo(NodeLog log) {
-        return log.processes().stream().anyMatch(process -> process.ready().isPresent())
-            || log.events().stream().anyMatch(event -> event.level() == LogLevel.INFO);
+    /** Whether a text log would show some lines from the end of the node's copy on. An idle node can log nothing for a while. */
+    private static boolean reaches(NodeLog log, Sighting seen, Lines lines) {
+        long last = log.last().millis();
+        return seen.time() - last <= Absences.SLACK_MS
+            && log.coverage().covers(lines, Math.min(seen.time(), last), last - Absences.SLACK_MS);
     }
 
     /** A broker that was missed because of a failed leader has a fault of its own if it does not reach the next one either. */
@@ -171,7 +168,7 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
     /** Whether some voter has a text log that goes on after a time, and had no complaint then. */
     private boolean hasFollower(int leader, long time) {
         return voters.stream().filter(voter -> voter != leader && !contacts.complains(voter, time))
-            .flatMap(voter -> logs.ofNode(voter).stream()).anyMatch(log -> log.last().millis() >= time);
+            .flatMap(voter -> logs.ofNode(voter).stream()).anyMatch(log -> log.coverage().covers(Lines.CALLS, time, time));
     }
 
     /** Whether several leaders were elected at about a time, and each lost the lead at once. */
@@ -192,7 +189,8 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
         boolean missedHeartbeats = log.events().stream().filter(event -> event.is("HEARTBEAT_FAILED"))
             .anyMatch(event -> fenced - STRUGGLE_MS < event.first().millis() && event.first().millis() < fenced
                 && event.last().millis() > fenced);
-        if (contacts.complains(open.node(), fenced) || stated.isEmpty() && (missedHeartbeats || !loggedOnWaking)) {
+        boolean wasSilent = !missedHeartbeats && log.coverage().covers(Lines.CALLS, fenced - BEHIND_MS, fenced);
+        if (contacts.complains(open.node(), fenced) || stated.isEmpty() && !(wasSilent && loggedOnWaking)) {
             return Optional.empty();
         }
         return Optional.of(stated.map(event -> open.reportedAs(CauseKind.FROZEN, event)).orElse(open.as(CauseKind.FROZEN)));

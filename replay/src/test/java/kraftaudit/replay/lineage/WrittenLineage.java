@@ -24,9 +24,11 @@ import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.Replayed;
 import kraftaudit.replay.WrittenCopies;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogCoverage;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.RaftState;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.RaftMessage;
@@ -90,7 +92,7 @@ final class WrittenLineage {
             LogTime time = new LogTime(time(Long.parseLong(words[0])),
                 Optional.of(ZoneOffset.UTC).filter(zone -> !node.endsWith("zoneless")));
             LogLine place = new LogLine("server.log", lines.size() + 1);
-            lines.add(new NodeLog.RaftLine(time, place, message(words), text.endsWith("forged")));
+            lines.add(new NodeLog.RaftLine(time, place, message(words), text.endsWith("forged"), RaftState.UNKNOWN));
             boolean starts = words[1].endsWith("start");
             Optional<KafkaProcess> running = starts || processes.isEmpty() ? Optional.empty()
                 : Optional.of(processes.remove(processes.size() - 1));
@@ -100,7 +102,7 @@ final class WrittenLineage {
         }
         return new NodeLog(OptionalInt.of(Integer.parseInt(node.split(":")[0].strip())), Optional.of(WrittenCopies.CLUSTER),
                 List.of("server.log"), NodeLog.ZoneSource.LINES, List.of(ZoneOffset.UTC), processes, List.of(), List.of(), lines,
-                List.of(), Optional.empty());
+                List.of(), LogCoverage.NONE, Optional.empty());
     }
 
     private static RaftMessage message(String[] words) {

@@ -20,7 +20,9 @@ class RotationTest {
         server.log.2027-01-01-11-59 server.log,    50,   false
         server.log.2027-01-01-11-59.gz server.log, 70,   true
         server.log.2 server.log.1 server.log,      5,    false
-        server.log.1 server.log.2 server.log,      5,    false
+        server.log.1 server.log.2 server.log,      1,    false
+        server.log.1 server.log.2 server.log,      5,    true
+        server.log.1 server.log,                   5,    true
         server.log.3 server.log.2 server.log,      5,    true
         server.log.2.gz server.log.1,              5,    false
         server.log.3.gz server.log.1,              5,    true
@@ -37,7 +39,7 @@ class RotationTest {
     void aFileMayBeMissing(String files, int seconds, boolean expected) {
         long last = Instant.parse("2027-01-01T11:59:55Z").toEpochMilli();
         List<String> names = List.of(files.split(" "));
-        assertEquals(expected, Rotation.mayHideFile(names.get(names.size() - 2), names.get(names.size() - 1),
-            new LogTime(last, Optional.empty()), new LogTime(last + seconds * 1000L, Optional.empty()), Set.copyOf(names)));
+        assertEquals(expected, new Rotation(Set.copyOf(names)).mayHideFile(names.get(names.size() - 2), names.getLast(),
+            new LogTime(last, Optional.empty()), new LogTime(last + seconds * 1000L, Optional.empty())));
     }
 }

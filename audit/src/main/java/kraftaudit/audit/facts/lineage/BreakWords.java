@@ -118,6 +118,9 @@ public final class BreakWords {
 
     public static String evidence(Break event) {
         String first = event.sources().get(0);
+        if (event.basis() == Break.Basis.TEXT_LOG && event.doubt() == Break.Doubt.NOT_STARTED) {
+            return first + " shows a commit that the disks lack, although they were copied later";
+        }
         if (event.basis() == Break.Basis.TEXT_LOG) {
             return first + (event.reached() == 0 ? " shows that election"
                 : " shows it; the log had already been committed up to offset " + Names.number(event.reached()));

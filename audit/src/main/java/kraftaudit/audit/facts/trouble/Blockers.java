@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogCoverage.Lines;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
@@ -39,8 +40,7 @@ final class Blockers {
             .filter(event -> event.role() == Role.BLOCKER && recent.contains(event) && !errors.hasStopped(event)
                 || event.is("LOG_DIR_ERROR"))
             .filter(event -> remedies.of(node, event).isEmpty()).toList();
-        boolean startHangs = process.startSeen() && process.ready().isEmpty()
-            && process.last().millis() - process.first().millis() > STUCK;
+        boolean startHangs = process.startup().isPresent() && process.last().millis() - process.first().millis() > STUCK;
         boolean noLeader = waitsForLeader(process, recent);
         if (!blockers.isEmpty()) {
             return blockers;
@@ -49,10 +49,20 @@ final class Blockers {
         if (!misdirected.isEmpty()) {
             return misdirected;
         }
+        if (!startHangs && !wouldShowLeader(node, process)) {
+            return List.of();
+        }
         int best = recent.stream().mapToInt(Trait.WAITS::rank).min().orElse(0);
         List<LogEvent> reasons = recent.stream().filter(event -> Trait.WAITS.isIn(event) && Trait.WAITS.rank(event) == best)
             .toList();
         return (startHangs || noLeader) && !reasons.isEmpty() ? reasons : withoutLeader(process, recent);
+    }
+
+    /** A wait for the quorum only lasts if the line that ends it cannot be missing. */
+    private static boolean wouldShowLeader(NodeLog node, KafkaProcess process) {
+        long last = process.last().millis();
+        long since = Math.max(process.first().millis() + STUCK, last - RECENT);
+        return !node.coverage().wentOnAfter(process.last()) && node.coverage().covers(Lines.QUORUM, since, last - STUCK);
     }
 
     /** A node that keeps asking the wrong nodes for their votes does not find the leader either. */

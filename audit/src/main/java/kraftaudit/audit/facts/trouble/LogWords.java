@@ -185,6 +185,7 @@ public final class LogWords {
             case STOPPED -> signal.isEmpty() ? "shut down" : "stopped" + signal;
             case SHUTDOWN_UNFINISHED -> "was asked to stop" + signal + ", but its log ends before the shutdown had finished";
             case VANISHED -> "last line of this process; the logs do not say why it ended";
+            case NOT_SHOWN -> "last line of this process; the lines about its end can be missing";
             case FAILED_START -> "failed to start: " + why(ending);
             case HALTED -> "halted: " + why(ending);
         };
@@ -196,6 +197,7 @@ public final class LogWords {
             case FAILED_START -> "failed to start" + at(ending.at()) + ": " + why(ending);
             case HALTED -> "halted" + at(ending.at()) + ": " + why(ending);
             case VANISHED -> "ended without a shutdown or an error, after its last line" + at(ending.at());
+            case NOT_SHOWN -> "ended after its last line" + at(ending.at());
             case STOPPED, SHUTDOWN_UNFINISHED -> "received "
                 + ending.stated().flatMap(signal -> signal.field(Field.NAME)).orElse("a signal")
                 + at(ending.stated().orElseThrow().first());

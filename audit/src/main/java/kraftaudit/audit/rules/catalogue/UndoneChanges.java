@@ -68,11 +68,11 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
 
     /** The records that a break took back are those of an earlier generation, or of a node that has kept them. */
     private static Optional<Branch> lostBranch(Break event, CaptureHistory history) {
-        if (event.basis() == Break.Basis.EARLIER_COPIES || event.doubt() == Break.Doubt.NOT_STARTED) {
-            return history.main();
-        }
         if (event.basis() == Break.Basis.TEXT_LOG) {
             return Generations.lostTail(event, history);
+        }
+        if (event.basis() == Break.Basis.EARLIER_COPIES || event.doubt() == Break.Doubt.NOT_STARTED) {
+            return history.main();
         }
         return history.series().current().stream()
             .filter(copy -> event.isUnfinished() && event.holders().contains(copy.id().nodeId().orElse(-1)))

@@ -9,6 +9,7 @@ import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogCoverage.Lines;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
@@ -51,15 +52,18 @@ public enum Dropout {
             || logs.stream().anyMatch(log -> keptTimingOut(log, missed))) {
             return NO_CONTACT;
         }
-        return process.get().last().millis() >= missed.elected() ? SILENT : NOT_SHOWN;
+        boolean ranThrough = process.get().last().millis() >= missed.elected()
+            && logs.stream().anyMatch(log -> log.coverage().covers(Lines.QUORUM, written, missed.elected()));
+        return ranThrough ? SILENT : NOT_SHOWN;
     }
 
     private static Dropout ofEnded(Ending ending, List<Absence> faults, MissedFetches missed) {
-        if (ending.kind() != Ending.Kind.VANISHED) {
+        if (ending.isLogged()) {
             return DOWN;
         }
-        return faults.stream().anyMatch(fault -> fault.includes(ending) && fault.from() <= missed.elected())
-            ? KILLED : NOT_SHOWN;
+        boolean wasKilled = ending.kind() == Ending.Kind.VANISHED
+            && faults.stream().anyMatch(fault -> fault.includes(ending) && fault.from() <= missed.elected());
+        return wasKilled ? KILLED : NOT_SHOWN;
     }
 
     /** The calls have to fail from the beginning: later ones can be those of a process that woke up when the leader was gone. */

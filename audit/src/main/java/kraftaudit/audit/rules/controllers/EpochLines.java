@@ -27,16 +27,9 @@ record EpochLines(int node, int epoch, List<RaftLine> lines) {
 
     /** The epoch in which a node fetched the record that it logged in a line; empty if it read the record at a start. */
     static OptionalInt epochAt(TextLogs logs, LogLine place) {
-        for (NodeLog log : logs.nodes()) {
-            int epoch = -1;
-            for (RaftLine line : log.raftLines()) {
-                epoch = line.message() instanceof RaftMessage.Break ? -1 : Math.max(epoch, entered(line));
-                if (epoch >= 0 && line.line().equals(place)) {
-                    return OptionalInt.of(epoch);
-                }
-            }
-        }
-        return OptionalInt.empty();
+        return logs.nodes().stream().flatMap(log -> log.raftLines().stream())
+            .filter(line -> line.line().equals(place) && line.state().hasLeader()).mapToInt(line -> line.state().epoch())
+            .findFirst();
     }
 
     private static int entered(RaftLine line) {

@@ -94,7 +94,7 @@ final class Outages {
     }
 
     private static boolean isLogged(Ending ending) {
-        return ending.kind() != Ending.Kind.VANISHED && ending.kind() != Ending.Kind.SHUTDOWN_UNFINISHED;
+        return ending.isLogged() && ending.kind() != Ending.Kind.SHUTDOWN_UNFINISHED;
     }
 
     private void betweenProcesses() {

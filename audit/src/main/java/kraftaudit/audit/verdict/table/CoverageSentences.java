@@ -188,6 +188,7 @@ public final class CoverageSentences {
             case BEGINS_LATER, ENDS_EARLIER -> " does not cover " + (alike.size() > 1 ? "all of " : "") + times + ".";
             case GAP -> " has " + Names.count(alike.size(), "gap") + " from " + times + ".";
             case MISSING_LINES -> " lacks the lines around the election at " + Times.ifKnown(all.first()) + ".";
+            case FILTERED -> " seems to be filtered.";
             case UNREADABLE_LINE -> " has " + Names.count(alike.size(), "line")
                 + " about the voters that could not be read, from " + times + ".";
             case NO_TIME_ZONE -> " covers an unknown period; give its time zone with --log-zone.";

@@ -96,7 +96,7 @@ final class Chronology {
             if (process.startSeen()) {
                 logged.accept(process.first(), " began to start");
             }
-            process.ending().filter(ending -> ending.kind() != Ending.Kind.VANISHED)
+            process.ending().filter(Ending::isLogged)
                 .ifPresent(ending -> logged.accept(ending.at(), words(ending)));
         }
     }

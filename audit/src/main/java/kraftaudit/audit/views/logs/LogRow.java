@@ -71,7 +71,7 @@ public record LogRow(LogTime first, LogTime last, long count, LogLevel level, St
     private static LogRow end(KafkaProcess process, Ending ending) {
         LogLevel level = switch (ending.kind()) {
             case STOPPED -> LogLevel.INFO;
-            case SHUTDOWN_UNFINISHED, VANISHED -> LogLevel.WARN;
+            case SHUTDOWN_UNFINISHED, VANISHED, NOT_SHOWN -> LogLevel.WARN;
             case FAILED_START, HALTED -> LogLevel.FATAL;
         };
         return new LogRow(ending.at(), ending.at(), 1, level, END, LogWords.ending(ending), ending.line(), Optional.of(process),

@@ -39,6 +39,23 @@ public final class WrittenServerLog {
             + "from null");
     }
 
+    /** The same process goes on with another leader. */
+    public WrittenServerLog followsNext(String time, int leader, int epoch, long highWatermark) {
+        String known = "highWatermark=Optional[LogOffsetMetadata(offset=" + highWatermark + ", metadata=Optional.empty)]";
+        return raft(time, "Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=" + epoch + ", leader=" + leader
+            + ", votedKey=Optional.empty, voters=[1, 2, 3], " + known + ", fetchingSnapshot=Optional.empty) from FollowerState("
+            + "fetchTimeoutMs=2000, epoch=" + (epoch - 1) + ", leader=1, voters=[1, 2, 3], " + known + ")");
+    }
+
+    /** @param voters such as {@code 1, 2, 3} */
+    public WrittenServerLog resigns(String time, int epoch, String voters, long highWatermark) {
+        return raft(time, "Completed transition to ResignedState(localId=" + node + ", epoch=" + epoch + ", voters=[" + voters
+            + "], electionTimeoutMs=1804, unackedVoters=[], preferredSuccessors=[]) from Leader(localId=" + node + ", epoch="
+            + epoch
+            + ", epochStartOffset=0, highWatermark=Optional[LogOffsetMetadata(offset=" + highWatermark
+            + ", metadata=Optional.empty)], voterStates={})");
+    }
+
     public WrittenServerLog leads(String time, int epoch) {
         return raft(time, "Completed transition to Leader(localId=" + node + ", epoch=" + epoch + ", epochStartOffset=0, "
             + "highWatermark=Optional.empty) from null");
@@ -55,8 +72,8 @@ public final class WrittenServerLog {
 
     /** A line that says nothing about the quorum. */
     public WrittenServerLog routine(String time) {
-        return line(time, "INFO", "[ProducerStateManager partition=orders-0] Wrote producer snapshot at offset 7 with 0 producer "
-            + "ids in 1 ms.", "org.apache.kafka.storage.internals.log.ProducerStateManager");
+        return line(time, "INFO", "[LocalLog partition=orders-0, dir=/data] Rolled new log segment at offset 7 in 1 ms.",
+            "org.apache.kafka.storage.internals.log.LocalLog");
     }
 
     public void write(Path home) throws IOException {

@@ -220,7 +220,7 @@ class StalledChangeTest {
                 + "unackedVoters=[1], preferredSuccessors=[]) from Leader(localId=2, epoch=1, epochStartOffset=0, "
                 + "highWatermark=Optional[LogOffsetMetadata(offset=10, metadata=Optional.empty)], voterStates={"
                 + "1=ReplicaState(nodeId=1), 2=ReplicaState(nodeId=2)})")
-            .leads("22:15:01", 2).write(folder.resolve("node2"));
+            .leads("22:15:01", 2).routine("22:15:01").write(folder.resolve("node2"));
         String text = Ran.run("incidents", folder.toString()).flat();
 
         assertTrue(text.contains("resigned because it got no fetch from controller 1"), text);

@@ -22,7 +22,7 @@ import kraftaudit.replay.traces.RaftMessage;
  */
 public record BlindSpot(int node, Reason reason, Interval time) {
     /** Why the text log does not cover that time. */
-    public enum Reason { NO_LOG, BEGINS_LATER, GAP, MISSING_LINES, UNREADABLE_LINE, ENDS_EARLIER, NO_TIME_ZONE }
+    public enum Reason { NO_LOG, BEGINS_LATER, GAP, MISSING_LINES, FILTERED, UNREADABLE_LINE, ENDS_EARLIER, NO_TIME_ZONE }
 
     /**
      * Those of all voters of a dynamic quorum, for the time in which each was a voter.
@@ -34,7 +34,7 @@ public record BlindSpot(int node, Reason reason, Interval time) {
         terms(state).forEach((node, term) -> {
             List<RaftLine> own = lines.getOrDefault(node, List.of());
             List<BlindSpot> known = in(node, own);
-            Stream<BlindSpot> further = Stream.concat(unloggedElections(state, node, own), unenteredEpochs(node, own).stream())
+            Stream<BlindSpot> further = unloggedElections(state, node, own)
                 .filter(gap -> known.stream().noneMatch(spot -> spot.time.with(gap.time).equals(spot.time)));
             Stream.concat(known.stream(), further).filter(spot -> spot.time.overlaps(term)).forEach(all::add);
         });
@@ -47,26 +47,6 @@ public record BlindSpot(int node, Reason reason, Interval time) {
         return state.elections().filter(election -> election.leaderId() == node
                 && !logged.contains(new RaftMessage.Entered(election.at().epoch(), true)))
             .map(election -> new BlindSpot(node, Reason.MISSING_LINES, Interval.at(election.at().timestamp())));
-    }
-
-    /** A node logs that it leads or follows before it sees a commit of that epoch. Otherwise, the lines before are missing. */
-    private static List<BlindSpot> unenteredEpochs(int node, List<RaftLine> lines) {
-        List<BlindSpot> spots = new ArrayList<>();
-        int epoch = -1;
-        long lastSeen = Long.MIN_VALUE;
-        for (RaftLine line : lines.stream().filter(one -> !one.mayBeForged()).toList()) {
-            if (line.message() instanceof RaftMessage.Entered entered) {
-                epoch = entered.epoch();
-                lastSeen = line.time().millis();
-            } else if (line.message() instanceof RaftMessage.Committed commit) {
-                if (epoch >= 0 && commit.epoch() > epoch) {
-                    spots.add(new BlindSpot(node, Reason.GAP, new Interval(lastSeen, line.time().millis())));
-                }
-                epoch = Math.max(epoch, commit.epoch());
-                lastSeen = line.time().millis();
-            }
-        }
-        return spots;
     }
 
     /** From when each node can first have been a voter, until it last was. */
@@ -105,7 +85,7 @@ public record BlindSpot(int node, Reason reason, Interval time) {
             }
         }
         if (lastLine == Long.MIN_VALUE) {
-            return List.of(new BlindSpot(node, Reason.NO_LOG, Interval.ALWAYS));
+            return List.of(new BlindSpot(node, lines.isEmpty() ? Reason.NO_LOG : Reason.FILTERED, Interval.ALWAYS));
         }
         spots.add(new BlindSpot(node, Reason.ENDS_EARLIER, Interval.since(lastLine)));
         return spots;

@@ -104,7 +104,8 @@ public final class CheckedZones {
 
     private RaftLine checked(int index) {
         RaftLine line = lines.get(index);
-        return new RaftLine(new LogTime(line.time().written(), offsetAt(index)), line.line(), line.message(), line.mayBeForged());
+        return new RaftLine(new LogTime(line.time().written(), offsetAt(index)), line.line(), line.message(), line.mayBeForged(),
+            line.state());
     }
 
     private Optional<ZoneOffset> offsetAt(int index) {

@@ -36,7 +36,7 @@ final class OpeningEpochs {
             all.add(line);
             if (line.message() == RaftMessage.Break.GAP) {
                 opening(lines.subList(i + 1, lines.size()))
-                    .ifPresent(entered -> all.add(new RaftLine(line.time(), line.line(), entered, false)));
+                    .ifPresent(entered -> all.add(new RaftLine(line.time(), line.line(), entered, false, line.state())));
             }
         }
         return all;
