@@ -142,7 +142,7 @@ final class AuditCommand extends CaptureCommand {
             "SARIF 2.1.0: a result for each finding with the bytes it is about, every rule, every file with its SHA-256.",
             "--output DIR: report.txt, report.html, columns.html, outcomes.csv (the CSV), findings.csv (only the findings, with "
                 + "a column locator), incidents.csv, coverage.csv, gaps.csv, "
-                + "controls.csv, quorum-history.csv, voter-changes.csv, "
+                + "controls.csv, quorum-history.csv, witnesses.csv, voter-changes.csv, "
                 + "diagnoses.csv, plan.csv, quorum.csv, access-changes.csv, evidence.csv, evidence.sha256, "
                 + "voters.csv, timeline.csv, report.json, report.sarif, timeline.svg, manifest.json, manifest.sha256; "
                 + "with text logs logs.csv, with --with-access access.csv, "

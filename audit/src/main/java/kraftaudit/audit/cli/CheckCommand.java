@@ -86,9 +86,10 @@ final class CheckCommand extends CaptureCommand {
     public Formats formats() {
         return new Formats(CheckDocument.CONTROLS.header(), Map.of("check", CheckDocument.class),
             List.of("With --history the columns are " + String.join(", ", CheckDocument.HISTORY.header()) + ".",
-                "With --each both tables end with a column capture.",
-                "--output DIR: report.html, controls.csv and quorum-history.csv, and for verify evidence.csv, evidence.sha256, "
-                    + "manifest.json and manifest.sha256. With --each, captures/NAME/ has these for each capture."));
+                "With --each, the tables also have a column capture.",
+                "--output DIR: report.html, controls.csv, quorum-history.csv and witnesses.csv, and for verify evidence.csv, "
+                    + "evidence.sha256, manifest.json and manifest.sha256. With --each, captures/NAME/ has these for each "
+                    + "capture."));
     }
 
     @Override
@@ -154,9 +155,9 @@ final class CheckCommand extends CaptureCommand {
             checkedAlone(capture, settings).forEach(cluster -> all.add(cluster.in(capture.name())));
         }
         if (folder.isPresent()) {
-            CheckDocument document = CheckDocument.of(all);
-            folder.get().write("controls.csv", document.controlsCsv(csvForm()));
-            folder.get().write("quorum-history.csv", document.historyCsv(csvForm()));
+            for (Map.Entry<String, String> table : CheckDocument.of(all).tables(csvForm()).entrySet()) {
+                folder.get().write(table.getKey(), table.getValue());
+            }
         }
         return all;
     }
@@ -230,7 +231,7 @@ final class CheckCommand extends CaptureCommand {
             tellOfMissing(report.warnings());
         }
         List<String> sentences = new ArrayList<>(List.of("Wrote " + English.and(Stream.of(each ? "captures" : "report.html",
-            "controls.csv", "quorum-history.csv").map(report.path()::resolve).toList()) + "."));
+            "controls.csv", "quorum-history.csv", "witnesses.csv").map(report.path()::resolve).toList()) + "."));
         manifests.forEach((name, hash) -> sentences.add("SHA-256 of " + name + ": " + hash));
         return sentences;
     }

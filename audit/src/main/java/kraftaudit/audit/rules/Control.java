@@ -6,7 +6,9 @@ import java.util.Locale;
 public enum Control {
     ONE_HISTORY("The controllers agree on one history",
         "The copies of a majority of the voters have every part of the period, or later records that continue it. Nothing shows "
-            + "a split, a log that was wiped, or two machines with one node id.",
+            + "a split, a log that was wiped, or two machines with one node id. Each time of 10 s or more without a record "
+            + "has a witness that nothing was restored: a node that ran through it, or collectors that watched a majority of the "
+            + "voters. Otherwise, the operator has to state that.",
         "Copy the missing controllers. After a split, a wipe or a duplicate id, follow the steps of `kraft-audit audit`."),
     VOTERS_KNOWN("The committed voters are known",
         "A committed voters record, a checkpoint or an election record names the voters at all times. If a static quorum's "
@@ -14,7 +16,9 @@ public enum Control {
         "Add the leader's log directory and server.log, or an older copy."),
     CHANGES_COMPLETED("No voter change was left unfinished",
         "Each voter change of the period was committed, if only after the period, or was lost and then repeated or accepted. "
-            + "Once Kafka has truncated a lost change, only server.log or an earlier copy shows it.",
+            + "Kafka truncates a lost change, so each election in a dynamic quorum has a witness for what the old leader wrote "
+            + "last: its server.log, its own vote, or a copy of its log from before the truncation. Otherwise, the operator has "
+            + "to state that no change was lost.",
         "Finish or repeat the change. If it was given up on purpose, record that with `--accept ID=REASON`."),
     CLUSTER_ID_RECORDED("The cluster id is recorded",
         "Wherever the metadata.version supports KIP-1262, the log has a ClusterIdRecord that equals the nodes' cluster id.",

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CompliancePackageTest {
     private static final Set<String> FILES =
         new TreeSet<>(Set.of("report.txt", "report.html", "outcomes.csv", "findings.csv", "incidents.csv", "voters.csv",
-            "voter-changes.csv", "controls.csv", "quorum-history.csv",
+            "voter-changes.csv", "controls.csv", "quorum-history.csv", "witnesses.csv",
             "columns.html", "coverage.csv", "diagnoses.csv", "plan.csv", "gaps.csv", "quorum.csv", "access-changes.csv",
             "evidence.csv", "evidence.sha256",
         "timeline.csv", "report.json", "report.sarif", "timeline.svg", "manifest.json", "manifest.sha256"));

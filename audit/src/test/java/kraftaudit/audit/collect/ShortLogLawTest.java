@@ -35,7 +35,7 @@ class ShortLogLawTest {
     private static final Pattern OTHER_LOG =
         Pattern.compile("(sta[tg]e-change|log-cleaner|kafka-authorizer|kafka-request|kafkaServer-gc)\\.log.*");
     private static final Pattern USER = Pattern.compile("User:|[Pp]rincipal|password|\\bCN=");
-    private static final List<String> WORDS = List.of("summary", "details", "evidence", "next");
+    private static final List<String> WORDS = List.of("summary", "details", "evidence", "next", "line");
     private static final List<String> URGENCIES = List.of("ACT_NOW", "LOST", "DOWN", "AT_RISK");
 
     @TempDir

@@ -24,6 +24,8 @@ public final class CaseFiles {
         table("controls.csv", CheckDocument.CONTROLS, "The verdict, and the result of each control with its evidence."),
         table("quorum-history.csv", CheckDocument.HISTORY,
                 "The history behind the verdict: the voters over time, with every change and gap."),
+        table("witnesses.csv", CheckDocument.WITNESSES,
+                "Each election and blackout of the period, with what shows that it hid no fault."),
         always("columns.html", "What each column of the CSV files means."),
         table("quorum.csv", QuorumDocument.TABLE,
                 "For programs: the voters and their proofs at every high watermark of the main branch."),

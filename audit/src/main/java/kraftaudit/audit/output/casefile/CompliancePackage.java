@@ -88,7 +88,7 @@ public final class CompliancePackage {
     }
 
     /**
-     * Writes only what an auditor needs: the report on the verdicts, its two tables, and the files for {@code verify}.
+     * Writes only what an auditor needs: the report on the verdicts, its tables, and the files for {@code verify}.
      *
      * @return the SHA-256 of the manifest
      */
@@ -100,8 +100,9 @@ public final class CompliancePackage {
         String html = AuditHtml.ofVerdicts(verdicts, capture, facts.caseFile(), listed.get(0).sha256());
         listed.add(writer.write("report.html", html));
         CsvForm form = CsvForm.of(csvRaw, capture.capture());
-        listed.add(writer.write("controls.csv", check.controlsCsv(form)));
-        listed.add(writer.write("quorum-history.csv", check.historyCsv(form)));
+        for (Map.Entry<String, String> table : check.tables(form).entrySet()) {
+            listed.add(writer.write(table.getKey(), table.getValue()));
+        }
         return writer.finish(listed, check.verdict().name(), exitCode);
     }
 
@@ -141,8 +142,7 @@ public final class CompliancePackage {
         outputs.put("report.txt", period.sections().stream().map(PeriodSection::text).collect(Collectors.joining())
             + AuditText.render(report, Answers.of(report), NextCommand.paths(List.of(), caseFile.options()), Style.PLAIN));
         CheckDocument check = CheckDocument.of(ClusterCase.counting(clusters).stream().map(Checked::of).toList());
-        outputs.put("controls.csv", check.controlsCsv(form));
-        outputs.put("quorum-history.csv", check.historyCsv(form));
+        outputs.putAll(check.tables(form));
         QuorumDocument quorum = QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList(), AskedFor.ALL);
         outputs.put("quorum.csv", QuorumDocument.TABLE.csv(form, quorum.rows().stream()));
         if (!quorum.otherBranches().isEmpty()) {

@@ -1,18 +1,24 @@
 package kraftaudit.audit.output.casefile;
 
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.print.HtmlPage;
 import kraftaudit.audit.print.LineBudget;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.verdict.compliance.CheckedMoment;
 import kraftaudit.audit.verdict.compliance.ComplianceWords;
 import kraftaudit.audit.verdict.compliance.Decision;
 import kraftaudit.audit.verdict.compliance.NextStep;
 
 /** The verdict and the controls in the HTML report. Each result has a sign of its own, for readers who see no colours. */
 final class ControlsHtml {
+    private static final int MOST_MOMENTS = 12;
+
     private ControlsHtml() {
     }
 
@@ -56,6 +62,21 @@ final class ControlsHtml {
             }
             page.close("dl").close("div");
         });
+        witnesses(page, decision.moments());
+    }
+
+    /** The moments without a witness come first, because a long period has too many to list. */
+    private static void witnesses(HtmlPage page, List<CheckedMoment> moments) {
+        if (moments.isEmpty()) {
+            return;
+        }
+        List<List<String>> rows = Stream.concat(Stream.of(List.of("id", "moment", "witness")), moments.stream()
+            .sorted(Comparator.comparing(one -> one.moment().witness().isPresent())).limit(MOST_MOMENTS)
+            .map(one -> List.of(one.moment().id(), one.name(), one.basis()))).toList();
+        page.element("h4", "Witnesses").table(rows, List.of());
+        if (moments.size() > MOST_MOMENTS) {
+            page.prose("`witnesses.csv` lists all " + Names.number(moments.size()) + " moments.");
+        }
     }
 
     private static String style(Result result) {

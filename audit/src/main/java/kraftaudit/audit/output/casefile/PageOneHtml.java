@@ -87,7 +87,8 @@ final class PageOneHtml {
         limited(scope(caseFile));
         page.open("p", "small").coded("Kafka records its configuration and access rules in a log, on which a few nodes must "
             + "agree: the voters, also called controllers. This audit read copies of their files, not the running cluster."
-            + (inFolder ? " An auditor needs only this page, `controls.csv` and `quorum-history.csv`. `kraft-audit verify` "
+            + (inFolder ? " An auditor needs only this page, `controls.csv`, `quorum-history.csv` and `witnesses.csv`. "
+                + "`kraft-audit verify` "
                 + "checks that this folder and the copies are unchanged." : "")).close("p");
         signatures(page, caseFile, evidence);
         page.close("header");

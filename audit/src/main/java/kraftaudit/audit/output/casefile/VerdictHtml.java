@@ -57,8 +57,9 @@ final class VerdictHtml {
         section("controls", "The controls in detail", verdict -> ControlsHtml.full(page, verdict.decision()));
         section("copies", "The copies", verdict -> verdict.history().cluster().analysis().generations()
             .forEach(generation -> CopiesHtml.write(page, generation.cluster())));
-        page.section("files", "How to check this folder").prose("`controls.csv` and `quorum-history.csv` have the results and "
-            + "the history for a spreadsheet. `evidence.csv` lists every file that was examined. `kraft-audit verify FOLDER "
+        page.section("files", "How to check this folder").prose("`controls.csv`, `quorum-history.csv` and `witnesses.csv` have "
+            + "the results, the history and the witnesses for a spreadsheet. `evidence.csv` lists every file that was examined. "
+            + "`kraft-audit verify FOLDER "
             + "COPIES` names each file that was changed, removed or added since, in this folder or in the copies. Add "
             + "`--manifest-sha256` with the hash that the examiner noted, to rule out that the whole folder was rewritten.")
             .close("section");

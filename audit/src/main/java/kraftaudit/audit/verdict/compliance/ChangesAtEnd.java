@@ -79,7 +79,7 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
         List<Integer> voters = answer.ids().orElseThrow();
         return voters.stream().map(node -> new NodeList(end.analysis(), node))
             .filter(list -> list.followedWithOtherThan(voters, end) || list.seenWithOtherThan(voters)
-                .anyMatch(at -> at > answer.span().from() && end.isSameProcessAt(list.node(), at)))
+                .anyMatch(at -> at > answer.span().from() && end.isRegisteredAsAt(list.node(), at)))
             .findFirst().map(list -> Judgement.incomplete("A further change was in progress at the end: controller " + list.node()
                 + " already ran with another list.", step));
     }

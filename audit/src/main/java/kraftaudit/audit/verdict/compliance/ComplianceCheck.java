@@ -126,7 +126,7 @@ public final class ComplianceCheck {
         boolean mayPassInPart = rulings.verdict() == Result.INCOMPLETE && report.clusters().size() == 1
             && analysis.lineage().parts().size() == 1;
         List<NextStep> periods = mayPassInPart ? new PassingPeriods(check, check.log, request).within(rulings) : List.of();
-        ClusterVerdict verdict = new VerdictWords(rulings, check.controls, check.witnesses)
+        ClusterVerdict verdict = new VerdictWords(rulings, check.controls, Witnesses.checked(rulings.period(), request))
             .verdict(WholeHistory.of(report, whole), request, periods);
         boolean beginsLater = SecondLogs.departure(analysis).filter(event -> period.time().last() < event.during().first())
             .isPresent();

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.rules.Control;
@@ -14,12 +15,14 @@ import kraftaudit.audit.rules.Control;
  * @param compliance the same results for the library
  * @param period     in words
  * @param statements what the operator stated, which is not evidence
+ * @param stated     the controls whose result rests on such a statement
+ * @param moments    the elections and blackouts of the period
  * @param steps      what to do about the controls that did not pass
  * @param periods    the parts of the period that would pass
  * @param briefNotes the notes for page one, which only count what a restore undid
  */
 public record Decision(Compliance compliance, String period, Map<Control, Judgement> controls, List<String> statements,
-    List<NextStep> steps, List<NextStep> periods, List<String> briefNotes) {
+    Set<Control> stated, List<CheckedMoment> moments, List<NextStep> steps, List<NextStep> periods, List<String> briefNotes) {
     /** What usually helps if the copies could not be read. */
     public static final String COPY_AGAIN = "Copy the log directories of the controllers again.";
 
@@ -30,7 +33,7 @@ public record Decision(Compliance compliance, String period, Map<Control, Judgem
             Judgement.incomplete("The copies could not be read: " + reason, step));
         return new Decision(new Compliance("", unread.get(Control.FILES_INTACT).details(), Optional.empty(), Optional.empty(),
             OptionalDouble.of(0), released(unread), List.of(), List.of(step.text())), "an unknown period", unread, List.of(),
-            List.of(step), List.of(), List.of());
+            Set.of(), List.of(), List.of(step), List.of(), List.of());
     }
 
     static List<Compliance.Control> released(Map<Control, Judgement> controls) {

@@ -38,8 +38,8 @@ record PeriodEnd(QuorumTable table, QuorumRow row) {
         return highWatermark() >= main().held().endOffset();
     }
 
-    /** Whether a controller did not restart between that moment and a high watermark, and so kept its disk and its settings. */
-    boolean isSameProcessAt(int node, long other) {
+    /** Whether a controller has one registration at that moment and at a high watermark. It may still have restarted. */
+    boolean isRegisteredAsAt(int node, long other) {
         return Registrations.of(analysis().quorum()).all().stream().filter(one -> one.controller() && one.node() == node)
             .anyMatch(one -> one.from() < Math.min(highWatermark(), other) && one.to() >= Math.max(highWatermark(), other));
     }

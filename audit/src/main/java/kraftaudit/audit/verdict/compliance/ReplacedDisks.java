@@ -69,8 +69,7 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
         if (formatted.orElse(-1) >= 0) {
             return formatted.getAsLong() > end.time();
         }
-        return end.isSameProcessAt(voter.id(), lastSeen)
-            || end.analysis().textLogs().ofNode(voter.id()).stream().anyMatch(this::showsNoRefusal);
+        return end.analysis().textLogs().ofNode(voter.id()).stream().anyMatch(this::showsNoRefusal);
     }
 
     /** The last high watermark at which a voter was copied, added, or voted, which it only does with its listed disk. */

@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Compliance;
@@ -36,7 +37,7 @@ import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.witness.RiskyMoment;
 
 /** Folds the rulings of a period into one reason for each control, and one for the verdict. */
-record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, Map<Control, Witnesses> witnesses) {
+record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, List<CheckedMoment> moments) {
     private static final int MOST_LISTED = 5;
 
     ClusterVerdict verdict(QuorumTable whole, ComplianceRequest request, List<NextStep> periods) {
@@ -61,15 +62,23 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, Map<C
             time(coverage.until()), coverage.percent(), Decision.released(folded), notes(coverage, false),
             Stream.concat(steps.stream(), periods.stream()).map(NextStep::text).toList());
         Decision decision = new Decision(compliance, CoverageSentences.period(coverage), Collections.unmodifiableMap(folded),
-            statements, steps, periods, notes(coverage, true));
+            statements, stated(), moments, steps, periods, notes(coverage, true));
         return new ClusterVerdict(decision, period, request, Stream.concat(LostChanges.of(whole).map(LostChanges::id),
             Witnesses.unwitnessed(whole).map(RiskyMoment::id)).distinct().toList(), false);
     }
 
     private Stream<String> statements(Control control) {
-        Stream<String> onMoments = Stream.ofNullable(witnesses.get(control))
-            .flatMap(needed -> needed.statements(rulings.period()).stream());
-        return Stream.concat(controls.get(control).statements(rulings.period()).stream(), onMoments);
+        return Stream.concat(controls.get(control).statements(rulings.period()).stream(),
+            WitnessWords.statements(moments.stream().filter(moment -> moment.control() == control)));
+    }
+
+    /** Who the voters were decides what a majority is, and whether they are the expected ones. */
+    private Set<Control> stated() {
+        Set<Control> stated = controls.keySet().stream().filter(control -> statements(control).findAny().isPresent())
+            .collect(Collectors.toSet());
+        return stated.contains(Control.VOTERS_KNOWN)
+            ? Stream.concat(stated.stream(), Stream.of(Control.ONE_HISTORY, Control.EXPECTED_VOTERS)).collect(Collectors.toSet())
+            : stated;
     }
 
     private static String datesTakenAsOffsets(ComplianceRequest request, CaptureHistory cluster) {

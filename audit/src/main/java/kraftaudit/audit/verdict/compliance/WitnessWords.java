@@ -3,6 +3,8 @@ package kraftaudit.audit.verdict.compliance;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,26 +26,47 @@ record WitnessWords(TextLogs logs) {
     /** The suffix that Kafka's default logging gives to a rotated file. */
     private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("uuuu-MM-dd-HH", Locale.ROOT);
 
-    /** @param id what to offer for {@code --accept} */
-    Judgement missing(List<RiskyMoment> moments, String id) {
-        String accept = id + "=REASON";
+    /** @param moments either all or none of them {@link RiskyMoment#mayHaveWitness may have a witness} */
+    Judgement missing(List<RiskyMoment> moments, boolean strict) {
         List<Source> evidence = moments.stream().map(moment -> Source.of(moment.id() + ": " + name(moment) + why(moment)))
             .toList();
-        if (moments.get(0) instanceof RiskyMoment.Blackout) {
-            String lacking = moments.stream().anyMatch(moment -> moment.handover().isGap()) ? "the copies have" : "the log has";
-            return Judgement.incomplete("A restore may not show, because " + lacking + " no records "
-                + some(moments.stream().map(moment -> during(moment.handover())))
-                + ", and no node is shown to have kept running through that time.",
-                NextStep.of(blackoutRemedies(moments) + " If you know that nothing was restored, state that with --accept "
-                    + accept + ".", "--accept", accept)).shownBy(evidence);
-        }
-        return Judgement.incomplete("A lost voter change may not show, because no text log of the old leader covers "
-            + elections(moments) + ".", NextStep.of(remedies(moments) + " If you know that no voter change was in progress, "
-            + "state that with --accept " + accept + ".", "--accept", accept)).shownBy(evidence);
+        boolean areBlackouts = moments.getFirst() instanceof RiskyMoment.Blackout;
+        boolean areNamed = strict || moments.size() <= MOST_NAMED;
+        List<String> options = (areNamed ? moments.stream().map(RiskyMoment::id).limit(MOST_NAMED) : Stream.of(Witnesses.ALL))
+            .flatMap(id -> Stream.of("--accept", id + "=REASON")).toList();
+        String claim = areBlackouts ? "nothing was restored" : "no voter change was in progress";
+        String known = areNamed ? claim : "no moment without a witness hid a restore or a lost voter change";
+        String state = "If you know that " + known + ", state that with " + String.join(" ", options) + ".";
+        String step = moments.getFirst().mayHaveWitness() ? remedies(moments) + " " + state : state + " " + whyNoFile(moments);
+        return Judgement.incomplete(areBlackouts ? hiddenRestore(moments) : "A lost voter change may not show, because no text "
+            + "log of the old leader covers " + elections(moments) + ".", NextStep.of(step, options.toArray(String[]::new)))
+            .shownBy(evidence);
     }
 
-    static String statement(List<RiskyMoment> moments, String reason) {
-        return "The operator stated that " + claim(moments) + ": \"" + reason + "\".";
+    private static String hiddenRestore(List<RiskyMoment> moments) {
+        String lacking = moments.stream().anyMatch(moment -> moment.handover().isGap()) ? "the copies have" : "the log has";
+        return "A restore may not show, because " + lacking + " no records "
+            + some(moments.stream().map(moment -> during(moment.handover())))
+            + ", and no node is shown to have kept running through that time.";
+    }
+
+    private static String whyNoFile(List<RiskyMoment> moments) {
+        if (moments.getFirst() instanceof RiskyMoment.Blackout) {
+            return "No other text log can show it, because each node was restarted or out of touch. Only collectors that ran "
+                + "beside the controllers then can.";
+        }
+        List<Integer> leaders = moments.stream().flatMap(WitnessWords::spotsOf).map(BlindSpot::node).distinct().sorted().toList();
+        return "The old leader (" + Names.controllers(leaders) + ") has not been seen since. If its disk still exists, copy it "
+            + "with `kraft-audit collect` instead, which dates the copy.";
+    }
+
+    /** One sentence for each reason that the operator gave. */
+    static Stream<String> statements(Stream<CheckedMoment> moments) {
+        return moments.filter(checked -> checked.statement().isPresent())
+            .collect(Collectors.groupingBy(checked -> checked.statement().orElseThrow(), LinkedHashMap::new,
+                Collectors.mapping(CheckedMoment::moment, Collectors.toList())))
+            .entrySet().stream()
+            .map(same -> "The operator stated that " + claim(same.getValue()) + ": \"" + same.getKey() + "\".");
     }
 
     static String clause(RiskyMoment moment, String reason) {
@@ -61,18 +84,36 @@ record WitnessWords(TextLogs logs) {
     }
 
     static String evidence(Witness witness) {
-        return switch (witness) {
+        return switch (witness.kind()) {
             case ONLY_VOTER -> "the old leader as the only voter in an election";
             case OWN_VOTE -> "the old leader's own vote in an election";
             case TEXT_LOG -> "the old leader's text log at an election";
             case TAIL -> "the old leader's untruncated log after an election";
             case COLLECTED_TERM -> "the old leader's collector at an election";
             case RUNNING_NODE -> "a node that kept running through a pause of the log";
+            case BROKER_SESSION -> "a broker that kept its session through a pause of the log";
             case WATCHED_LOGS -> "collected or dated copies from a pause of the log";
         };
     }
 
-    private static String name(RiskyMoment moment) {
+    /** With its place, such as {@code the text log of node 2 (server.log:412)}. */
+    static String source(Witness witness) {
+        String nodes = Names.nodes("node", witness.nodes());
+        String what = switch (witness.kind()) {
+            case ONLY_VOTER -> nodes + " was the only voter";
+            case OWN_VOTE -> "the old leader, " + nodes + ", voted for its successor";
+            case TEXT_LOG -> "the old leader, " + nodes + ", logged its last voters";
+            case TAIL -> "the old leader, " + nodes + ", was copied before it had truncated anything";
+            case COLLECTED_TERM -> "the collector of the old leader, " + nodes + ", has all that it wrote";
+            case RUNNING_NODE -> nodes + " kept running, and knew where the log had stopped";
+            case BROKER_SESSION -> nodes + " kept its session as a broker, and fetched the later records";
+            case WATCHED_LOGS -> "collect saw the logs of " + nodes;
+        };
+        return what + " (" + String.join(", ", witness.files())
+            + (witness.line().isPresent() ? ":" + witness.line().getAsLong() : "") + ")";
+    }
+
+    static String name(RiskyMoment moment) {
         return switch (moment) {
             case RiskyMoment.Blackout _ -> "the pause " + during(moment.handover());
             case RiskyMoment.Election _ -> "the election at " + time(moment.handover());
@@ -107,13 +148,23 @@ record WitnessWords(TextLogs logs) {
     }
 
     private static String blackoutRemedies(List<RiskyMoment> moments) {
-        return moments.stream().map(moment -> moment.handover().isGap()
-            ? "Add a copy that has the missing records, or a later copy of a node that kept running."
-            : "Add the server.log of a node that kept running then, or the folders of the controllers' collectors.")
-            .distinct().collect(Collectors.joining(" "));
+        List<String> steps = new ArrayList<>();
+        if (moments.stream().anyMatch(moment -> moment.handover().isGap())) {
+            steps.add("Add a copy that has the missing records, or a controller's server.log that covers that time.");
+        }
+        List<Integer> nodes = moments.stream().filter(moment -> !moment.handover().isGap())
+            .flatMap(moment -> ((RiskyMoment.Blackout) moment).candidates().stream()).distinct().sorted().toList();
+        if (!nodes.isEmpty()) {
+            steps.add("If " + (nodes.size() == 1 ? "" : "one of ") + Names.nodes("node", nodes) + " kept running then, add its "
+                + "unfiltered server.log. The folders of the controllers' collectors can be a witness too.");
+        }
+        return String.join(" ", steps);
     }
 
     private String remedies(List<RiskyMoment> moments) {
+        if (moments.getFirst() instanceof RiskyMoment.Blackout) {
+            return blackoutRemedies(moments);
+        }
         List<String> files = moments.stream().flatMap(moment -> spotsOf(moment).filter(this::lacksFile)
             .map(spot -> file(spot, moment.handover()))).toList();
         Stream<String> add = files.isEmpty() ? Stream.empty() : Stream.of("Add " + some(files.stream())
@@ -151,6 +202,8 @@ record WitnessWords(TextLogs logs) {
                 + "copy it as Kafka wrote it, and otherwise set that logger to INFO for future checks.");
         }
         return switch (spot.reason()) {
+            case FILTERED -> Optional.of("The text log of controller " + spot.node() + " seems to be filtered. Copy it as Kafka "
+                + "wrote it.");
             case NO_TIME_ZONE -> Optional.of("Give the time zone of the text logs with --log-zone.");
             case ENDS_EARLIER -> Optional.of("The text log of controller " + spot.node() + " ends before the election. Add its "
                 + "later files, or if it has been down since, copy it with `kraft-audit collect`, which dates the copy.");

@@ -1,7 +1,7 @@
 package kraftaudit.audit.verdict.compliance;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -45,9 +45,19 @@ final class Witnesses {
 
     /** The moments without a witness in all generations of a cluster. */
     static Stream<RiskyMoment> unwitnessed(QuorumTable table) {
-        return table.parts().stream().flatMap(part -> Stream.concat(Blackouts.of(part.cluster().analysis().quorum()).stream(),
-                elections(part.cluster().analysis()).stream()).filter(moment -> isIn(moment, part)))
-            .filter(moment -> moment.witness().isEmpty()).map(RiskyMoment.class::cast);
+        return all(table).filter(moment -> moment.witness().isEmpty());
+    }
+
+    /** All moments of a period, the oldest first. */
+    static List<CheckedMoment> checked(QuorumTable period, ComplianceRequest request) {
+        return all(period).map(moment -> new CheckedMoment(moment,
+            moment.witness().isEmpty() ? acceptance(moment, request) : Optional.empty())).toList();
+    }
+
+    private static Stream<RiskyMoment> all(QuorumTable table) {
+        return table.parts().stream().flatMap(part -> Stream.<RiskyMoment>concat(
+                Blackouts.of(part.cluster().analysis().quorum()).stream(), elections(part.cluster().analysis()).stream())
+            .filter(moment -> isIn(moment, part)).sorted(Comparator.comparingLong(moment -> moment.handover().offset())));
     }
 
     private static List<RiskyMoment.Election> elections(Analysis analysis) {
@@ -64,7 +74,7 @@ final class Witnesses {
             .or(() -> Optional.ofNullable(request.accepted().get(ALL)).filter(reason -> !request.strict()));
     }
 
-    /** One for each moment of the period. Those that lack a witness share their reason and their next step. */
+    /** One for each moment of the period. Those that lack a witness share a reason and a next step, if a file can supply it. */
     List<Ruling> rulings(QuorumTable period) {
         List<RiskyMoment> open = new ArrayList<>();
         List<Ruling> rulings = new ArrayList<>();
@@ -77,20 +87,13 @@ final class Witnesses {
                 open.add(moment);
             }
         }
-        if (!open.isEmpty()) {
-            Judgement missing = words.missing(open, request.strict() ? open.get(0).id() : ALL);
-            open.forEach(moment -> rulings.add(new Ruling(extentOf(moment), missing, true)));
+        for (List<RiskyMoment> alike : open.stream().collect(Collectors.partitioningBy(RiskyMoment::mayHaveWitness)).values()) {
+            if (!alike.isEmpty()) {
+                Judgement missing = words.missing(alike, request.strict());
+                alike.forEach(moment -> rulings.add(new Ruling(extentOf(moment), missing, true)));
+            }
         }
         return rulings;
-    }
-
-    /** One sentence for each reason that the operator gave. */
-    List<String> statements(QuorumTable period) {
-        List<RiskyMoment> accepted = in(period).stream()
-            .filter(moment -> moment.witness().isEmpty() && acceptance(moment, request).isPresent()).toList();
-        return accepted.stream().collect(Collectors.groupingBy(moment -> acceptance(moment, request).orElseThrow(),
-                LinkedHashMap::new, Collectors.toList())).entrySet().stream()
-            .map(same -> WitnessWords.statement(same.getValue(), same.getKey())).toList();
     }
 
     private List<RiskyMoment> in(QuorumTable period) {

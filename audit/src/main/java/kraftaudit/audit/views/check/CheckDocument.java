@@ -1,8 +1,10 @@
 package kraftaudit.audit.views.check;
 
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
@@ -11,8 +13,9 @@ import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Table.Within;
 import kraftaudit.audit.print.Times;
+import kraftaudit.audit.rules.Control;
 
-/** The compliance check in JSON. Both CSV tables are written from it. */
+/** The compliance check in JSON. The CSV tables are written from it. */
 public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clusters) {
     public static final Table<Within<Cluster, ControlRow>> CONTROLS = Table.<Within<Cluster, ControlRow>>empty()
         .with("cluster_id", line -> line.parent().clusterId())
@@ -27,7 +30,13 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
         .with("details", line -> line.row().details(), "The reason for the result.")
         .with("evidence", line -> line.row().evidence(), "The records, files or log lines that show the result.")
         .with("verdict", line -> line.parent().verdict(), "The verdict on the whole cluster, repeated in each row: FAIL if a "
-            + "control fails, otherwise INCOMPLETE if one is incomplete, otherwise PASS.");
+            + "control fails, otherwise INCOMPLETE if one is incomplete, otherwise PASS.")
+        .with("rests_on", line -> line.row().restsOn(), "STATEMENT if the result relies on something that the operator stated, "
+            + "and otherwise EVIDENCE.");
+
+    public static final Table<Within<Cluster, WitnessRow>> WITNESSES = Table.<Within<Cluster, WitnessRow>>empty()
+        .with("cluster_id", line -> line.parent().clusterId())
+        .with(Table.of(WitnessRow.class), Within::row);
     public static final Table<Within<Cluster, HistoryRow>> HISTORY = Table.<Within<Cluster, HistoryRow>>empty()
         .with("cluster_id", line -> line.parent().clusterId())
         .with(Table.of(HistoryRow.class).without("stall"), Within::row)
@@ -36,7 +45,7 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
     /** @param capture null without {@code --each} */
     public record Cluster(String clusterId, Optional<String> capture, Result verdict, String summary, Optional<String> from,
         Optional<String> until, Optional<Double> coveredPercent, List<ControlRow> controls, List<HistoryRow> history,
-        List<String> notes, List<String> statements, List<Step> nextSteps) {
+        List<String> notes, List<String> statements, List<Step> nextSteps, List<WitnessRow> witnesses) {
     }
 
     /** @param options words for the command line that carry the step out; often empty */
@@ -44,8 +53,10 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
     }
 
     /** The result of one control. */
-    public record ControlRow(String control, String title, Result result, String details, String evidence) {
+    public record ControlRow(String control, String title, Result result, String details, String evidence, RestsOn restsOn) {
     }
+
+    public enum RestsOn { EVIDENCE, STATEMENT }
 
     public static CheckDocument of(List<Checked> clusters) {
         return new CheckDocument(Product.SCHEMA_VERSION, Checked.verdictOf(clusters),
@@ -54,12 +65,14 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
 
     private static Cluster cluster(Checked checked) {
         Compliance result = checked.compliance();
-        List<ControlRow> controls = result.controls().stream()
-            .map(one -> new ControlRow(one.id(), one.title(), one.result(), one.details(), one.evidence())).toList();
+        List<String> stated = checked.decision().stated().stream().map(Control::id).toList();
+        List<ControlRow> controls = result.controls().stream().map(one -> new ControlRow(one.id(), one.title(), one.result(),
+            one.details(), one.evidence(), stated.contains(one.id()) ? RestsOn.STATEMENT : RestsOn.EVIDENCE)).toList();
         return new Cluster(result.clusterId(), checked.capture(), result.verdict(), result.summary(), iso(result.from()),
             iso(result.until()), result.coveredPercent().stream().boxed().findFirst(), controls, checked.rows(), checked.notes(),
             checked.decision().statements(),
-            checked.decision().allSteps().stream().map(step -> new Step(step.text(), step.options())).toList());
+            checked.decision().allSteps().stream().map(step -> new Step(step.text(), step.options())).toList(),
+            checked.decision().moments().stream().map(WitnessRow::of).toList());
     }
 
     private static Optional<String> iso(Optional<Instant> time) {
@@ -72,6 +85,15 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
 
     public String historyCsv(CsvForm form) {
         return csv(form, HISTORY, "evidence", Cluster::history);
+    }
+
+    /** The files of a report's folder, by their names. */
+    public SequencedMap<String, String> tables(CsvForm form) {
+        SequencedMap<String, String> tables = new LinkedHashMap<>();
+        tables.put("controls.csv", controlsCsv(form));
+        tables.put("quorum-history.csv", historyCsv(form));
+        tables.put("witnesses.csv", csv(form, WITNESSES, "statement", Cluster::witnesses));
+        return tables;
     }
 
     private <R> String csv(CsvForm form, Table<Within<Cluster, R>> table, String beforeCapture, Function<Cluster, List<R>> rows) {

@@ -3,8 +3,6 @@ package kraftaudit.audit.verdict.compliance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,33 +28,22 @@ import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.AnnotatedElementContext;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
  * Without a statement, a lost voter change, a restore or a wipe never passes, whichever text logs, months or copies are left out.
  * The whole capture shows the fault, and each part of it is then checked by itself.
  *
- * <p>The opposite direction is {@code samples/harness/capture witnessed VERSION FOLDER}: healthy clusters on Kafka 3.6.2, 3.9.1
- * and 4.4.0, collected in three ways. In one run on each release, all nine checks passed without a statement.
+ * <p>The opposite direction is {@code samples/harness/capture witnessed VERSION FOLDER}: healthy clusters that have to pass
+ * without a statement, collected in three ways.
  */
 class HiddenFaultsTest {
     private static final int RANDOM_PARTS = 3;
     private static final int MOST_FOLDERS = 12;
     private static final long SECOND = 1000;
 
-    @TempDir(factory = BesideCaptures.class)
+    @TempDir(factory = TrialCopies.BesideCaptures.class)
     private Path work;
-
-    /** Hard links only work within one file system. */
-    static final class BesideCaptures implements TempDirFactory {
-        @Override
-        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test) throws IOException {
-            return Files.createTempDirectory(Files.createDirectories(Path.of("target")), "parts");
-        }
-    }
 
     @Sampled
     @Test

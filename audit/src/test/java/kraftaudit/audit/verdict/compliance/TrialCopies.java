@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /** A capture whose copies and files a test can leave out or destroy. The original files are never changed. */
 public final class TrialCopies {
@@ -26,6 +29,14 @@ public final class TrialCopies {
             .filter(file -> !file.toString().endsWith("index") || file.toFile().length() < LARGE_INDEX).toList();
     }
 
+    /** Hard links only work within one file system. */
+    public static final class BesideCaptures implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test) throws IOException {
+            return Files.createTempDirectory(Files.createDirectories(Path.of("target")), "parts");
+        }
+    }
+
     private static List<Path> filesIn(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.filter(Files::isRegularFile).sorted().toList();
@@ -33,7 +44,7 @@ public final class TrialCopies {
     }
 
     /** A capture can hold several sets of copies, which are also checked one by one. */
-    static List<Path> setsIn(Path capture) throws IOException {
+    public static List<Path> setsIn(Path capture) throws IOException {
         try (Stream<Path> folders = Files.walk(capture, 3)) {
             return Stream.concat(Stream.of(capture), folders.filter(folder -> folder.getFileName().toString().matches("node\\d+"))
                 .map(Path::getParent)).distinct().sorted().toList();
@@ -61,7 +72,7 @@ public final class TrialCopies {
             Path::getParent);
     }
 
-    static void delete(Path folder) throws IOException {
+    public static void delete(Path folder) throws IOException {
         for (Path file : filesIn(folder)) {
             Files.delete(file);
         }
@@ -77,7 +88,7 @@ public final class TrialCopies {
     }
 
     /** The same with hard links, which is faster. Its files must not be changed. */
-    Path linkedWithout(List<Path> leftOut) throws IOException {
+    public Path linkedWithout(List<Path> leftOut) throws IOException {
         return without(leftOut, true);
     }
 

@@ -77,7 +77,7 @@ class VerdictCasesTest {
         clone-same-node-id          | ''                            | one-history       | FAIL       | acted as controller 1
         static-change-unlisted      | --static-voters 1,2,4         | voters-known      | INCOMPLETE | files contradict
         aged-static                 | --static-voters 7,8,9         | voters-known      | INCOMPLETE | files contradict
-        cut-text-logs-pass          | --strict                      | changes-completed | INCOMPLETE | Add the server.log
+        cut-text-logs-pass          | --strict                      | changes-completed | INCOMPLETE | Add its later files
         old-fault-fails-later-period | ''                           | voters-known      | FAIL       | 2026-12-30 08:22:36Z
         lost-change-given-up        | ''                            | changes-completed | FAIL       | --accept add-4-at-
         lost-change-given-up  | --since 00:10:16 --until 00:10:18   | changes-completed | FAIL       | --accept add-4-at-

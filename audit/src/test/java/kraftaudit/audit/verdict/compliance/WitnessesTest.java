@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A PASS needs a witness for each election and each blackout. The written logs begin at 22:13:20, with a record a second. */
 class WitnessesTest {
-    private static final String STATIC = "static 1 2 3; lead 1; mv 21; controller 2; broker 4 epoch 3; noop 6; ";
+    private static final String STATIC = "static 1 2 3; lead 1; mv 21; controller 2; broker 4 epoch 3; "
+        + "unfence 4 epoch 3; noop 5; ";
     /** The next record has offset 10, and the time 22:13:30. */
     private static final String DYNAMIC = "static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6; ";
     private static final String STATEMENT = "unwitnessed=ticket 812";
@@ -53,30 +54,36 @@ class WitnessesTest {
         wait 600; lead 2; controller 2 process 2; noop 40 | 123  | --since 22:23:35 | ''
         wait 600; lead 2; controller 2 process 2; noop 40 | 123  | --until 22:13:27 | ''
         wait 600; lead 2; controller 2 process 2; noop 3; wait 60; lead 3; noop 3 | 123 | '' | blackout-at-10 blackout-at-15
-        wait 600; lead 2; noop 40                         | 123  | ''               | ''
+        wait 600; lead 2; noop 40                         | 123  | ''               | blackout-at-10
         wait 8; lead 2; controller 2 process 2; noop 40   | 123  | ''               | ''
         wait 9; lead 2; controller 2 process 2; noop 40   | 123  | ''               | blackout-at-10
         wait 600; lead 2; controller 2 process 2; noop 40 | 1234 | ''               | ''
         wait 600; lead 2; controller 2 process 2; broker 4 epoch 12; noop 40 | 1234 | '' | blackout-at-10
+        wait 600; lead 2; noop 9; fence 4 epoch 3; noop 40 | 1234 | ''              | blackout-at-10
+        wait 600; lead 2; noop 20; lead 3; noop 20        | 1234 | ''               | blackout-at-10
         """)
-    void aPauseIsABlackoutUnlessANodeKeptItsRegistration(String log, String copies, String options, String ids) throws Exception {
+    void aPauseIsABlackoutUnlessABrokerKeptItsSession(String log, String copies, String options, String ids) throws Exception {
         assertEquals(ids, unwitnessed(WrittenCopies.write(folder, STATIC + log, copies), options));
     }
 
-    /** Broker 11 has a line before the pause, and another one after it. */
+    /** Broker 11 joins the next leader. The log stopped at offset 10, and the high watermark 3 is from 7 s before that. */
     @ParameterizedTest
-    @CsvSource({"follows, ''", "halts, blackout-at-10", "idles, blackout-at-10"})
-    void aTextLogIsOnlyAWitnessIfItsNodeWentOnWithTheNextLeader(String then, String ids) throws Exception {
+    @CsvSource(delimiter = '|', textBlock = """
+        10 |          | ''
+        9  |          | ''
+        3  |          | blackout-at-10
+           |          | blackout-at-10
+        10 | 22:20:00 | blackout-at-10
+        """)
+    void aTextLogIsOnlyAWitnessIfItsNodeStillKnewWhereTheLogHadStopped(Long highWatermark, String restart, String ids)
+        throws Exception {
         WrittenCopies.write(folder, STATIC + "wait 600; lead 2; controller 2 process 2; noop 60", "123");
         WrittenServerLog log = new WrittenServerLog(11).follows("22:13:25", 1, 1);
-        switch (then) {
-            case "follows" -> log.follows("22:23:31", 2, 2);
-            case "halts" -> log.follows("22:23:31", 2, 2).line("22:23:32", "ERROR", "Encountered fatal fault: Unexpected error "
-                + "in raft IO thread", "org.apache.kafka.server.fault.ProcessTerminatingFaultHandler");
-            default -> log.routine("22:24:20");
+        if (restart != null) {
+            log.raft(restart, "Reading KRaft snapshot and log as part of the initialization");
         }
-        log.write(folder.resolve("node11"));
-
+        (highWatermark == null ? log.follows("22:23:31", 2, 2) : log.followsNext("22:23:31", 2, 2, highWatermark))
+            .routine("22:24:20").write(folder.resolve("node11"));
         assertEquals(ids, unwitnessed(folder, ""));
     }
 
@@ -84,7 +91,7 @@ class WitnessesTest {
     @Test
     void aNodeThatJoinedTheEpochBeforeItBeganIsNoWitness() throws Exception {
         WrittenCopies.write(folder, STATIC + "wait 600; lead 2; controller 2 process 2; noop 60", "123");
-        new WrittenServerLog(11).follows("22:13:25", 1, 1).follows("22:14:00", 2, 2).routine("22:20:00")
+        new WrittenServerLog(11).follows("22:13:25", 1, 1).followsNext("22:14:00", 2, 2, 10).routine("22:20:00")
             .write(folder.resolve("node11"));
         assertEquals("blackout-at-10", unwitnessed(folder, ""));
     }
@@ -95,17 +102,34 @@ class WitnessesTest {
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        2 | 20 | false | noop 70                       | 123  | blackout-at-40
-        1 | 20 | false | noop 70                       | 123  | ''
-        1 | 20 | false | noop 40                       | 123  | blackout-at-40
-        1 | 20 | false | noop 70                       | 13   | blackout-at-40
-        1 | 20 | false | noop 35; controller 2 process 2; noop 35 | 123 | blackout-at-40
-        2 | 3  | false | noop 70                       | 123  | ''
-        2 | 3  | true  | noop 70                       | 123  | blackout-at-40
-        2 | 3  | false | noop 35; fence 4 epoch 3; noop 35 | 123 | blackout-at-40
+        2 | 20 | false | noop 70                       | 1234 | blackout-at-40
+        1 | 20 | false | noop 70                       | 1234 | blackout-at-40
+        2 | 3  | false | noop 70                       | 1234 | ''
+        2 | 3  | false | noop 70                       | 123  | blackout-at-40
+        2 | 3  | false | noop 40                       | 1234 | blackout-at-40
+        2 | 3  | true  | noop 70                       | 1234 | blackout-at-40
+        2 | 3  | false | noop 35; fence 4 epoch 3; noop 35 | 1234 | blackout-at-40
         """)
-    void aGapIsABlackoutUnlessANodeKeptItsRegistration(int process, int brokerEpoch, boolean isFenced, String log, String nodes,
+    void aGapIsABlackoutUnlessABrokerKeptItsSession(int process, int brokerEpoch, boolean isFenced, String log, String nodes,
         String ids) throws Exception {
+        writeWithGap(process, brokerEpoch, isFenced, log, nodes);
+        assertEquals(ids, unwitnessed(folder, ""));
+        assertEquals("", unwitnessed(folder, "--until 22:13:28") + unwitnessed(folder, "--since 22:14:00"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, ''", "true, blackout-at-40"})
+    void orAProcessLoggedCommitsOnBothSides(boolean restarts, String ids) throws Exception {
+        writeWithGap(2, 20, false, "noop 70", "123");
+        WrittenServerLog log = new WrittenServerLog(3).follows("22:13:20", 1, 1).commits("22:13:21", 1, 1).routine("22:13:35");
+        (restarts ? log.follows("22:13:50", 1, 1) : log).line("22:14:05", "INFO", "[SnapshotGenerator id=3] Creating new KRaft "
+            + "snapshot file snapshot 00000000000000000045-0000000001 because",
+            "org.apache.kafka.image.publisher.SnapshotGenerator")
+            .write(folder.resolve("after/node3"));
+        assertEquals(ids, unwitnessed(folder, ""));
+    }
+
+    private void writeWithGap(int process, int brokerEpoch, boolean isFenced, String log, String nodes) throws Exception {
         long end = WrittenLog.of(STATIC + log).endOffset();
         WrittenCopies.write(folder, STATIC + log, "123 0-10 in=before; " + nodes + " 40-" + end + " in=after");
         long time = WrittenLog.START + 39_000;
@@ -115,8 +139,6 @@ class WitnessesTest {
                     DataValues.registerController(2, new Uuid(3002, process), 33),
                     DataValues.registerBroker(4, brokerEpoch, new Uuid(1004, brokerEpoch + 1), isFenced)));
         }
-        assertEquals(ids, unwitnessed(folder, ""));
-        assertEquals("", unwitnessed(folder, "--until 22:13:28") + unwitnessed(folder, "--since 22:14:00"));
     }
 
     /** The pause lasts from second 9 to second 610. A copy from its beginning can be the backup that was restored. */
@@ -154,15 +176,20 @@ class WitnessesTest {
         assertEquals(ids, unwitnessed(WrittenCopies.write(folder, DYNAMIC + log, copies), options));
     }
 
+    /** The old leader is controller 1. With other voters than the log has kept, it had written a change whose line is missing. */
     @ParameterizedTest
-    @CsvSource({"1, 22:13:40, ''", "1, 22:13:28, election-at-10", "3, 22:13:40, election-at-10"})
-    void onlyTheOldLeadersTextLogCoversAnElection(int node, String lastLine, String ids) throws Exception {
+    @CsvSource(delimiter = '|', textBlock = """
+        1 | 1, 2, 3 | ''
+        1 | 1, 2    | election-at-10
+        1 |         | election-at-10
+        3 |         | election-at-10
+        """)
+    void onlyTheOldLeadersLastVotersCoverAnElection(int node, String lastVoters, String ids) throws Exception {
         WrittenCopies.write(folder, DYNAMIC + "lead 2 epoch 2 by 2 3; noop 12", "123");
         WrittenServerLog log = new WrittenServerLog(node);
         (node == 1 ? log.leads("22:13:20", 1) : log.follows("22:13:20", 1, 1)).readsVoters("22:13:20", 2, 1, 2, 3);
-        (lastLine.equals("22:13:40") ? log.follows("22:13:31", 2, 2) : log).routine(lastLine)
+        (lastVoters == null ? log : log.resigns("22:13:30", 1, lastVoters, 10)).follows("22:13:31", 2, 2).routine("22:13:40")
             .write(folder.resolve("node" + node));
-
         assertEquals(ids, unwitnessed(folder, ""));
     }
 

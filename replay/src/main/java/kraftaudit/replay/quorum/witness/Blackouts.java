@@ -3,17 +3,16 @@ package kraftaudit.replay.quorum.witness;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.stream.Stream;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.LogCoverage.Lines;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.quorum.evidence.Registrations;
+import kraftaudit.replay.quorum.evidence.Registrations.Registration;
 
 /**
  * Finds the pauses of the log that are long enough for a restore, and a {@link Witness} for each. If all machines go back to
@@ -25,11 +24,6 @@ import kraftaudit.replay.traces.RaftMessage;
 public final class Blackouts {
     /** Kafka cannot be started, commit something, be restored and be started again in less than this. */
     private static final long TWO_STARTS_MS = 10_000;
-    /** A node that finds another log than its own halts within this time. */
-    private static final long HALTS_WITHIN_MS = 10_000;
-
-    /** The clocks of two nodes may differ by this much. It is too short to stop, restore and start a quorum. */
-    private static final long CLOCKS_DIFFER_MS = 5_000;
 
     private final QuorumEvidence quorum;
     private final Branch main;
@@ -55,8 +49,10 @@ public final class Blackouts {
         if (pauses.isEmpty()) {
             return List.of();
         }
-        RegisteredProcesses registered = new RegisteredProcesses(quorum, main);
-        return pauses.stream().map(pause -> new RiskyMoment.Blackout(pause, witnessOf(pause, registered))).toList();
+        RunningNodes running = new RunningNodes(quorum, main);
+        BrokerSessions sessions = new BrokerSessions(quorum, main);
+        return pauses.stream().map(pause -> examine(pause, Stream.concat(running.through(pause), sessions.through(pause))))
+            .toList();
     }
 
     private boolean isStaticAfter(Handover gap) {
@@ -67,46 +63,40 @@ public final class Blackouts {
         return quorum.lineage().breaks().stream().anyMatch(event -> event.during().overlaps(time));
     }
 
-    private Optional<Witness> witnessOf(Handover pause, RegisteredProcesses registered) {
-        if (registered.anyRanThrough(pause) || quorum.textLogs().nodes().stream().anyMatch(node -> ranThrough(node, pause))) {
-            return Optional.of(Witness.RUNNING_NODE);
-        }
-        return Optional.of(Witness.WATCHED_LOGS).filter(witness -> wasMajorityWatched(pause));
+    private RiskyMoment.Blackout examine(Handover pause, Stream<Witness> ranThrough) {
+        Restarts restarts = new Restarts(quorum);
+        Optional<Witness> witness = ranThrough.filter(one -> !restarts.during(pause, one.nodes().getFirst())).findFirst()
+            .or(() -> watchedMajority(pause));
+        return new RiskyMoment.Blackout(pause, witness, witness.isPresent() ? List.of()
+            : nodesAt(pause).filter(node -> !restarts.during(pause, node) && !hasTextLog(node, pause)).toList());
     }
 
-    // ---- a text log of a node that kept running ----
-
-    /** A node that joined the new epoch before it began was in another one with that number, which a restore has undone. */
-    private static boolean ranThrough(NodeLog node, Handover pause) {
-        long since = pause.pause().first();
-        OptionalLong joined = node.raftLines().stream().filter(line -> !line.mayBeForged() && enters(line, pause.newEpoch()))
-            .flatMapToLong(line -> line.time().utc().stream()).filter(at -> at >= since).min();
-        return joined.isPresent() && joined.getAsLong() >= pause.pause().last() - CLOCKS_DIFFER_MS
-            && node.processes().stream().anyMatch(process -> wentOn(process, since, joined.getAsLong()));
+    private Stream<Integer> nodesAt(Handover pause) {
+        Stream<Integer> voters = pause.election().stream().flatMap(election -> election.voters().stream()).map(VoterKey::id);
+        Stream<Integer> registered = Registrations.of(quorum).all().stream()
+            .filter(one -> one.from() < pause.oldEnd() && one.to() >= pause.oldEnd()).map(Registration::node);
+        return Stream.concat(voters, registered).distinct().sorted();
     }
 
-    private static boolean enters(NodeLog.RaftLine line, int epoch) {
-        return line.message() instanceof RaftMessage.Entered entered && entered.epoch() >= epoch;
-    }
-
-    private static boolean wentOn(KafkaProcess process, long since, long joined) {
-        long last = process.last().utc().orElse(-1);
-        boolean halted = process.ending().filter(Ending::isFailure).isPresent() && last < joined + HALTS_WITHIN_MS;
-        return process.first().utc().orElse(Long.MAX_VALUE) <= since && last >= joined && !halted;
+    private boolean hasTextLog(int node, Handover pause) {
+        return quorum.textLogs().ofNode(node).stream().anyMatch(log -> log.last().utc().isPresent()
+            && log.coverage().covers(Lines.QUORUM, pause.pause().first(), pause.pause().last()));
     }
 
     // ---- collectors and dated copies ----
 
     /** Whatever was committed during the pause was on a majority of the voters, so it takes a majority to rule that out. */
-    private boolean wasMajorityWatched(Handover pause) {
+    private Optional<Witness> watchedMajority(Handover pause) {
         List<VoterKey> voters = pause.election().stream().flatMap(election -> election.voters().stream()).toList();
-        return 2 * voters.stream().filter(voter -> wasWatched(voter.id(), pause)).count() > voters.size();
+        List<CopyHistory> watched = voters.stream().flatMap(voter -> watched(voter.id(), pause).stream()).toList();
+        return 2 * watched.size() > voters.size() ? Optional.of(Witness.of(Witness.Kind.WATCHED_LOGS, watched))
+            : Optional.empty();
     }
 
-    private boolean wasWatched(int node, Handover pause) {
+    private Optional<CopyHistory> watched(int node, Handover pause) {
         List<CopyHistory> copies = quorum.cluster().series().of(node).stream().filter(this::isOnMain).toList();
-        return collected.watchedThroughout(copies, pause) || copies.stream().filter(CopyDates::isDisk)
-            .anyMatch(copy -> wasTakenJustBeforeEnd(CopyDates.of(copy), pause));
+        return collected.watchedThroughout(copies, pause).or(() -> copies.stream().filter(CopyDates::isDisk)
+            .filter(copy -> wasTakenJustBeforeEnd(CopyDates.of(copy), pause)).findFirst());
     }
 
     private boolean isOnMain(CopyHistory copy) {

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.collect.Sightings;
@@ -17,21 +17,23 @@ import kraftaudit.replay.order.CopyDates;
 final class Collected {
     private final Map<CopyHistory, Sightings> sightings = new IdentityHashMap<>();
 
-    /** Whether the node was the old leader, and its copies have every record that it wrote at the end of its term. */
-    boolean hasWholeTerm(List<CopyHistory> copies, Handover handover) {
-        OptionalLong end = seenIn(copies).flatMap(seen -> Stream.ofNullable(seen.termEnds().get(handover.oldEpoch())))
-            .mapToLong(Long::longValue).max();
-        return end.isPresent() && end.getAsLong() >= handover.offset()
-            && copies.stream().flatMap(copy -> copy.held().ranges().stream()).anyMatch(held -> held.epoch() == handover.oldEpoch()
-                && held.baseOffset() < handover.offset() && held.endOffset() >= end.getAsLong());
+    /** If the node was the old leader: its copy that has every record that it wrote at the end of its term. */
+    Optional<CopyHistory> withWholeTerm(List<CopyHistory> copies, Handover handover) {
+        long end = seenIn(copies).flatMap(seen -> Stream.ofNullable(seen.termEnds().get(handover.oldEpoch())))
+            .mapToLong(Long::longValue).max().orElse(-1);
+        return copies.stream().filter(copy -> end >= handover.offset() && copy.held().ranges().stream().anyMatch(held ->
+            held.epoch() == handover.oldEpoch() && held.baseOffset() < handover.offset() && held.endOffset() >= end)).findFirst();
     }
 
-    /** Whether a collector has both sides of a pause, and was never interrupted in between. */
-    boolean watchedThroughout(List<CopyHistory> copies, Handover pause) {
-        return Stream.of(pause.offset() - 1, pause.offset()).allMatch(offset -> copies.stream()
-                .anyMatch(copy -> !CopyDates.isDisk(copy) && copy.held().epochAt(offset).isPresent()))
-            && pause.pause().hasEnd()
+    /** The copy of a collector that has both sides of a pause, and was never interrupted in between. */
+    Optional<CopyHistory> watchedThroughout(List<CopyHistory> copies, Handover pause) {
+        boolean wasWatched = pause.pause().hasEnd() && collectedWith(pause.offset() - 1, copies).isPresent()
             && watchedUntil(copies, Instant.ofEpochMilli(pause.pause().first())) >= pause.pause().last();
+        return wasWatched ? collectedWith(pause.offset(), copies) : Optional.empty();
+    }
+
+    private static Optional<CopyHistory> collectedWith(long offset, List<CopyHistory> copies) {
+        return copies.stream().filter(copy -> !CopyDates.isDisk(copy) && copy.held().epochAt(offset).isPresent()).findFirst();
     }
 
     /** The end of the last watch that had begun at a time. A watch goes on in the copy of the next month. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
@@ -16,6 +17,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
+import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
 import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Leader;
@@ -44,7 +46,7 @@ public final class Elections {
         this.quorum = quorum;
         this.main = main;
         leaders = Leaders.all(quorum.cluster(), main);
-        logged = new LoggedTerms(quorum.textLogs(), blindSpots);
+        logged = new LoggedTerms(quorum.textLogs(), main, blindSpots);
         lastRecord = quorum.cluster().copies().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max()
             .orElse(-1);
     }
@@ -66,9 +68,22 @@ public final class Elections {
 
     private RiskyMoment.Election examine(Handover handover) {
         List<Integer> writers = possibleLeaders(handover);
-        List<BlindSpot> missing = writers.stream().flatMap(node -> logged.blindSpotAt(handover, node).stream()).toList();
-        Optional<Witness> witness = missing.isEmpty() ? Optional.of(Witness.TEXT_LOG) : inLogDirectories(handover, writers);
-        return new RiskyMoment.Election(handover, witness, witness.isPresent() ? List.of() : missing);
+        Optional<Witness> witness = writers.stream().flatMap(node -> logged.witnessAt(handover, node).stream()).findFirst()
+            .or(() -> inLogDirectories(handover, writers));
+        List<BlindSpot> missing = witness.isPresent() ? List.of()
+            : writers.stream().map(node -> logged.whyNoWitnessAt(handover, node)).toList();
+        return new RiskyMoment.Election(handover, witness, missing, missing.size() == 1 && isGone(missing.getFirst(), handover));
+    }
+
+    private boolean isGone(BlindSpot leader, Handover handover) {
+        int node = leader.node();
+        boolean isVoter = main.lastVoters().filter(voters -> voters.ids().contains(node)).isPresent();
+        boolean hasVoted = main.state().elections().filter(election -> election.at().offset() >= handover.offset())
+            .anyMatch(election -> ids(election.grantingVoters()).contains(node));
+        boolean isBack = hasVoted
+            || copiesOf(node, handover).anyMatch(copy -> copy.held().lastEpoch().orElse(-1) > handover.oldEpoch())
+            || Registrations.of(quorum).all().stream().anyMatch(one -> one.node() == node && one.from() >= handover.offset());
+        return !isBack && (!isVoter || leader.reason() == BlindSpot.Reason.ENDS_EARLIER);
     }
 
     /** Retention may have deleted the record of the old leader's election. Any voter can then have been that leader. */
@@ -81,18 +96,24 @@ public final class Elections {
     private Optional<Witness> inLogDirectories(Handover handover, List<Integer> writers) {
         Event.LeaderChange election = handover.election().orElseThrow();
         if (ids(election.voters()).equals(writers) && writers.size() == 1) {
-            return Optional.of(Witness.ONLY_VOTER);
+            return Optional.of(inRecord(Witness.Kind.ONLY_VOTER, writers, election));
         }
         // The leader of an epoch in between could have made the old leader truncate its log before it voted.
         if (handover.newEpoch() == handover.oldEpoch() + 1 && handover.isShorterThan(SHORTEST_REBOOT_MS)
             && ids(election.grantingVoters()).containsAll(writers)) {
-            return Optional.of(Witness.OWN_VOTE);
+            return Optional.of(inRecord(Witness.Kind.OWN_VOTE, writers, election));
         }
-        if (writers.stream().anyMatch(node -> collected.hasWholeTerm(copiesOf(node, handover).toList(), handover))) {
-            return Optional.of(Witness.COLLECTED_TERM);
-        }
-        return Optional.of(Witness.TAIL).filter(tail -> writers.size() == 1
-            && copiesOf(writers.get(0), handover).anyMatch(copy -> hasWholeTail(copy, handover)));
+        Stream<Witness> collectors = writers.stream()
+            .flatMap(node -> collected.withWholeTerm(copiesOf(node, handover).toList(), handover).stream())
+            .map(copy -> Witness.of(Witness.Kind.COLLECTED_TERM, List.of(copy)));
+        Stream<Witness> tails = copiesOf(writers.getFirst(), handover)
+            .filter(copy -> writers.size() == 1 && hasWholeTail(copy, handover))
+            .map(copy -> Witness.of(Witness.Kind.TAIL, List.of(copy)));
+        return Stream.concat(collectors, tails).findFirst();
+    }
+
+    private static Witness inRecord(Witness.Kind kind, List<Integer> writers, Event.LeaderChange election) {
+        return new Witness(kind, writers, List.of(election.at().place().file()), OptionalLong.empty());
     }
 
     /** A leader that has removed itself is no longer among the voters, so any disk of that node counts. */

@@ -25,6 +25,9 @@ import kraftaudit.replay.nodes.Interval;
 public record Handover(long oldEnd, long offset, int oldEpoch, int newEpoch, long lastRecord, long began,
     Optional<Event.LeaderChange> election) {
 
+    /** The clocks of two nodes may differ by this much. It is too short to stop, restore and start a quorum. */
+    static final long CLOCKS_DIFFER_MS = 5_000;
+
     /** Those that the copies show from both sides, and the gaps within one epoch. The oldest comes first. */
     static List<Handover> all(CaptureHistory cluster, Branch main) {
         Map<Long, Event.LeaderChange> elections = new HashMap<>();

@@ -1,71 +1,116 @@
 package kraftaudit.replay.quorum.witness;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.cluster.RaftState.Role;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
 import kraftaudit.replay.traces.RaftMessage;
 
-/** What the text logs show of the end of each leader's term. */
+/**
+ * What the text logs show of the end of each leader's term. A leader lists its voters when it steps down, or else at its next
+ * start. They include a change that it has only written, and there can be just one such change.
+ */
 final class LoggedTerms {
     private final TextLogs logs;
+    private final Branch main;
     private final Map<Integer, List<BlindSpot>> blindSpots;
     private final Map<Integer, Integer> leaderByEpoch = new HashMap<>();
-    /** When the leader of an epoch logged that it had stepped down, or began its next process. */
-    private final Map<Integer, Long> endByEpoch = new HashMap<>();
+    private final Map<Integer, List<End>> endsByEpoch = new HashMap<>();
 
-    LoggedTerms(TextLogs logs, List<BlindSpot> blindSpots) {
+    /** @param lastRead the line of the last voters record that the leader had logged by then */
+    private record End(int node, RaftLine line, List<Integer> voters, Optional<RaftLine> lastRead) {
+    }
+
+    LoggedTerms(TextLogs logs, Branch main, List<BlindSpot> blindSpots) {
         this.logs = logs;
+        this.main = main;
         this.blindSpots = blindSpots.stream().collect(Collectors.groupingBy(BlindSpot::node));
         for (NodeLog log : logs.nodes()) {
-            log.nodeId().ifPresent(node -> log.raftLines().stream().filter(line -> !line.mayBeForged())
-                .forEach(line -> read(node, line)));
+            log.nodeId().ifPresent(node -> read(node, log.raftLines()));
         }
     }
 
-    private void read(int node, RaftLine line) {
-        if (line.message() instanceof RaftMessage.Entered entered && entered.leads()) {
-            leaderByEpoch.put(entered.epoch(), node);
+    private void read(int node, List<RaftLine> lines) {
+        Optional<RaftLine> lastRead = Optional.empty();
+        for (RaftLine line : lines) {
+            if (line.message() instanceof RaftMessage.Voters) {
+                lastRead = Optional.of(line);
+            } else if (line.message() instanceof RaftMessage.Entered entered && entered.leads() && !line.mayBeForged()) {
+                leaderByEpoch.put(entered.epoch(), node);
+            } else if (line.message() instanceof RaftMessage.Led led && line.state().role() != Role.LEADER) {
+                add(led.epoch(), new End(node, line, led.voters(), lastRead));
+            } else if (line.message() instanceof RaftMessage.Initialized(Optional<RaftMessage.Entered> stored)
+                && stored.filter(RaftMessage.Entered::leads).isPresent()) {
+                add(stored.get().epoch(), new End(node, line, line.state().voters(), lastRead));
+            }
         }
-        endedTerm(line.message()).ifPresent(epoch -> {
-            leaderByEpoch.put(epoch, node);
-            line.time().utc().ifPresent(time -> endByEpoch.putIfAbsent(epoch, time));
-        });
     }
 
-    private static OptionalInt endedTerm(RaftMessage message) {
-        if (message instanceof RaftMessage.Left left && left.led()) {
-            return OptionalInt.of(left.epoch());
+    private void add(int epoch, End end) {
+        endsByEpoch.computeIfAbsent(epoch, _ -> new ArrayList<>()).add(end);
+        if (!end.line().mayBeForged()) {
+            leaderByEpoch.put(epoch, end.node());
         }
-        return message instanceof RaftMessage.Initialized start
-            ? start.stored().filter(RaftMessage.Entered::leads).stream().mapToInt(RaftMessage.Entered::epoch).findFirst()
-            : OptionalInt.empty();
     }
 
     Optional<Integer> leaderOf(int epoch) {
         return Optional.ofNullable(leaderByEpoch.get(epoch));
     }
 
-    /**
-     * Why a node's log does not show all that it wrote as the old leader; empty if it does. The log has to reach from the last
-     * record that was kept to the end of the term, or else beyond the election.
-     */
-    Optional<BlindSpot> blindSpotAt(Handover handover, int node) {
+    Optional<Witness> witnessAt(Handover handover, int node) {
+        return endAt(handover, node).filter(end -> blindSpotUntil(end, handover).isEmpty() && isAccountedFor(end, handover))
+            .map(end -> Witness.of(Witness.Kind.TEXT_LOG, node, end.line().line()));
+    }
+
+    BlindSpot whyNoWitnessAt(Handover handover, int node) {
         if (logs.ofNode(node).isEmpty()) {
-            return Optional.of(new BlindSpot(node, BlindSpot.Reason.NO_LOG, Interval.ALWAYS));
+            return new BlindSpot(node, BlindSpot.Reason.NO_LOG, Interval.ALWAYS);
         }
-        Optional<Long> end = leaderOf(handover.oldEpoch()).filter(leader -> leader == node)
-            .map(leader -> endByEpoch.get(handover.oldEpoch()));
-        Interval needed = end.map(time -> Interval.at(handover.lastRecord()).with(Interval.at(time))).orElse(handover.pause());
-        return blindSpots.getOrDefault(node, List.of()).stream().filter(spot -> spot.time().overlaps(needed))
-            .filter(spot -> end.isEmpty() || spot.time().first() < end.get() || spot.time().last() == spot.time().first())
-            .findFirst();
+        Optional<End> end = endAt(handover, node);
+        Optional<BlindSpot> spot = end.isPresent() ? blindSpotUntil(end.get(), handover)
+            : spotsIn(Interval.since(handover.pause().first()), node).stream().findFirst();
+        return spot.orElse(new BlindSpot(node, BlindSpot.Reason.MISSING_LINES, handover.pause()));
+    }
+
+    /** An epoch can be used again after a restore. */
+    private Optional<End> endAt(Handover handover, int node) {
+        return endsByEpoch.getOrDefault(handover.oldEpoch(), List.of()).stream().filter(end -> end.node() == node)
+            .filter(end -> end.line().time().utc().orElse(-1) >= handover.lastRecord() - Handover.CLOCKS_DIFFER_MS).findFirst();
+    }
+
+    /**
+     * The line with which a leader steps down speaks for itself. The voters at its next start lack a record that a power loss
+     * took, so the log has to cover its last writes too. If a client could have forged the line, the log has to cover the
+     * election.
+     */
+    private Optional<BlindSpot> blindSpotUntil(End end, Handover handover) {
+        if (end.line().message() instanceof RaftMessage.Led && !end.line().mayBeForged()) {
+            return Optional.empty();
+        }
+        long ended = end.line().time().millis();
+        long until = end.line().mayBeForged() ? Math.max(ended, handover.began()) : ended;
+        return spotsIn(Interval.at(handover.lastRecord()).with(Interval.at(until)), end.node()).stream()
+            .filter(spot -> spot.time().first() < until || spot.time().last() == spot.time().first()).findFirst();
+    }
+
+    private List<BlindSpot> spotsIn(Interval time, int node) {
+        return blindSpots.getOrDefault(node, List.of()).stream().filter(spot -> spot.time().overlaps(time)).toList();
+    }
+
+    /** Its voters are those that the log has kept, or those of a change that it logged, and that is judged on its own. */
+    private boolean isAccountedFor(End end, Handover handover) {
+        boolean areKept = main.state().voters().at(handover.offset() - 1).value()
+            .filter(kept -> List.copyOf(kept.ids()).equals(end.voters())).isPresent();
+        return areKept || end.lastRead().map(RaftLine::message).filter(read -> read instanceof RaftMessage.Voters change
+            && change.offset() >= handover.offset() && List.copyOf(change.voters().ids()).equals(end.voters())).isPresent();
     }
 }
