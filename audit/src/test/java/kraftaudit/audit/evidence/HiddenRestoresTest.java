@@ -1,0 +1,73 @@
+package kraftaudit.audit.evidence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** On real Kafka, all controllers were restored from a backup after a later commit. The note of each capture has the steps. */
+@Slow
+class HiddenRestoresTest {
+    @TempDir
+    private Path folder;
+
+    private static void assertNoPass(Path copies, String... options) throws Exception {
+        assertNotEquals("PASS", Inputs.json(copies, "check", options).path("verdict").asText("PASS"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore-static", "restore-raft-info", "restore-without-registration",
+        "restore-broker-does-not-halt"})
+    void noFormOfTheTextLogsPasses(String name) throws Exception {
+        Path copies = Inputs.unpack(name, folder);
+        assertNoPass(copies);
+        Inputs.keepLines(copies, line -> line.toLowerCase(Locale.ROOT).contains("epoch"));
+        assertNoPass(copies);
+        Inputs.keepLines(copies, _ -> false);
+        assertNoPass(copies);
+    }
+
+    @Test
+    void shortLogsOfAQuietRootLoggerDoNotPass() throws Exception {
+        assertNoPass(Inputs.collected(Inputs.unpack("restore-raft-info", folder)));
+    }
+
+    /** The missing file has the start after the restore, so one process seems to run through it. */
+    @Test
+    void aMissingRotatedFileDoesNotPass() throws Exception {
+        Path copies = Inputs.unpack("restore-static", folder);
+        Path log = copies.resolve("node3/logs/server.log");
+        String text = Files.readString(log);
+        Files.writeString(log.resolveSibling("server.log.2"), text.substring(0, Inputs.firstEntryFrom("11:29:14", text)));
+        Files.writeString(log, text.substring(Inputs.firstEntryFrom("11:29:37", text)));
+        assertNoPass(copies);
+    }
+
+    /** The disks end at 10:45:08, and all three controllers have logged a setting that was committed at 10:45:11. */
+    @Test
+    void disksThatLackALoggedCommitDoNotPassBeforeTheirStart() throws Exception {
+        Path archives = Inputs.collected(Inputs.unpack("restored-not-started", folder));
+        assertNoPass(archives, "--since", "10:44:30");
+        JsonNode first = Inputs.json(archives, "audit").at("/diagnoses/0");
+        assertEquals("ACT_NOW", first.path("urgency").asText());
+        assertTrue(first.path("evidence").toString().contains("controller.log"), first::toString);
+    }
+
+    /** Without a date, the disks can as well have been copied before the text logs. */
+    @Test
+    void undatedDisksAreOnlyOlderThanTheirTextLogs() throws Exception {
+        Ran audit = Ran.run("audit", Inputs.unpack("restored-not-started", folder).toString());
+        assertFalse(audit.flat().contains("went back"), audit.out());
+    }
+}

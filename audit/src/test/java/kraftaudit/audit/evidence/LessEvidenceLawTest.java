@@ -1,0 +1,49 @@
+package kraftaudit.audit.evidence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import kraftaudit.audit.verdict.compliance.TrialCopies;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Sweep;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Less evidence never changes an answer. It only makes it wider, or unknown. Each capture is compared with a {@link Reduction} of
+ * itself, so the test needs no knowledge of what really happened. {@link LessEvidenceCampaign} tries many more reductions.
+ */
+class LessEvidenceLawTest {
+    private static final long SEED = Sweep.seed(1);
+
+    @TempDir(factory = TrialCopies.BesideCaptures.class)
+    private Path work;
+
+    @Sampled
+    @Test
+    void inThePackedCaptures() throws Exception {
+        ReducedCaptures reduced = new ReducedCaptures(work);
+        for (String archive : Sweep.share(Captures.archives()).toList()) {
+            LessEvidenceCampaign.ofArchive(reduced, archive, SEED, archive.contains("/evidence/") ? 12 : 1);
+        }
+        assertHolds(reduced);
+    }
+
+    @Sampled
+    @Test
+    void inHistoriesOfKafkasRaftClient() throws Exception {
+        ReducedCaptures reduced = new ReducedCaptures(work);
+        for (long seed = SEED; seed < SEED + Sweep.of(10); seed++) {
+            LessEvidenceCampaign.ofHistory(reduced, seed, work, 3);
+        }
+        assertHolds(reduced);
+    }
+
+    private static void assertHolds(ReducedCaptures reduced) {
+        assertEquals(List.of(), reduced.violations());
+        assertTrue(reduced.count() > 0);
+    }
+}
