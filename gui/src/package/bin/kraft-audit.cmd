@@ -8,18 +8,19 @@ set "KRAFT_AUDIT_NAME=%~0"
 rem The folder that it is started in may be a capture: nothing in there is a program.
 set "NoDefaultCurrentDirectoryInExePath=1"
 
+set "needed=install Java 25 or newer"
 set "java="
 if not defined JAVA_HOME goto search
 set "JAVA_HOME=%JAVA_HOME:"=%"
 set "PATH=%JAVA_HOME%\bin;%PATH%"
 if exist "%JAVA_HOME%\bin\java.exe" goto search
->&2 echo kraft-audit: JAVA_HOME is "%JAVA_HOME%", which has no bin\java.exe; Java 25 or newer is needed
-exit /b 70
+>&2 echo kraft-audit: JAVA_HOME is "%JAVA_HOME%", which has no bin\java.exe; %needed%
+exit /b 2
 :search
 for %%J in (java.exe) do set "java=%%~$PATH:J"
 if defined java goto found
->&2 echo kraft-audit: no java on the PATH and no JAVA_HOME; Java 25 or newer is needed
-exit /b 70
+>&2 echo kraft-audit: no java on the PATH and no JAVA_HOME; %needed%
+exit /b 2
 :found
 
 rem Every JDK has a file with its version. A java.exe that an installer has put on the PATH has to be asked.
@@ -33,23 +34,14 @@ rem The quotes go only now: within the loops above, Wine cannot remove them.
 set "version=%version:"=%"
 for /f "delims=.-+" %%M in ("%version%") do set "major=%%M"
 if %major% geq 25 goto run
->&2 echo kraft-audit: "%java%" is Java %version%; Java 25 or newer is needed
-exit /b 70
+>&2 echo kraft-audit: "%java%" is Java %version%; %needed%
+exit /b 2
 
 :run
 set "own="
 if defined JAVA_TOOL_OPTIONS set "own=1"
 if defined JDK_JAVA_OPTIONS set "own=1"
 if defined _JAVA_OPTIONS set "own=1"
-if not defined own goto starts
-rem A Java that cannot start exits with 1, which would read as a finding.
-"%java%" -version >nul 2>&1
-if not errorlevel 1 goto starts
->&2 echo kraft-audit: Java does not start with the options in your environment:
-"%java%" -version 1>&2
-exit /b 2
-
-:starts
 rem Older consoles print the signs for colours as text.
 if not defined WT_SESSION set "NO_COLOR=1"
 rem Output is UTF-8. The console keeps its code page for what runs next.
@@ -59,15 +51,22 @@ chcp 65001 >nul
 rem Native libraries need permission.
 set "native=--enable-native-access=ALL-UNNAMED"
 set "drawing=--enable-native-access=com.github.luben.zstd_jni,javafx.graphics"
+rem Java's own messages and crash reports must not end up in an answer, nor in the current folder.
+set launched=-Dkraftaudit.launched=true -XX:+DisplayVMOutputToStderr "-XX:ErrorFile=%TEMP%\kraft-audit-crash-%%p.log"
 if /i "%~1"=="gui" goto window
 rem The user's own options win. Java does not start with two collectors.
 set "tuning=-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
 if defined own set "tuning="
-"%java%" %native% %tuning% -cp "%home%\lib\*" kraftaudit.audit.cli.Main %*
+"%java%" %launched% %native% %tuning% -cp "%home%\lib\*" kraftaudit.audit.cli.Main %*
 goto end
 :window
-"%java%" %drawing% "-Dkraftaudit.samples=%home%\samples" -p "%home%\lib;%home%\window;%home%\window\win" --add-modules kraftaudit.gui -m kraftaudit.audit/kraftaudit.audit.cli.Main %*
+"%java%" %launched% %drawing% "-Dkraftaudit.samples=%home%\samples" -p "%home%\lib;%home%\window;%home%\window\win" --add-modules kraftaudit.gui -m kraftaudit.audit/kraftaudit.audit.cli.Main %*
 :end
 set "code=%errorlevel%"
 if defined page chcp %page% >nul
-exit /b %code%
+rem A Java that cannot start exits with 1, which would read as a finding. So kraft-audit exits with 100 and 101 for 0 and 1.
+if "%code%"=="100" exit /b 0
+if "%code%"=="101" exit /b 1
+if not "%code%"=="0" if not "%code%"=="1" exit /b %code%
+>&2 echo kraft-audit: Java does not start, or ended without an answer
+exit /b 2

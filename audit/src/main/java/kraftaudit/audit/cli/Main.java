@@ -15,10 +15,11 @@ public final class Main {
         // No option needs picocli's converters for these types, or a generated class for reflection. Both slow the start.
         System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
         System.setProperty("sun.reflect.inflationThreshold", "1000");
+        WaitingLauncher.watch();
         Preloader.startIfUseful(args);
         PrintWriter err = new PrintWriter(new OutputStreamWriter(System.err, StandardCharsets.UTF_8), false);
         StandardOutput out = new StandardOutput();
         int code = CommandLineTool.run(args, out, err, Terminal.ofProcess());
-        System.exit(out.isFine() || code != ExitCode.NOTHING ? code : ExitCode.INPUT);
+        System.exit(WaitingLauncher.encoded(out.isFine() || code != ExitCode.NOTHING ? code : ExitCode.INPUT));
     }
 }

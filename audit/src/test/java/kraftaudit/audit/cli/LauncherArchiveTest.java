@@ -30,8 +30,8 @@ class LauncherArchiveTest extends LauncherProject {
     /** Java ignores the archive without them, and would warn if they were asked for beside a heap of more than 32 GiB. */
     @Test
     void keepsCompressedPointersUnlessTheUserSizesTheHeap() throws Exception {
-        assertTrue(run(project, Map.of(), "./kraft-audit", "audit").out().contains("[-XX:+UseCompressedOops]"));
-        assertFalse(run(project, Map.of("JDK_JAVA_OPTIONS", "-Xmx40g"), "./kraft-audit", "audit").out().contains("Oops"));
+        assertTrue(run(project, Map.of(), "./kraft-audit", "gui").out().contains("[-XX:+UseCompressedOops]"));
+        assertFalse(run(project, Map.of("JDK_JAVA_OPTIONS", "-Xmx40g"), "./kraft-audit", "gui").out().contains("Oops"));
     }
 
     /** Java ignores an archive of other jars, so that without a new one every later start would be slow. */
@@ -63,6 +63,19 @@ class LauncherArchiveTest extends LauncherProject {
         run(project, Map.of(), "./kraft-audit");
         assertEquals("trained\n", Files.readString(archive()));
         assertEquals(1, builds());
+    }
+
+    @Test
+    void anArchiveWithWhichJavaFailedIsMadeAgain() throws Exception {
+        for (String code : List.of("1", "70", "134", "139")) {
+            run(project, Map.of(), "./kraft-audit");
+            Files.writeString(archive(), "damaged");
+            run(project, Map.of("FAKE_EXIT", "101"), "./kraft-audit");
+            assertEquals("damaged", Files.readString(archive()), "a finding is no failure");
+            run(project, Map.of("FAKE_EXIT", code), "./kraft-audit");
+            run(project, Map.of(), "./kraft-audit");
+            assertEquals("trained\n", Files.readString(archive()), code);
+        }
     }
 
     @Test

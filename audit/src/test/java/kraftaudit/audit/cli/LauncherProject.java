@@ -25,7 +25,7 @@ abstract class LauncherProject {
     /** What the launcher may use besides Java and Maven; flock is left out where its absence is under test. */
     private static final List<String> TOOLS =
             List.of("bash", "cat", "cksum", "env", "find", "grep", "mkdir", "mv", "nice", "readlink", "rm", "sed", "sleep",
-            "sort", "tail", "touch", "tr", "uname", "wc");
+            "sort", "sync", "tail", "touch", "tr", "uname", "wc");
 
     @TempDir
     Path folder;
@@ -60,11 +60,13 @@ abstract class LauncherProject {
                     if [ -p "${FAKE_DUMP_GATE:-}" ]; then cat "$FAKE_DUMP_GATE" >/dev/null; fi
                     exit ${FAKE_DUMP_EXIT:-0}
                 }
-                profiles=" with profiles"
+                profiles=" with profiles" code=" with machine code"
                 for argument in "$@"; do
                     case $argument in
                         -Xshare:dump) dump=1 ;;
-                        -XX:AOTCacheOutput=*) dump "${argument#*=}" <<<"trained$profiles" ;;
+                        -Dkraftaudit.launched=true) launched=100 ;;
+                        -XX:-AOTAdapterCaching) code= ;;
+                        -XX:AOTCacheOutput=*) dump "${argument#*=}" <<<"trained$profiles$code" ;;
                         -XX:-AOTRecordTraining) profiles= ;;
                         -XX:DumpLoadedClassList=*) printf rehearsed >"${argument#*=}"; exit 0 ;;
                         -XX:SharedArchiveFile=*) if [ -n "$dump" ]; then dump "${argument#*=}"; fi ;;
@@ -73,7 +75,12 @@ abstract class LauncherProject {
                 done
                 printf 'in %s\\n' "$PWD"
                 if [ -n "${FAKE_READS_INPUT:-}" ]; then cat; fi
-                exit ${FAKE_EXIT:-0}
+                if [ -p "${FAKE_HOLD:-}" ]; then
+                    trap 'echo cleaned up >"$FAKE_HOLD.ended"; exit 143' TERM
+                    exec 5<"$FAKE_HOLD"
+                    while read -r -t 0.05 <&5 || [ $? -gt 128 ]; do :; done
+                fi
+                exit ${FAKE_EXIT:-${launched:-0}}
                 """);
         write(folder.resolve("jdk/release"), "IMPLEMENTOR=\"Nobody\"\nJAVA_VERSION=\"25.0.3\"\n");
         script(tools.resolve("mvn"), """

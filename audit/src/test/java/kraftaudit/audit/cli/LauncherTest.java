@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,11 +157,62 @@ class LauncherTest extends LauncherProject {
         }
     }
 
+    /** Java does not start if the young generation leaves no room for the old one. */
+    @Test
+    void aHeapThatMayBeSmallGetsNoYoungGenerationOfOurs() throws Exception {
+        for (String small : List.of("-Xmx32m", "-Xmx4g -Xmx128m", "-Xmx30000k", "-XX:MaxRAM=64m", "-XX:MaxRAMPercentage=1")) {
+            for (String command : List.of("check", "gui")) {
+                assertFalse(run(project, Map.of("JDK_JAVA_OPTIONS", small), "./kraft-audit", command).out().contains("-Xmn"));
+            }
+        }
+        assertFalse(run(project, Map.of(), "./kraft-audit", "redact").out().contains("-Xmn"));
+    }
+
     @Test
     void anOptionThatJavaRefusesIsNoFinding() throws Exception {
         Outcome outcome = run(project, Map.of("JDK_JAVA_OPTIONS", "-Xmx4gb"), "./kraft-audit", "audit");
         assertEquals(2, outcome.code());
-        assertTrue(outcome.err().endsWith("options in your environment: Invalid maximum heap size\n"), outcome.err());
+        assertTrue(outcome.err().contains("Invalid maximum heap size\n"), outcome.err());
+        assertTrue(outcome.err().endsWith("options in your environment are: -Xmx4gb\n"), outcome.err());
+    }
+
+    /** The keys are the exit codes of Java. */
+    @Test
+    void onlyKraftAuditItselfGivesAVerdict() throws Exception {
+        for (Map.Entry<Integer, Integer> codes : Map.of(100, 0, 101, 1, 0, 2, 1, 2, 2, 2, 70, 70, 126, 2, 134, 70, 137, 137)
+            .entrySet()) {
+            Outcome outcome = run(project, Map.of("FAKE_EXIT", codes.getKey().toString()), "./kraft-audit", "check");
+            assertEquals(codes.getValue(), outcome.code(), codes::toString);
+        }
+    }
+
+    @Test
+    void aCollectorThatFollowsReplacesTheLauncherIfJavaStarts() throws Exception {
+        String[] command = {"./kraft-audit", "collect", "--into", "a", "--follow", "b"};
+        Outcome started = run(project, Map.of(), command);
+        assertEquals(0, started.code());
+        assertFalse(started.out().contains("kraftaudit.launched"), started.out());
+        assertEquals(2, run(project, Map.of("FAKE_EXIT", "1"), command).code());
+    }
+
+    @Test
+    void javaGetsTheStandardInputIfThereIsOne() throws Exception {
+        Map<String, String> reads = Map.of("FAKE_READS_INPUT", "1");
+        assertTrue(run(project, reads, "bash", "-c", "echo a tar stream | ./kraft-audit audit -").out().endsWith("stream\n"));
+        assertEquals(0, run(project, Map.of(), "bash", "-c", "./kraft-audit audit x <&-").code());
+    }
+
+    @Test
+    @SuppressWarnings("try") // The open pipe holds Java.
+    void aSignalReachesJavaAndTheLauncherWaitsForIt() throws Exception {
+        Path hold = folder.resolve("hold");
+        assertEquals(0, new ProcessBuilder("mkfifo", hold.toString()).start().waitFor());
+        Process launcher = start(project, Map.of("FAKE_HOLD", hold.toString()), "./kraft-audit", "audit");
+        try (OutputStream held = Files.newOutputStream(hold)) {
+            launcher.toHandle().destroy();
+            assertEquals(143, ended(launcher));
+            assertEquals("cleaned up\n", Files.readString(folder.resolve("hold.ended")));
+        }
     }
 
     @Test
@@ -251,7 +303,7 @@ class LauncherTest extends LauncherProject {
         assertMissing("JAVA_HOME is " + folder + "/no, which has no bin/java", Map.of("JAVA_HOME", folder + "/no"));
         assertMissing("no java on the PATH and no JAVA_HOME", Map.of("JAVA_HOME", ""));
         write(jdk.resolve("release"), "JAVA_VERSION=\"21.0.9\"\n");
-        assertMissing(jdk + "/bin/java is Java 21.0.9", Map.of());
+        assertMissing(jdk + "/bin/java is Java 21.0.9; install Java 25 or newer, or use the archive", Map.of());
         write(jdk.resolve("release"), "JAVA_VERSION=\"1.8.0_292\"\n");
         assertMissing("is Java 1.8.0_292", Map.of());
         write(jdk.resolve("release"), "JAVA_VERSION=\"26\"\n");
@@ -274,7 +326,7 @@ class LauncherTest extends LauncherProject {
 
     private void assertMissing(String message, Map<String, String> environment) throws Exception {
         Outcome outcome = run(project, environment, "./kraft-audit", "audit");
-        assertEquals(70, outcome.code());
+        assertEquals(2, outcome.code());
         assertEquals(1, outcome.err().lines().count(), outcome.err());
         assertTrue(outcome.err().startsWith("kraft-audit: ") && outcome.err().contains(message), outcome.err());
         assertEquals("", outcome.out());
