@@ -1,6 +1,9 @@
-/** Turns histories into findings, verdicts and reports. It has the library and the command line. */
+/**
+ * Turns histories into findings, verdicts and reports. It has the library and the command line. It is open, because Jackson
+ * writes the records of many packages, and picocli sets the fields of the commands.
+ */
 @SuppressWarnings("module") // The window is compiled later.
-module kraftaudit.audit {
+open module kraftaudit.audit {
     requires transitive kraftaudit.replay;
     requires com.fasterxml.jackson.databind;
     requires info.picocli;
@@ -63,31 +66,6 @@ module kraftaudit.audit {
     exports kraftaudit.audit.views.status to kraftaudit.gui;
     exports kraftaudit.audit.views.timeline to kraftaudit.gui;
     exports kraftaudit.audit.views.voters to kraftaudit.gui;
-
-    // JSON is written from records, options are read into fields.
-    opens kraftaudit.audit.cli to com.fasterxml.jackson.databind, info.picocli;
-    opens kraftaudit.audit.cli.shell to info.picocli;
-    opens kraftaudit.audit.facts.history to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.facts.nodes to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.output.casefile to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.output.evidence to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.print to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.rules.nodefacts to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.rules.original to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.verdict.diagnosis to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.access to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.audit to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.changes to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.check to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.compare to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.describe to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.disk to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.incidents to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.logs to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.partitions to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.status to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.timeline to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.views.voters to com.fasterxml.jackson.databind;
 
     uses kraftaudit.audit.cli.Window;
 }
