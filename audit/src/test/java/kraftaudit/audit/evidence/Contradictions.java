@@ -4,46 +4,38 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds what a reduced capture claims, although the whole capture contradicts it. */
 final class Contradictions {
     private static final Set<String> DEFINITE = Set.of("COMMITTED", "LOST", "ABORTED");
     private static final Set<String> WITH_WITNESSES = Set.of("one-history", "changes-completed");
-    /** The causes that a process's own end shows, by the kind of that end. */
-    private static final Map<String, String> CAUSE_OF_END = Map.of("STOPPED", "STOPPED", "SHUTDOWN_UNFINISHED", "STOPPED",
-        "VANISHED", "KILLED");
+    /** The rules that a node id has one copy, and that an epoch has one leader. */
+    private static final Set<String> OF_SECOND_MACHINE = Set.of("R04", "E02");
 
     private final TypedAnswers whole;
     private final JsonNode wholeLogs;
     private final TypedAnswers part;
-    private final boolean hasAllCopies;
+    private final Reduction reduction;
     private final List<String> found = new ArrayList<>();
 
-    private Contradictions(TypedAnswers whole, JsonNode wholeLogs, TypedAnswers part, boolean hasAllCopies) {
+    private Contradictions(TypedAnswers whole, JsonNode wholeLogs, TypedAnswers part, Reduction reduction) {
         this.whole = whole;
         this.wholeLogs = wholeLogs;
         this.part = part;
-        this.hasAllCopies = hasAllCopies;
+        this.reduction = reduction;
     }
 
-    /**
-     * @param wholeLogs    the JSON of {@code logs} for the whole capture
-     * @param hasAllCopies whether only text logs were reduced. Otherwise, the log can end earlier, and a damaged copy can be gone
-     */
-    static List<String> of(TypedAnswers whole, JsonNode wholeLogs, TypedAnswers part, boolean hasAllCopies) {
-        Contradictions all = new Contradictions(whole, wholeLogs, part, hasAllCopies);
+    /** @param wholeLogs the JSON of {@code logs} for the whole capture */
+    static List<String> of(TypedAnswers whole, JsonNode wholeLogs, TypedAnswers part, Reduction reduction) {
+        Contradictions all = new Contradictions(whole, wholeLogs, part, reduction);
         all.passes();
         all.outcomes();
         part.quorums().forEach(all::quorum);
         all.commits();
-        all.causes();
+        new CauseContradictions(whole, wholeLogs, reduction).in(part).forEach(all.found::add);
         all.losses();
-        all.routine();
         return all.found;
     }
 
@@ -59,13 +51,20 @@ final class Contradictions {
     }
 
     /**
-     * A period may begin with the first record after a wipe, and end before a restore. And a controller that led a second log
-     * beside a working majority leaves no trace on the other nodes, so there is no moment at which to ask for a witness.
+     * A period may begin with the first record after a wipe or a lost change, and end before a restore. And a machine that led a
+     * second log beside a working majority, or had another's id, leaves no trace on the other nodes. So there is no moment at
+     * which to ask for a witness.
      */
     private boolean hasFaultWithoutWitness(JsonNode period) {
-        return whole.ofIncidents("breaks").anyMatch(event -> is(event, "kind", "SPLIT") || is(event, "kind", "CLONE")
-            || event.hasNonNull("time") && (!time(event, "time").isAfter(time(period, "from"))
-                || time(event, "time").isAfter(time(period, "until"))));
+        boolean isSecondMachineGone = !reduction.keepsCopies() && diagnoses(whole).flatMap(one -> one.path("rules").valueStream())
+            .anyMatch(rule -> OF_SECOND_MACHINE.contains(rule.asText()));
+        List<JsonNode> lost = whole.changes().path("changes").valueStream().filter(change -> is(change, "outcome", "LOST"))
+            .toList();
+        boolean wasLostBefore = !lost.isEmpty() && whole.ofIncidents("breaks").findAny().isEmpty() && lost.stream()
+            .allMatch(change -> change.hasNonNull("timestamp") && time(change, "timestamp").isBefore(time(period, "from")));
+        return isSecondMachineGone || wasLostBefore || whole.ofIncidents("breaks")
+            .anyMatch(event -> is(event, "kind", "SPLIT") || is(event, "kind", "CLONE") || event.hasNonNull("time")
+                && (!time(event, "time").isAfter(time(period, "from")) || time(event, "time").isAfter(time(period, "until"))));
     }
 
     private static boolean includes(JsonNode period, JsonNode other) {
@@ -88,7 +87,7 @@ final class Contradictions {
     /** The present of fewer copies can be an earlier one. */
     private void quorum(String question, JsonNode answer) {
         JsonNode full = whole.quorums().get(question);
-        if (full == null || !hasAllCopies && (question.startsWith(TypedAnswers.PRESENT) || answer.hasNonNull("asOf"))) {
+        if (full == null || !reduction.keepsCopies() && (question.startsWith(TypedAnswers.PRESENT) || answer.hasNonNull("asOf"))) {
             return;
         }
         long atLeast = answer.path("highWatermarkAtLeast").asLong(0);
@@ -107,71 +106,38 @@ final class Contradictions {
     }
 
     private void commits() {
-        if (hasAllCopies) {
+        if (reduction.keepsCopies()) {
             part.committed().stream().filter(record -> !whole.committed().contains(record)).sorted().limit(1)
                 .forEach(record -> found.add("committed " + record));
         }
     }
 
-    private void causes() {
-        Set<String> known = causesIn(whole);
-        for (JsonNode node : wholeLogs.path("nodes")) {
-            node.path("events").valueStream().map(event -> CAUSE_OF_END.get(event.path("ending").asText()))
-                .forEach(cause -> known.add(cause + " " + node.path("node")));
-        }
-        // A node that took part in a wipe or a split had another disk.
-        causesIn(part).stream().filter(cause -> !known.contains(cause) && !(hadOtherLog() && cause.startsWith("DISK_REPLACED")))
-            .forEach(cause -> found.add("cause " + cause + ", but " + causesIn(whole)));
-    }
-
-    /** A power loss is a kill that also lost data, so a kill is the wider answer. */
-    private static Set<String> causesIn(TypedAnswers answers) {
-        Set<String> causes = new TreeSet<>();
-        Stream.concat(answers.audit().path("diagnoses").valueStream(), answers.ofIncidents("unrecorded"))
-            .filter(fault -> !is(fault, "causeKind", "NOT_SHOWN")).forEach(fault -> fault.path("causeNodes").forEach(node -> {
-                causes.add(fault.path("causeKind").asText() + " " + node);
-                if (is(fault, "causeKind", "POWER_LOSS")) {
-                    causes.add("KILLED " + node);
-                }
-            }));
-        return causes;
-    }
-
     private void losses() {
-        for (String urgency : List.of("LOST", "DOWN")) {
-            Optional<JsonNode> claim = diagnoses(part).filter(one -> is(one, "urgency", urgency)).findFirst();
-            boolean isShown = diagnoses(whole).anyMatch(one -> is(one, "urgency", urgency) || is(one, "urgency", "ACT_NOW"));
-            claim.filter(_ -> !isShown).ifPresent(one -> found.add(urgency + " " + one.path("summary")));
-        }
+        diagnoses(part).filter(one -> is(one, "urgency", "LOST") || is(one, "urgency", "DOWN"))
+            .filter(claim -> diagnoses(whole).noneMatch(other -> agree(claim, other)))
+            .forEach(claim -> found.add(claim.path("urgency").asText() + " " + claim.path("summary")));
         part.ofIncidents("breaks").filter(event -> event.path("certain").asBoolean())
-            .filter(_ -> !hadOtherLog())
+            .filter(_ -> !whole.hadOtherLog(wholeLogs))
             .forEach(event -> found.add("break " + event.path("summary")));
     }
 
-    /** A log with another cluster id is a cluster of its own, as long as a line names that id. */
-    private boolean hadOtherLog() {
-        return whole.ofIncidents("breaks").findAny().isPresent() || wholeLogs.path("nodes").valueStream()
-            .filter(node -> node.hasNonNull("clusterId")).map(node -> node.path("clusterId")).distinct().count() > 1;
+    /** A loss stays one after it was made good, and a node that may be down does not contradict one that is. */
+    private static boolean agree(JsonNode claim, JsonNode other) {
+        boolean isSameNode = claim.path("nodes").valueStream().anyMatch(node -> other.path("nodes").valueStream()
+            .anyMatch(node::equals));
+        return same(claim, other, "urgency") || is(other, "urgency", "ACT_NOW")
+            || (is(claim, "urgency", "LOST") ? same(claim, other, "rules") : isSameNode && !is(other, "urgency", "OVER"));
     }
 
     private static Stream<JsonNode> diagnoses(TypedAnswers answers) {
         return answers.audit().path("diagnoses").valueStream();
     }
 
-    /** A restart without any effect counts as routine, but no line may make a fault look planned. */
-    private void routine() {
-        part.ofIncidents("incidents")
-            .filter(incident -> incident.path("planned").asBoolean() && !incident.path("causes").isEmpty())
-            .forEach(planned -> whole.ofIncidents("incidents")
-                .filter(other -> same(planned, other, "fromOffset") && !other.path("planned").asBoolean())
-                .forEach(other -> found.add("planned " + planned.path("summary") + ", but " + other.path("summary"))));
-    }
-
     private static boolean same(JsonNode one, JsonNode other, String... fields) {
         return Stream.of(fields).allMatch(field -> one.path(field).equals(other.path(field)));
     }
 
-    private static boolean is(JsonNode object, String field, String value) {
+    static boolean is(JsonNode object, String field, String value) {
         return object.path(field).asText().equals(value);
     }
 

@@ -8,9 +8,12 @@ import java.util.List;
 import kraftaudit.audit.verdict.compliance.TrialCopies;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Less evidence never changes an answer. It only makes it wider, or unknown. Each capture is compared with a {@link Reduction} of
@@ -28,6 +31,19 @@ class LessEvidenceLawTest {
         ReducedCaptures reduced = new ReducedCaptures(work);
         for (String archive : Sweep.share(Captures.archives()).toList()) {
             LessEvidenceCampaign.ofArchive(reduced, archive, SEED, archive.contains("/evidence/") ? 12 : 1);
+        }
+        assertHolds(reduced);
+    }
+
+    /** A reduction of each of these has led to a false cause or a false outage. */
+    @Slow
+    @ParameterizedTest
+    @CsvSource({"old-plan-says-complete, 2, 3", "broker-given-own-id, 2, 3", "long-timeout-early-commit, 2, 3",
+        "stall-taken-for-shutdown, 2, 3"})
+    void inACaptureThatMisleads(String name, long seed, int reductions) throws Exception {
+        ReducedCaptures reduced = new ReducedCaptures(work);
+        for (String archive : Captures.archives().filter(path -> path.contains("/" + name + ".")).toList()) {
+            LessEvidenceCampaign.ofArchive(reduced, archive, seed, reductions);
         }
         assertHolds(reduced);
     }

@@ -40,7 +40,7 @@ final class ReducedCaptures {
             Reduction reduction = hasLogs ? Reduction.values()[random.nextInt(Reduction.values().length)] : Reduction.NODE;
             Path part = new TrialCopies(capture, work).linkedWithout(List.of());
             String how = reduction.apply(nodesIn(part), random);
-            List<String> found = Contradictions.of(whole, logs, TypedAnswers.of(part, times), reduction.keepsCopies());
+            List<String> found = Contradictions.of(whole, logs, TypedAnswers.of(part, times), reduction);
             found.forEach(one -> violations.add(name + ", " + how + ": " + one));
             count++;
             if (found.isEmpty() || !Boolean.getBoolean("keep")) {

@@ -58,6 +58,16 @@ record TypedAnswers(JsonNode check, JsonNode audit, JsonNode incidents, JsonNode
         return ran;
     }
 
+    /**
+     * A log with another cluster id is a cluster of its own, as long as a line names that id.
+     *
+     * @param logs the JSON of {@code logs} for the same capture
+     */
+    boolean hadOtherLog(JsonNode logs) {
+        return ofIncidents("breaks").findAny().isPresent() || logs.path("nodes").valueStream()
+            .filter(node -> node.hasNonNull("clusterId")).map(node -> node.path("clusterId")).distinct().count() > 1;
+    }
+
     /** The members of a list that each cluster has in the JSON of {@code incidents}. */
     Stream<JsonNode> ofIncidents(String list) {
         return incidents.path("clusters").valueStream().flatMap(cluster -> cluster.path(list).valueStream());

@@ -23,6 +23,8 @@ final class Life {
     static final String NODE_UNREACHABLE = "NODE_UNREACHABLE";
     static final String ELECTION = "ELECTION";
     static final String FOUND_LEADER = "FOUND_LEADER";
+    /** Only a process that has not finished starting logs this. */
+    static final String NO_HIGH_WATERMARK = "NO_HIGH_WATERMARK";
 
     private Life() {
     }

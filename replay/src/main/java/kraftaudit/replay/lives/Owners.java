@@ -126,7 +126,8 @@ final class Owners {
     private static void adoptStartsUnderFormerId(List<Run> ofLog, int node) {
         Comparator<Run> byBeginning = Comparator.comparingLong(run -> run.first.written());
         List<Run> former = ofLog.stream().filter(run -> run.node != Context.NO_NODE && run.node != node).toList();
-        boolean neverRan = former.stream().min(byBeginning).filter(first -> first.hasStart).isPresent()
+        boolean neverRan = former.stream().min(byBeginning)
+            .filter(first -> first.hasStart || first.has(Life.NO_HIGH_WATERMARK)).isPresent()
             && former.stream().noneMatch(run -> run.has(Life.READY));
         boolean wasRenumbered = ofLog.stream().filter(run -> run.node == node && run.hasStart)
             .anyMatch(start -> former.stream().allMatch(run -> run.last.written() < start.first.written()));

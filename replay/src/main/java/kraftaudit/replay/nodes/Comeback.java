@@ -33,7 +33,7 @@ public record Comeback(CauseKind cause, LogEvent shownBy) {
             // Otherwise, the lines of a whole process can be missing.
             earlier.ending().filter(ending -> log.coverage().covers(Lines.LIFE, ending.at().millis(), next.first().millis()))
                 // Only a process that had finished starting is sure to mark its disk as clean when it stops.
-                .filter(ending -> ending.kind() != Ending.Kind.STOPPED || earlier.startup().isEmpty())
+                .filter(ending -> ending.kind() != Ending.Kind.STOPPED || earlier.ready().isPresent())
                 .ifPresent(ending -> of(ending, during(earlier, events), loggedBy(next, events))
                     .ifPresent(comeback -> found.putIfAbsent(ending, comeback)));
         }

@@ -92,8 +92,8 @@ final class Blockers {
 
     /** The pre-votes that a running process has lost, if it has found no leader since. Any outage of a majority causes them. */
     static List<LogEvent> failedPreVotes(NodeLog node) {
-        return node.current().filter(process -> process.ending().isEmpty()).map(process -> beforeAnyLeader(node.events(),
-            event -> event.is("PRE_VOTE_FAILED") && event.count() >= FAILED_PRE_VOTES
+        return node.current().filter(process -> process.ending().isEmpty() && wouldShowLeader(node, process))
+            .map(process -> beforeAnyLeader(node.events(), event -> event.is("PRE_VOTE_FAILED") && event.count() >= FAILED_PRE_VOTES
                 && process.last().millis() - event.last().millis() <= RECENT)).orElse(List.of());
     }
 

@@ -60,6 +60,7 @@ class WitnessesTest {
         wait 600; lead 2; controller 2 process 2; noop 40 | 1234 | ''               | ''
         wait 600; lead 2; controller 2 process 2; broker 4 epoch 12; noop 40 | 1234 | '' | blackout-at-10
         wait 600; lead 2; noop 9; fence 4 epoch 3; noop 40 | 1234 | ''              | blackout-at-10
+        wait 600; lead 2; wait 25; noop 9; fence 4 epoch 3; noop 40 | 1234 | ''     | blackout-at-10
         wait 600; lead 2; noop 20; lead 3; noop 20        | 1234 | ''               | blackout-at-10
         """)
     void aPauseIsABlackoutUnlessABrokerKeptItsSession(String log, String copies, String options, String ids) throws Exception {

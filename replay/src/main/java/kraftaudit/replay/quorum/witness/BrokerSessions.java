@@ -68,9 +68,12 @@ final class BrokerSessions {
         return OptionalLong.empty();
     }
 
+    /** The sessions begin when the controller is active, and so writes. That can be long after its election. */
     private OptionalLong firstAfter(Handover handover) {
         try {
-            return clock.firstAfter(handover.began() + fencedWithin, handover.offset());
+            OptionalLong active = clock.firstAfter(handover.began(), handover.offset());
+            return active.isEmpty() ? active
+                : clock.firstAfter(clock.timeAt(active.getAsLong()) + fencedWithin, active.getAsLong());
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
