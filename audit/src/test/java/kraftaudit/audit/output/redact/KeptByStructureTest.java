@@ -197,7 +197,7 @@ class KeptByStructureTest {
         String summary = copyOf(Map.of("server.log", START,
             "kafka.env", "KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker\nKAFKA_SSL_KEYSTORE_TYPE=PKCS12\n"
                 + "KAFKA_HEAP_OPTS=\"-Xmx256m -XX:+UseG1GC\"\n"
-                + "KAFKA_PLUGIN_HOST=kafka-1:9092\nKAFKA_PLUGIN_PIN=" + SECRET + "\n")).get("REDACTED.txt");
+                + "KAFKA_PLUGIN_HOST=kafka-1:9092\nKAFKA_PLUGIN_SESAME=" + SECRET + "\n")).get("REDACTED.txt");
 
         String toRotate = summary.substring(summary.indexOf("Secrets to rotate"), summary.indexOf("Left out"));
         assertTrue(toRotate.contains("a key like plugin.*") && !toRotate.contains("plugin.host"), summary);
