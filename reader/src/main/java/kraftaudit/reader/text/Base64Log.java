@@ -30,16 +30,28 @@ final class Base64Log {
         String unescaped = text.replace("\\n", "\n").replace("\\/", "/");
         StringBuilder decoded = new StringBuilder();
         Matcher encoded = ENCODED.matcher(unescaped);
-        int digits = 0;
-        int at = 0;
-        while (at < unescaped.length() && decoded.length() < MOST_DECODED) {
-            digits = isDigit(unescaped.charAt(at++)) ? digits + 1 : 0;
-            if (digits == SHORTEST && encoded.find(at - SHORTEST)) {
-                decoded.append(Sniffer.text(decode(encoded.group()))).append('\n');
-                at = encoded.end();
-            }
+        int at = nextRun(unescaped, 0);
+        while (at >= 0 && decoded.length() < MOST_DECODED && encoded.find(at)) {
+            decoded.append(Sniffer.text(decode(encoded.group()))).append('\n');
+            at = nextRun(unescaped, encoded.end());
         }
         return KafkaLines.areIn(decoded.toString());
+    }
+
+    /** Where the next {@link #SHORTEST} digits in a row begin, or -1. Looking from their end skips most of an ordinary text. */
+    static int nextRun(String text, int from) {
+        int start = from;
+        while (start + SHORTEST <= text.length()) {
+            int first = start + SHORTEST;
+            while (first > start && isDigit(text.charAt(first - 1))) {
+                first--;
+            }
+            if (first == start) {
+                return start;
+            }
+            start = first;
+        }
+        return -1;
     }
 
     private static boolean isDigit(char c) {

@@ -225,7 +225,8 @@ final class Layout {
 
     /** Whether a line in any layout begins an entry. */
     static boolean hasTimeAndLevel(String line) {
-        return Part.of(line.substring(0, Math.min(line.length(), LONGEST_SIDE))).stream().map(Part::kind).toList()
-            .containsAll(List.of(Kind.TIME, Kind.LEVEL));
+        String beginning = line.substring(0, Math.min(line.length(), LONGEST_SIDE));
+        return Level.mayBeIn(beginning)
+            && Part.of(beginning).stream().map(Part::kind).toList().containsAll(List.of(Kind.TIME, Kind.LEVEL));
     }
 }

@@ -77,16 +77,13 @@ public final class Sniffer {
         if (isBinary(first)) {
             return Verdict.UNKNOWN;
         }
-        Verdict verdict = judge(first);
-        if (verdict == Verdict.TEXT_LOG && OF_NODE.areIn(text(first))) {
-            return verdict;
+        if (OF_NODE.areIn(text(first)) && judge(first) == Verdict.TEXT_LOG) {
+            return Verdict.TEXT_LOG;
         }
         byte[] rest = in.readNBytes(SECOND_LOOK - FIRST_LOOK);
         byte[] head = Arrays.copyOf(first, first.length + rest.length);
         System.arraycopy(rest, 0, head, first.length, rest.length);
-        if (rest.length > 0) {
-            verdict = judge(head);
-        }
+        Verdict verdict = judge(head);
         return verdict == Verdict.TEXT_LOG || hasLines(head, in) ? Verdict.TEXT_LOG : verdict;
     }
 
