@@ -163,7 +163,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     /** A redacted copy that lacks evidence cannot tell to which period or topic it belongs, so its whole original counts. */
     private boolean failsOnOriginal() {
-        return option("--fail-on").orElse(null) instanceof AuditCommand.FailOn failOn
+        return spec != null && option("--fail-on").orElse(null) instanceof AuditCommand.FailOn failOn
             && ofOriginal.severitiesOf(spec.name()).stream().anyMatch(failOn::failsOn);
     }
 

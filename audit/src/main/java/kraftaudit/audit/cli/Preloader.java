@@ -5,11 +5,10 @@ import java.util.List;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.reader.text.KnownWords;
 
 /**
  * Most of a short run is spent setting up, on one processor. While the arguments are parsed, this thread prepares the record
- * layouts, the known words and the rules. It changes no result.
+ * layouts and the rules. It changes no result.
  */
 final class Preloader extends Thread {
     /** The keys of the records that nearly every log has. */
@@ -36,7 +35,6 @@ final class Preloader extends Thread {
         for (int key : USUAL_RECORDS) {
             Schemas.builtIn().layouts(key, 0);
         }
-        KnownWords.ofKafka();
         if (appliesRules) {
             Rules.find(RuleId.F01.name());
             new HashSet<>(List.of(new Key("", 0, 0, false), new Key("", 0, 0, false))).clear();

@@ -45,7 +45,7 @@ final class WaitingLauncher extends Thread {
         }
     }
 
-    private static Optional<Long> parent() {
+    static Optional<Long> parent() {
         return ProcessHandle.current().parent().map(ProcessHandle::pid);
     }
 }

@@ -79,6 +79,18 @@ class LauncherArchiveTest extends LauncherProject {
     }
 
     @Test
+    void questionsAboutTheQuorumHaveTheirOwnArchiveAndElseTakeTheOther() throws Exception {
+        run(project, Map.of(), "./kraft-audit");
+        Path own = Path.of(archive().toString().replace(".aot", ".quorum"));
+        assertTrue(run(project, Map.of(), "./kraft-audit", "voters").out().contains("[-XX:AOTCache=" + own + "]"));
+        Files.delete(own);
+        assertTrue(run(project, Map.of("KRAFT_AUDIT_WAIT_FOR_CACHE", ""), "./kraft-audit", "voters").out()
+            .contains("[-XX:AOTCache=" + archive() + "]"));
+        awaitBackground();
+        assertTrue(Files.exists(own));
+    }
+
+    @Test
     void aPackageArchivesTheClassesOfItsOwnListForTheWindow() throws Exception {
         write(project.resolve("gui/src/package/lib/launcher.classes"), "listed");
         Files.createDirectories(project.resolve("gui/src/package/window"));

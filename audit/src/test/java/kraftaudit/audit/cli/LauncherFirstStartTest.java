@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,7 +125,9 @@ class LauncherFirstStartTest extends LauncherProject {
             environment.put("KRAFT_AUDIT_WAIT_FOR_CACHE", "1");
             audit();
         }
-        assertOneArchiveAfter(1);
+        awaitBackground();
+        assertEquals(2, dumps(), "one for each archive of the command line");
+        assertEquals(Set.of(cached(".aot"), cached(".quorum")), Set.copyOf(cached()));
     }
 
     @Test

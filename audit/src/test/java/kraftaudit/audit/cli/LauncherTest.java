@@ -255,6 +255,7 @@ class LauncherTest extends LauncherProject {
             .contains("-Xmx64m"));
         assertFalse(run(project, Map.of(), "./kraft-audit", "check", "--output", "a", "b").out().contains("TieredStop"));
         assertFalse(run(project, Map.of(), "./kraft-audit", "check", "b", "-o", "a").out().contains("TieredStop"));
+        assertTrue(run(project, Map.of(), "./kraft-audit", "audit", "-o", "a", "b").out().contains("sun.security.provider.*"));
     }
 
     @Test
