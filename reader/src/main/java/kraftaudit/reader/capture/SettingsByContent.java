@@ -27,8 +27,8 @@ final class SettingsByContent {
         Pattern.compile("(?m)^[ \\t]*+process\\.roles[ \\t]*+[=:]|KAFKA_(CFG_)?PROCESS_ROLES *+[=:]");
     private static final Pattern OF_PROJECT = Pattern.compile("(?s).*compose.*\\.ya?ml|kustomization\\.ya?ml");
     private static final Pattern COMPRESSED = Pattern.compile("(?is).*\\.(ya?ml|properties|env)\\.(gz|zst|xz|bz2)");
-    private static final Pattern DESCRIBED_QUORUM =
-        Pattern.compile("MaxFollowerLagTimeMs:|LogEndOffset\\s++Lag\\s++LastFetchTimestamp");
+    private static final Phrases DESCRIBED_QUORUM =
+        new Phrases(Map.of("MaxFollowerLagTimeMs:", "", "LogEndOffset", "\\s++Lag\\s++LastFetchTimestamp"));
     private static final Pattern OF_CHART = Pattern.compile("(?i)kafka|kraft");
 
     private SettingsByContent() {
@@ -73,10 +73,10 @@ final class SettingsByContent {
         if (isStructured && (isValues || IN_STRUCTURE.areIn(text)) || text.startsWith(RedactionMarks.SETTINGS)) {
             return file.as(FileKind.SERVER_SETTINGS, STRUCTURED);
         }
-        if (!isStructured && IN_TEXT.matcher(text).find()) {
+        if (!isStructured && (text.contains("process.roles") || text.contains("_ROLES")) && IN_TEXT.matcher(text).find()) {
             return file.as(FileKind.SERVER_SETTINGS, isGiven ? STRUCTURED : LOOKALIKE);
         }
-        if (!isStructured && DESCRIBED_QUORUM.matcher(text).find()) {
+        if (!isStructured && DESCRIBED_QUORUM.areIn(text)) {
             return file.as(FileKind.FOREIGN, "it is the output of kafka-metadata-quorum.sh describe, which shows the last "
                 + "written voters rather than the committed ones; copy meta.properties and __cluster_metadata-0 from each "
                 + "controller, for example with `kraft-audit collect`");

@@ -9,11 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /** The form in which a log system, a terminal or a mail program has passed a log on. Its beginning shows that. */
 final class Export {
     /** How many bytes are looked at. */
     static final int SAMPLE = 1 << 17;
+
+    private static final Pattern OPENS_JSON = Pattern.compile("(?s)\\[?\\s*(\\{.*)?");
 
     /** Gets Kafka's lines out of a file. */
     private interface Unpacking {
@@ -89,7 +92,7 @@ final class Export {
 
     /** Empty for a JSON layout with one entry on each line and a single writer, which is read like any other layout. */
     private static Optional<Unpacking> ofJsonEntries(List<Line> raw, byte[] sample) throws IOException {
-        if (raw.stream().limit(2).noneMatch(line -> line.text().stripLeading().matches("(?s)\\[?\\s*(\\{.*)?"))) {
+        if (raw.stream().limit(2).noneMatch(line -> OPENS_JSON.matcher(line.text().stripLeading()).matches())) {
             return Optional.empty();
         }
         List<Line> onOwnLines = raw.stream().filter(line -> line.text().startsWith("{") && line.head().isPresent()).toList();

@@ -62,6 +62,9 @@ final class Layout {
     /** A line in which the message is known to begin at a position. */
     private record Example(String line, int message) {
         static Optional<Example> of(String line) {
+            if (line.indexOf('[') < 0 && !line.contains("afka") && !line.contains("Principal")) {
+                return Optional.empty();
+            }
             Matcher message = MESSAGE.matcher(line).region(0, Math.min(line.length(), LONGEST_SIDE));
             return !line.startsWith("{") && message.find() ? Optional.of(new Example(line, message.start())) : Optional.empty();
         }
