@@ -133,6 +133,15 @@ class RaftJudgeTest {
         assertTrue(score.count(Question.LOST_CHANGE_PASSES, Logs.NONE, Result.RIGHT) >= 10, score::toString);
     }
 
+    /** The leader goes on after its own removal, and loses a change. Retention takes the record that names it. */
+    @Slow
+    @Test
+    void theOnlyVoterNeedNotHaveBeenTheLeader() throws Exception {
+        Score score = RaftCampaign.judge(196, 1, any -> Kind.LOST_ANSWERS);
+        assertEquals(List.of(), score.cases(Result.WRONG));
+        assertEquals(2, score.count(Question.LOST_CHANGE_PASSES, Logs.NONE, Result.RIGHT));
+    }
+
     @Test
     void aSeedAlwaysGivesTheSameHistory(@TempDir Path folder) throws Exception {
         RaftHistory.Played first = RaftHistory.play(3, folder.resolve("first"));

@@ -86,14 +86,31 @@ public final class Elections {
         return !isBack && (!isVoter || leader.reason() == BlindSpot.Reason.ENDS_EARLIER);
     }
 
-    /** Retention may have deleted the record of the old leader's election. Any voter can then have been that leader. */
-    private List<Integer> possibleLeaders(Handover handover) {
+    private Optional<Integer> oldLeader(Handover handover) {
         return Optional.ofNullable(leaders.get(handover.oldEpoch())).map(Leader::id)
-            .or(() -> logged.leaderOf(handover.oldEpoch())).map(List::of)
-            .orElseGet(() -> ids(handover.election().orElseThrow().voters()));
+            .or(() -> logged.leaderOf(handover.oldEpoch()));
+    }
+
+    /**
+     * Retention may have deleted the record of the old leader's election. Any controller can then have been that leader, even one
+     * that was no longer a voter, because a leader can go on after its own removal.
+     */
+    private List<Integer> possibleLeaders(Handover handover) {
+        return oldLeader(handover).map(List::of).orElseGet(() -> Stream
+            .concat(ids(handover.election().orElseThrow().voters()).stream(), registeredBefore(handover)).distinct().sorted()
+            .toList());
+    }
+
+    private Stream<Integer> registeredBefore(Handover handover) {
+        return Registrations.of(quorum).all().stream().filter(one -> one.controller() && one.from() < handover.offset())
+            .map(Registrations.Registration::node);
     }
 
     private Optional<Witness> inLogDirectories(Handover handover, List<Integer> writers) {
+        // Only the registrations name the controllers that were removed before the oldest record.
+        if (oldLeader(handover).isEmpty() && registeredBefore(handover).findAny().isEmpty()) {
+            return collectedTerm(handover, writers);
+        }
         Event.LeaderChange election = handover.election().orElseThrow();
         if (ids(election.voters()).equals(writers) && writers.size() == 1) {
             return Optional.of(inRecord(Witness.Kind.ONLY_VOTER, writers, election));
@@ -103,13 +120,14 @@ public final class Elections {
             && ids(election.grantingVoters()).containsAll(writers)) {
             return Optional.of(inRecord(Witness.Kind.OWN_VOTE, writers, election));
         }
-        Stream<Witness> collectors = writers.stream()
-            .flatMap(node -> collected.withWholeTerm(copiesOf(node, handover).toList(), handover).stream())
-            .map(copy -> Witness.of(Witness.Kind.COLLECTED_TERM, List.of(copy)));
-        Stream<Witness> tails = copiesOf(writers.getFirst(), handover)
-            .filter(copy -> writers.size() == 1 && hasWholeTail(copy, handover))
-            .map(copy -> Witness.of(Witness.Kind.TAIL, List.of(copy)));
-        return Stream.concat(collectors, tails).findFirst();
+        return collectedTerm(handover, writers).or(() -> copiesOf(writers.getFirst(), handover)
+            .filter(copy -> writers.size() == 1 && hasWholeTail(copy, handover)).findFirst()
+            .map(copy -> Witness.of(Witness.Kind.TAIL, List.of(copy))));
+    }
+
+    private Optional<Witness> collectedTerm(Handover handover, List<Integer> writers) {
+        return writers.stream().flatMap(node -> collected.withWholeTerm(copiesOf(node, handover).toList(), handover).stream())
+            .findFirst().map(copy -> Witness.of(Witness.Kind.COLLECTED_TERM, List.of(copy)));
     }
 
     private static Witness inRecord(Witness.Kind kind, List<Integer> writers, Event.LeaderChange election) {
