@@ -44,6 +44,8 @@ final class Controller {
     private Optional<Running> running = Optional.empty();
     private boolean isPoweredOff;
     private boolean isFrozen;
+    /** The last time at which it did not lead. */
+    private long elected;
     private boolean diesAfterPoll;
     private long nextPoll = Long.MAX_VALUE;
 
@@ -129,9 +131,19 @@ final class Controller {
     void kill(boolean withMachine) {
         if (isUp()) {
             history.say(this + (withMachine ? " loses power" : " is killed"));
+            if (RaftClients.leads(client())) {
+                history.truth().noteKillOfLeader(history.events().now(), elected);
+            }
+            discard();
+            isPoweredOff = withMachine;
+        }
+    }
+
+    /** Closes the files of its process. */
+    void discard() {
+        if (isUp()) {
             KafkaLogging.to(null, () -> disk.withoutTrace(running.orElseThrow().records()::close));
             ended();
-            isPoweredOff = withMachine;
         }
     }
 
@@ -204,7 +216,9 @@ final class Controller {
         if (now.client().logEndOffset() != logEnd) {
             disk.noteAppend();
         }
-        if (led) {
+        if (!led) {
+            elected = history.events().now();
+        } else {
             history.truth().noteWritten(id, history.events().now(), logEnd, now.records());
         }
         if (RaftClients.leads(now.client())) {
@@ -243,6 +257,11 @@ final class Controller {
 
     MetadataWriter writer() {
         return running.orElseThrow().writer();
+    }
+
+    /** The time on its own clock. */
+    long now() {
+        return clock.milliseconds();
     }
 
     boolean isUp() {

@@ -42,7 +42,7 @@ class NoTraceTest {
         assertEquals(files, filesOf(stuck));
     }
 
-    private static boolean isPlain(long seed) {
+    static boolean isPlain(long seed) {
         Scenario scenario = Scenario.of(RaftHistory.randomOf(seed), Kind.USUAL);
         return scenario.voters() == 3 && scenario.fetchTimeout() == 10_000 && scenario.features().isEmpty()
             && scenario.ending() == Scenario.Ending.RUNNING;

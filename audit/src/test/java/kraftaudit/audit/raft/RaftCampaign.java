@@ -66,11 +66,11 @@ public final class RaftCampaign {
     private static boolean printWidths(Score score, Logs logs) {
         System.out.printf(Locale.ROOT, "    in a working quorum, half of the ranges are at most %d offsets wide, and 90%% at "
             + "most %d; the lower bound is within three fetch timeouts in %.1f%% of the seconds, and within 3 s in %.1f%% of "
-            + "those with all text logs%n    the estimate is within three fetch timeouts in %.1f%% of them, and in %.1f%% of "
-            + "all others%n",
+            + "those with all text logs (%.1f%% before a leader is killed)%n    the estimate is within three fetch timeouts in "
+            + "%.1f%% of them, and in %.1f%% of all others%n",
             score.width(logs, 50), score.width(logs, 90), 100 * score.share(Question.NARROW_RANGE, logs),
-            100 * score.share(Question.TIMED_RANGE, logs), 100 * score.share(Question.ESTIMATE, logs),
-            100 * score.share(Question.ESTIMATE_IN_AN_INCIDENT, logs));
+            100 * score.share(Question.TIMED_RANGE, logs), 100 * score.share(Question.TIMED_RANGE_BEFORE_A_KILL, logs),
+            100 * score.share(Question.ESTIMATE, logs), 100 * score.share(Question.ESTIMATE_IN_AN_INCIDENT, logs));
         return isNarrow(score, logs);
     }
 

@@ -35,19 +35,27 @@ public final class RaftHistory {
     private final List<Controller> controllers = new ArrayList<>();
     private final Operator operator;
     private final Truth truth;
+    private final Map<Path, String> notes = new TreeMap<>();
     private final List<String> story = new ArrayList<>();
 
     /**
      * A history that has ended. Times are in milliseconds since 1970.
      *
      * @param copies a folder for each node, with its log directory, its settings and its server.log
+     * @param notes  the files that {@code collect} would have added to the copies, with their text
      * @param story  what happened, for whoever has to understand a failure
      */
     public record Played(long seed, Scenario scenario, Path copies, long firstCopied, long lastCopied, Truth truth,
-        List<String> story) {
+        Map<Path, String> notes, List<String> story) {
 
         public long began() {
             return Events.BEGINNING;
+        }
+
+        void addNotes() throws IOException {
+            for (Map.Entry<Path, String> file : notes.entrySet()) {
+                Files.writeString(file.getKey(), file.getValue());
+            }
         }
 
         public boolean wasStopped() {
@@ -108,8 +116,8 @@ public final class RaftHistory {
             copy(node, copies.resolve("node" + node.id()));
         }
         List<String> told = List.copyOf(story);
-        controllers.forEach(node -> node.kill(false));
-        return new Played(seed, scenario, copies, firstCopied, events.now(), truth, told);
+        controllers.forEach(Controller::discard);
+        return new Played(seed, scenario, copies, firstCopied, events.now(), truth, Map.copyOf(notes), told);
     }
 
     private void operate() {
@@ -154,6 +162,10 @@ public final class RaftHistory {
     private void copy(Controller node, Path target) throws IOException {
         say(node + " is copied");
         node.disk().copyTo(target.resolve("data"));
+        String state = " at " + Instant.ofEpochSecond(node.now() / 1000) + "\n lock "
+            + (node.isUp() ? "held by process 1" : "free") + "\n";
+        notes.put(target.resolve("data/kraft-audit-collect.txt"),
+            "kraft-audit collect 1\nhost controller-" + node.id() + "\ndirectory " + Disk.MOUNT_POINT + "\n" + state + state);
         if (!scenario.has(Scenario.Feature.MISSING_TEXT_LOGS) || random.nextBoolean()) {
             node.log().copyTo(target.resolve("logs/server.log"), scenario.kind() == Kind.WHOLE_SECONDS);
         }

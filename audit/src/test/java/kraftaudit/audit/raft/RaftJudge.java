@@ -39,13 +39,14 @@ import kraftaudit.replay.quorum.watermark.CommitSign;
 import kraftaudit.replay.quorum.watermark.Stall;
 
 /**
- * Compares our answers for a history with what Kafka's leaders had committed: with its whole text logs, with logs that lack the
- * first start, and without any.
+ * Compares our answers for a history with what Kafka's leaders had committed: with its whole text logs and the notes of
+ * {@code collect}, with logs that lack the first start, and without any.
  */
 final class RaftJudge {
     /** A record is dated when the leader accepts it, and written a little later. */
     private static final long TOLERANCE_MS = 100;
     private static final long TIMED_AGE_MS = 3000;
+    private static final long TWO_REPORTS_MS = 120_000;
     private static final long FIRST_QUESTION_MS = 5000;
     private static final long LONG_AFTER_COMMIT_MS = 10_000;
 
@@ -83,6 +84,12 @@ final class RaftJudge {
     }
 
     private static void cutTextLogs(RaftHistory.Played history, Logs logs) throws IOException {
+        for (Path notes : history.notes().keySet()) {
+            Files.deleteIfExists(notes);
+        }
+        if (logs == Logs.WHOLE) {
+            history.addNotes();
+        }
         String firstKept = "[" + ServerLog.STAMP.format(Instant.ofEpochMilli(history.began() + 1000 + history.scenario().skew()));
         try (Stream<Path> nodes = Files.list(history.copies())) {
             for (Path file : nodes.map(node -> node.resolve("logs/server.log")).filter(Files::exists).toList()) {
@@ -140,9 +147,11 @@ final class RaftJudge {
         if (isWorking) {
             score.addWidth(logs, range.atMost() - range.atLeast());
             judgeAge(Question.NARROW_RANGE, range, meant.first() - 3L * history.scenario().fetchTimeout(), detail);
-            if (logs != Logs.NONE && !history.scenario().has(Scenario.Feature.MISSING_TEXT_LOGS) && !history.scenario()
-                    .lacksCopies()) {
-                judgeAge(Question.TIMED_RANGE, range, meant.first() - TIMED_AGE_MS, detail);
+            if (logs != Logs.NONE && !history.scenario().has(Scenario.Feature.MISSING_TEXT_LOGS)
+                && !history.scenario().lacksCopies()) {
+                Question question = truth.isLeaderKilledWithin(time, TWO_REPORTS_MS) ? Question.TIMED_RANGE_BEFORE_A_KILL
+                    : Question.TIMED_RANGE;
+                judgeAge(question, range, meant.first() - TIMED_AGE_MS, detail);
             }
         }
     }

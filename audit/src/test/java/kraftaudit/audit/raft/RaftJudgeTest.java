@@ -158,7 +158,7 @@ class RaftJudgeTest {
         Truth other = RaftHistory.play(3, folder.resolve("other")).truth();
         Score score = new Score();
         RaftJudge.judge(new RaftHistory.Played(0, played.scenario(), played.copies(), played.firstCopied(), played.lastCopied(),
-            other, played.story()), score);
+            other, played.notes(), played.story()), score);
         assertEquals(Set.of(0L), score.seedsWithFalseOutcome(Logs.WHOLE));
         assertTrue(score.count(Question.VOTERS_AT_A_TIME, Logs.WHOLE, Result.WRONG, Result.WRONG_AS_ASSUMED) > 0);
     }

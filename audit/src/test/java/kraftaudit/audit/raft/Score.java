@@ -34,6 +34,8 @@ final class Score {
         ESTIMATE_IN_AN_INCIDENT,
         /** Whether the lower bound is at most three seconds old, if every node's text log is there. */
         TIMED_RANGE,
+        /** The same in the last two minutes of a leader that is killed. Nothing shows that its last lines have survived. */
+        TIMED_RANGE_BEFORE_A_KILL,
         /** Whether the lower bound is at least that of the second before. */
         RISING_RANGE,
         INTERVAL_OF_A_CHANGE, OUTCOME_OF_A_CHANGE, STALL, PRESENT_VOTERS, PRESENT_RANGE,

@@ -26,6 +26,8 @@ public final class Truth {
     /** How far the clock of the leader was ahead at each move. */
     private final NavigableMap<Long, Long> clocks = new TreeMap<>(Map.of(0L, 0L, Long.MAX_VALUE, 0L));
     private final List<Written> written = new ArrayList<>();
+    /** When each leader that was killed had been elected, by the time of the kill. */
+    private final NavigableMap<Long, Long> kills = new TreeMap<>();
     private List<ReplicaKey> lastRecorded = List.of();
 
     /** A voters record that a leader has appended. */
@@ -67,6 +69,15 @@ public final class Truth {
                 }
             }
         }
+    }
+
+    void noteKillOfLeader(long time, long elected) {
+        kills.put(time, elected);
+    }
+
+    /** Whether the leader of a time was killed within so many milliseconds. */
+    boolean isLeaderKilledWithin(long time, long millis) {
+        return kills.subMap(time, time + millis).values().stream().anyMatch(elected -> elected <= time);
     }
 
     /** The changes of the node ids in whose place something else had been committed by a time. */

@@ -28,10 +28,12 @@ public record LogCoverage(Map<Lines, List<Stretch>> stretches, long ranUntil) {
         /** Starts, shutdowns and fatal errors. */
         LIFE,
         /** Requests to other nodes that were refused or timed out. */
-        CALLS
+        CALLS,
+        /** The events of the active controller that took long. Their lines are usually in controller.log. */
+        WAITS
     }
 
-    /** From its first line to its last one. */
+    /** From its first line to its last one, or to the time at which {@code collect} copied it. */
     public record Stretch(LogTime from, LogLine first, LogTime until, LogLine last) {
     }
 

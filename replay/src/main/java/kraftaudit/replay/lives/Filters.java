@@ -21,6 +21,8 @@ final class Filters {
     private static final Set<String> OF_KAFKA = partsOf("kafka apache");
     /** Every line of the Raft client has these, so a search for them removes none. */
     private static final Set<String> OF_RAFT = partsOf("raftmanager");
+    /** The same for the lines about a slow event. */
+    private static final Set<String> OF_WAITS = partsOf("quorumcontroller eventperformancemonitor exceptionally took");
     private static final Pattern DUMP = Pattern.compile("[A-Za-z]+Config values:");
 
     /** Empty before the first entry. */
@@ -67,9 +69,16 @@ final class Filters {
     }
 
     static boolean pass(Collection<Filters> all) {
-        // Some controllers only ever log at INFO. But a search for that word also leaves a dump of settings without its lines.
-        boolean isInfoSearch = all.stream().allMatch(one -> one.hasOnlyInfo) && all.stream().anyMatch(one -> one.hasCutDump);
-        return !isInfoSearch && commonTo(all).isEmpty();
+        return !isInfoSearch(all) && commonTo(all).isEmpty();
+    }
+
+    /** Some controllers only ever log at INFO. But a search for that word also leaves a dump of settings without its lines. */
+    static boolean isInfoSearch(Collection<Filters> all) {
+        return all.stream().allMatch(one -> one.hasOnlyInfo) && all.stream().anyMatch(one -> one.hasCutDump);
+    }
+
+    static boolean passWaits(Collection<Filters> all) {
+        return OF_WAITS.containsAll(commonTo(all));
     }
 
     static boolean passRaftClient(Collection<Filters> all) {

@@ -124,7 +124,8 @@ public final class NodeLogs {
         OptionalInt nodeId = owner.id();
         RaftTrail trail = new RaftTrail(runs, clock);
         Optional<String> clusterId = Optional.of(owner.cluster()).filter(id -> !id.isEmpty());
-        LogCoverage coverage = Stretches.of(trail, trust, records.lastOf(nodeId, clusterId));
+        LogCoverage coverage = Stretches.of(trail, trust, records.lastOf(nodeId, clusterId),
+            WaitStretches.of(runs, clock, records.collectedAlive(nodeId, clusterId)));
         List<Mark> marks = new ArrayList<>(trail.unannouncedStarts());
         Map<Burst.Key, List<LogEvent>> byKey = new LinkedHashMap<>();
         for (Run run : runs) {

@@ -11,8 +11,10 @@ import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.traces.RaftMessage;
 
@@ -24,6 +26,7 @@ public final class RecordedTimes {
     private final Map<Integer, Set<Long>> startsByController = new HashMap<>();
     private final Map<Integer, List<Piece>> piecesByEpoch = new HashMap<>();
     private final Map<Holder, Long> lastByHolder = new HashMap<>();
+    private final Map<Holder, Long> collectedByHolder = new HashMap<>();
     private final List<Participation> participations;
 
     private record Holder(OptionalInt node, Optional<String> cluster) {
@@ -38,6 +41,8 @@ public final class RecordedTimes {
             scan.metaProperties().flatMap(FileReading::value).ifPresent(meta -> scan.segments().stream()
                 .flatMap(segment -> segment.runs().stream())
                 .forEach(run -> lastByHolder.merge(new Holder(meta.nodeId(), meta.clusterId()), run.lastTimestamp(), Math::max)));
+            scan.metaProperties().flatMap(FileReading::value).ifPresent(meta -> collectedAlive(scan)
+                .ifPresent(time -> collectedByHolder.merge(new Holder(meta.nodeId(), meta.clusterId()), time, Math::max)));
         }
         for (Scan segment : scans.stream().flatMap(scan -> scan.segments().stream()).toList()) {
             segment.events().forEach(this::add);
@@ -46,6 +51,16 @@ public final class RecordedTimes {
                     .add(new Piece(segment, run.baseOffset(), run.endOffset()));
             }
         }
+    }
+
+    /** A collector that follows a node does not count, because its text logs can lag behind. */
+    private static Optional<Long> collectedAlive(DirectoryScan scan) {
+        long last = scan.segments().stream().flatMap(segment -> segment.runs().stream()).mapToLong(run -> run.lastTimestamp())
+            .max().orElse(-1);
+        return scan.copyNotes().flatMap(FileReading::value).filter(_ -> CollectedNotes.followedSince(scan).isEmpty())
+            .filter(notes -> notes.kafka() == CopyNotes.Kafka.RUNNING
+                || !notes.sawKafka() && last >= notes.from().minusSeconds(1).toEpochMilli())
+            .map(notes -> Math.max(last, notes.to().toEpochMilli()));
     }
 
     private void add(Event event) {
@@ -68,7 +83,16 @@ public final class RecordedTimes {
 
     /** The newest record in any copy of a node, which ran at least until then; -1 if there is none. */
     long lastOf(OptionalInt node, Optional<String> cluster) {
-        return lastByHolder.entrySet().stream().filter(copy -> node.isPresent() && copy.getKey().node().equals(node))
+        return latestIn(lastByHolder, node, cluster);
+    }
+
+    /** When {@code collect} had copied the log directory of a running node, and went on to its text logs; -1 if it never did. */
+    long collectedAlive(OptionalInt node, Optional<String> cluster) {
+        return latestIn(collectedByHolder, node, cluster);
+    }
+
+    private static long latestIn(Map<Holder, Long> times, OptionalInt node, Optional<String> cluster) {
+        return times.entrySet().stream().filter(copy -> node.isPresent() && copy.getKey().node().equals(node))
             .filter(copy -> cluster.isEmpty() || copy.getKey().cluster().equals(cluster)).mapToLong(Map.Entry::getValue).max()
             .orElse(-1);
     }

@@ -19,11 +19,13 @@ final class Stretches {
     private Stretches() {
     }
 
-    static LogCoverage of(RaftTrail trail, Trust trust, long ranUntil) {
+    /** @param waits the {@link WaitStretches}, which come from other files */
+    static LogCoverage of(RaftTrail trail, Trust trust, long ranUntil, List<Stretch> waits) {
         Map<String, Set<Lines>> byFamily = trail.parts().stream().map(RaftTrail.Part::run).distinct()
             .collect(Collectors.groupingBy(Owners::family, Collectors.collectingAndThen(Collectors.toList(), Stretches::passed)));
         Map<Lines, List<Stretch>> all = new EnumMap<>(Lines.class);
-        for (Lines lines : Lines.values()) {
+        all.put(Lines.WAITS, waits);
+        for (Lines lines : EnumSet.complementOf(EnumSet.of(Lines.WAITS))) {
             List<Stretch> stretches = new ArrayList<>();
             boolean isOpen = false;
             for (RaftTrail.Part part : trail.parts()) {
@@ -38,7 +40,7 @@ final class Stretches {
         return new LogCoverage(all, ranUntil);
     }
 
-    private static void add(Stretch next, boolean followsOn, List<Stretch> stretches) {
+    static void add(Stretch next, boolean followsOn, List<Stretch> stretches) {
         if (stretches.isEmpty() || !followsOn && next.from().compareTo(stretches.getLast().until()) >= 0) {
             stretches.add(next);
         } else if (next.until().compareTo(stretches.getLast().until()) >= 0) {
@@ -53,6 +55,7 @@ final class Stretches {
             case QUORUM -> trust.accepts(part.run());
             case LIFE -> part.hasInfo() && trust.understood(part.run());
             case CALLS -> part.hasInfo() && trust.understood(part.run()) && !part.run().lacksCalls;
+            case WAITS -> false;
         };
     }
 

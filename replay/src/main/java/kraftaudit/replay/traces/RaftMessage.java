@@ -2,6 +2,7 @@ package kraftaudit.replay.traces;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -69,12 +70,26 @@ public sealed interface RaftMessage {
     /**
      * It has become the active controller, or reports on its events as the active one, which it does from Kafka 4.0 on.
      *
-     * @param millis for how long it had reported before without leaving one out
-     * @param period the time between two reports; 0 if this is no report
+     * @param millis       for how long it had reported before without leaving one out
+     * @param period       the time between two reports; 0 if this is no report
+     * @param slowest      how many milliseconds the slowest event of those reports took
+     * @param committedAgo what it had written this many milliseconds before the line was committed; empty if no report shows that
      */
-    record Active(long millis, long period) implements RaftMessage {
+    record Active(long millis, long period, long slowest, OptionalLong committedAgo) implements RaftMessage {
+        /** Kafka's default for controller.performance.always.log.threshold.ms. */
+        public static final long LOGGED_WAIT_MS = 2000;
         /** A busy controller can report this late. */
         public static final long SLACK_MS = 5000;
+
+        /** Whether it reports that no event took long enough for a line of its own. */
+        public boolean hasNoWait() {
+            return period > 0 && slowest < LOGGED_WAIT_MS;
+        }
+
+        /** Whether its first report is the next one after a line that is this many milliseconds older. */
+        public boolean follows(long since) {
+            return since >= 0 && since <= period + Math.min(SLACK_MS, period / 2);
+        }
     }
 
     /** It has stopped leading an epoch, and its own log had this end. */
@@ -95,8 +110,12 @@ public sealed interface RaftMessage {
     record Idle(long millis) implements RaftMessage {
     }
 
-    /** An event has ended after this many milliseconds. For a write, that includes the wait for its commit. */
-    record Slow(long millis) implements RaftMessage {
+    /**
+     * An event has ended after this many milliseconds. For a write, that includes the wait for its commit.
+     *
+     * @param committedAgo what it had written this many milliseconds before the line was committed; empty if that is not shown
+     */
+    record Slow(long millis, OptionalLong committedAgo) implements RaftMessage {
     }
 
     /** As the leader, it resigns, because only these voters have fetched for this many milliseconds. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.LogCoverage.Lines;
 import kraftaudit.replay.cluster.LogZones;
@@ -71,7 +72,7 @@ class LogCoverageTest {
     @Test
     void aProcessWasKilledIfAWholeLogShowsNoShutdown() {
         NodeLog log = read(Map.of("server.log", start(0) + idle(20) + start(60)));
-        assertEquals(List.of("0-62", "0-62", "0-62"), List.of(Lines.values()).stream().map(kind -> covered(log, kind)).toList());
+        assertEquals(List.of("0-62", "0-62", "0-62", ""), Stream.of(Lines.values()).map(kind -> covered(log, kind)).toList());
         assertEquals(List.of(Ending.Kind.VANISHED), endings(log));
     }
 

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import kraftaudit.replay.quorum.watermark.Bounds;
 
 /** When the new voters got the record of a change, as far as their text logs show it. */
@@ -14,8 +13,7 @@ final class Arrivals {
     private final long written;
     private final int followersNeeded;
     private final int followers;
-    /** So many followers have to log the record before their next fetches date its commit. */
-    private final int linesNeeded;
+    private final boolean hasLeadersLine;
     /** At most one for each follower. */
     private final List<Witness.Arrival> logged = new ArrayList<>();
 
@@ -26,11 +24,8 @@ final class Arrivals {
         List<Integer> others = change.voters().stream().filter(id -> !leader.equals(OptionalInt.of(id))).toList();
         followers = others.size();
         followersNeeded = change.majority() - (change.voters().size() - followers);
-        // A follower can be cut off right after its line. The leader's text log shows that wait, or else another follower has to
-        // be there to take its place.
-        boolean hasLeadersLine = witnesses.stream()
+        hasLeadersLine = witnesses.stream()
             .anyMatch(witness -> leader.equals(OptionalInt.of(witness.node())) && witness.arrivalOf(change).isPresent());
-        linesNeeded = followersNeeded + (hasLeadersLine ? 0 : 1);
         for (int follower : others) {
             witnesses.stream().filter(witness -> witness.node() == follower)
                 .flatMap(witness -> witness.arrivalOf(change).stream()).min(Comparator.comparingLong(Witness.Arrival::latest))
@@ -52,37 +47,42 @@ final class Arrivals {
             .sorted(Comparator.comparingLong(Witness.Arrival::earliest)).toList();
     }
 
-    /** The first followers that got the record from its own leader and may have fetched again, if they are enough. */
-    private Optional<List<Witness.Arrival>> majority() {
+    /**
+     * The first followers that got the record from its own leader and may have fetched again, if they are enough. A follower can
+     * be cut off right after its line. The leader's text log shows that wait, or else another follower has to be there to take
+     * its place.
+     *
+     * @param lacksWaits whether lines about the leader's waits can be missing
+     */
+    Optional<Majority> majority(boolean lacksWaits) {
+        int needed = followersNeeded + (hasLeadersLine && !lacksWaits ? 0 : 1);
         List<Witness.Arrival> first = logged.stream()
             .filter(arrival -> isFromItsLeader(arrival) && arrival.next() != NextFetch.MISSING)
-            .sorted(Comparator.comparingLong(Witness.Arrival::latest)).limit(linesNeeded).toList();
-        return first.size() == linesNeeded ? Optional.of(first) : Optional.empty();
+            .sorted(Comparator.comparingLong(Witness.Arrival::latest)).limit(needed).toList();
+        return first.size() == needed && needed > 0 ? Optional.of(new Majority(change, first)) : Optional.empty();
     }
 
     private boolean isFromItsLeader(Witness.Arrival arrival) {
         return change.epoch().equals(OptionalInt.of(arrival.epoch()));
     }
 
-    /** Whether all of that majority are seen to have fetched again. */
-    boolean majorityFetchedAgain() {
-        return majority().stream().flatMap(List::stream).allMatch(arrival -> arrival.next() == NextFetch.SEEN);
-    }
+    /** @param followers the earliest first */
+    record Majority(WrittenChange change, List<Witness.Arrival> followers) {
+        boolean fetchedAgain() {
+            return followers.stream().allMatch(arrival -> arrival.next() == NextFetch.SEEN);
+        }
 
-    /** The latest time for the last line of that majority; empty if no majority logged the record. */
-    OptionalLong majorityLoggedBy() {
-        return majority().stream().flatMap(List::stream).mapToLong(arrival -> Math.max(written, arrival.latest())).max();
-    }
-
-    /**
-     * The commit by the next fetches of that majority, which must exist. A fetch gets as long as the record took.
-     *
-     * @param notBefore the end of the waits that the leader logged
-     */
-    Commit nextFetches(long notBefore) {
-        long complete = majorityLoggedBy().orElseThrow();
-        long report = Math.min(Bounds.SLOWEST_FETCH_MS, Math.max(Bounds.NEXT_FETCH_MS, complete - written));
-        return new Commit.ByMajority(change.offset() + 1, Math.max(notBefore, complete + report),
-            majority().orElseThrow().stream().map(Witness.Arrival::line).toList());
+        /**
+         * The commit by their next fetches. A fetch gets as long as the record took.
+         *
+         * @param notBefore the end of the waits that the leader logged
+         */
+        Commit nextFetches(long notBefore) {
+            long written = change.time().orElseThrow();
+            long complete = Math.max(written, followers.getLast().latest());
+            long report = Math.clamp(complete - written, Bounds.NEXT_FETCH_MS, Bounds.SLOWEST_FETCH_MS);
+            return new Commit.ByMajority(change.offset() + 1, Math.max(notBefore, complete + report),
+                followers.stream().map(Witness.Arrival::line).toList());
+        }
     }
 }

@@ -55,22 +55,25 @@ final class ChangeBounds {
      */
     List<Commit> lower(Bounds seen) {
         long begins = Math.max(written, seen.lastBelow(change.offset()).map(Bounds.AtMost::until).orElse(written));
-        return Stream.of(byMajority(), byOnlyVoter()).flatMap(Optional::stream)
+        return Stream.of(byMajority(seen), byOnlyVoter()).flatMap(Optional::stream)
             .filter(commit -> commit.time() >= begins).toList();
     }
 
     /** Once a majority has logged the record, their next fetches commit it. If those are not seen, a line must show that. */
-    private Optional<Commit> byMajority() {
-        boolean isAcknowledged = arrivals.majorityLoggedBy().isPresent()
-            && (arrivals.majorityFetchedAgain() || evidence.wasSeenCommitted(change.offset(), epoch));
-        if (!isAcknowledged) {
-            return Optional.empty();
-        }
+    private Optional<Commit> byMajority(Bounds seen) {
+        WaitCoverage coverage = evidence.waitCoverage();
+        long committed = seen.firstAbove(change.offset()).map(Bounds.AtLeast::time).orElse(Bounds.END);
+        return arrivals.majority(coverage.isTimed(epoch, change.offset()) && !coverage.hasWaitsBehind(change, committed))
+            .filter(majority -> majority.fetchedAgain() || evidence.wasSeenCommitted(change.offset(), epoch))
+            .flatMap(this::afterWaits);
+    }
+
+    private Optional<Commit> afterWaits(Arrivals.Majority majority) {
         // If any write was waiting when those fetches were due, they may not have come.
-        long due = arrivals.nextFetches(written).time();
+        long due = majority.nextFetches(written).time();
         long waited = new Waits(evidence.waits().asLogged(epoch)).endFor(due);
         return waited > Math.max(due, leadersLastRecord) ? Optional.empty()
-            : Optional.of(arrivals.nextFetches(Math.max(waited, afterPause(due))));
+            : Optional.of(majority.nextFetches(Math.max(waited, afterPause(due))));
     }
 
     /** A leader that was writing steadily and then fell silent can have been frozen. It answers fetches once it writes again. */

@@ -25,8 +25,6 @@ import kraftaudit.replay.quorum.watermark.Waits.Wait;
 
 /** Collects the {@link Waits} that each leader of a branch logged, and what other files show about their causes. */
 final class EpochWaits {
-    /** A busy controller writes a line this long after it has timed the event. */
-    private static final long LATE_LINE_MS = 500;
     /** A node that has started registers within this time. */
     private static final long REGISTERS_WITHIN_MS = 30_000;
 
@@ -106,7 +104,8 @@ final class EpochWaits {
 
     /** The waits that the leader logged, from the earliest time at which each can have begun. */
     List<Wait> logged(int epoch) {
-        return asLogged(epoch).stream().map(wait -> new Wait(wait.from() - LATE_LINE_MS, wait.until())).toList();
+        return asLogged(epoch).stream().map(wait -> new Wait(wait.from() - LoggedWaits.LATE_LINE_MS, wait.until()))
+            .toList();
     }
 
     /** The same with the durations that the lines give. */

@@ -39,7 +39,7 @@ public record LateCommits(List<LateSpell> all) {
             TimedEvidence evidence = CommitTimes.of(quorum, main).evidence();
             return main.held().ranges().stream().map(EpochRange::epoch).distinct().flatMap(epoch -> evidence.waits()
                 .backlog(epoch).joined().stream()
-                .filter(burst -> evidence.timesWithEveryWait(epoch, burst.from(), burst.from()).isEmpty()));
+                .filter(burst -> evidence.waitCoverage().of(epoch, burst.from(), burst.from()).isEmpty()));
         }).toList();
     }
 

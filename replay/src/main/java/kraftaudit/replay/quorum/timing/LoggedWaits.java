@@ -1,9 +1,11 @@
 package kraftaudit.replay.quorum.timing;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
-import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Waits;
 import kraftaudit.replay.quorum.watermark.Waits.Wait;
 import kraftaudit.replay.traces.RaftMessage;
@@ -13,21 +15,33 @@ import kraftaudit.replay.traces.RaftMessage.Active;
 final class LoggedWaits {
     /** Kafka's default for controller.performance.sample.period.ms. */
     static final long USUAL_PERIOD_MS = 60_000;
+    /** A busy controller writes a line this long after it has timed the event. */
+    static final long LATE_LINE_MS = 500;
 
     private final List<Wait> waits = new ArrayList<>();
     private final List<Wait> idle = new ArrayList<>();
-    private final List<Covered> covered = new ArrayList<>();
+    private final List<Activity> activities = new ArrayList<>();
+    private final List<Committed> commits = new ArrayList<>();
+    private final NavigableSet<Long> times = new TreeSet<>(List.of(-1L));
 
     /**
-     * A time of which no line is missing.
+     * A time in which it was the active controller, and of which no report is missing.
      *
      * @param period the time between two reports; 0 if it has none
      */
-    record Covered(long from, long until, long period) {
+    record Activity(long from, long until, long period) {
         /** Until then, the next report was not missing yet. */
         long nextReport() {
             return until + (period == 0 ? USUAL_PERIOD_MS : period) + Active.SLACK_MS;
         }
+    }
+
+    /**
+     * The writes before a time were committed by the time of a line, because it names a later write that has succeeded.
+     *
+     * @param since the term had begun by then
+     */
+    record Committed(long since, long writtenBefore, long time) {
     }
 
     /** @param lines those of the active controller, in the order of time */
@@ -35,23 +49,27 @@ final class LoggedWaits {
         for (RaftLine line : lines.stream().filter(one -> one.time().utc().isPresent()).toList()) {
             long time = line.time().millis();
             long latest = time + line.time().inexact();
+            times.add(time);
             if (line.message() instanceof RaftMessage.Slow slow) {
                 waits.add(new Wait(time - slow.millis(), latest));
+                slow.committedAgo()
+                    .ifPresent(ago -> commits.add(new Committed(time - slow.millis(), time - ago - LATE_LINE_MS, time)));
             } else if (line.message() instanceof RaftMessage.Idle report) {
                 idle.add(new Wait(time - report.millis(), time));
             } else if (line.message() instanceof Active active) {
-                cover(new Covered(latest - active.millis(), latest, active.period()));
+                add(new Activity(latest - active.millis(), latest, active.period()));
+                long since = time - active.millis() - active.period();
+                active.committedAgo().ifPresent(ago -> commits.add(new Committed(since, time - ago, time)));
             }
         }
     }
 
-    private void cover(Covered next) {
-        int last = covered.size() - 1;
-        if (last >= 0 && next.from() <= covered.get(last).nextReport()) {
-            Covered earlier = covered.get(last);
-            covered.set(last, new Covered(earlier.from(), next.until(), Math.max(earlier.period(), next.period())));
+    private void add(Activity next) {
+        if (!activities.isEmpty() && next.from() <= activities.getLast().nextReport()) {
+            Activity earlier = activities.removeLast();
+            activities.add(new Activity(earlier.from(), next.until(), Math.max(earlier.period(), next.period())));
         } else {
-            covered.add(next);
+            activities.add(next);
         }
     }
 
@@ -66,16 +84,17 @@ final class LoggedWaits {
             .map(wait -> new Wait(wait.from() - Active.SLACK_MS, wait.until())).toList()).joined();
     }
 
-    /**
-     * The parts of a term that the log covers. After its last report, it goes on until it was copied if no report is missing.
-     *
-     * @param until  the leader's last write
-     * @param copied the log was copied no earlier than this
-     */
-    List<Covered> covered(long from, long until, long copied) {
-        return covered.stream().filter(time -> time.until() >= from && time.from() <= until).map(time -> {
-            long end = time.nextReport() >= Math.min(until, copied) ? Math.max(time.until(), copied) : time.until();
-            return new Covered(Math.max(from, time.from()), end >= until ? Bounds.END : end, time.period());
-        }).toList();
+    /** Those that overlap a time. */
+    List<Activity> activities(long from, long until) {
+        return activities.stream().filter(time -> time.until() >= from && time.from() <= until).toList();
+    }
+
+    List<Committed> commits() {
+        return Collections.unmodifiableList(commits);
+    }
+
+    /** The time of its last line up to a time; -1 if there is none. */
+    long lastLineBy(long time) {
+        return times.floor(time);
     }
 }

@@ -20,9 +20,13 @@ record NextFetches(List<RaftLine> lines, List<CopyHistory> copies, Branch branch
     NextFetch after(Sighting sighting, long logged) {
         long offset = sighting.record().offset();
         long loaded = -1;
+        boolean isCovered = false;
         for (RaftLine line : lines.subList(lines.indexOf(sighting.line()) + 1, lines.size())) {
             RaftMessage message = line.message();
-            if (message instanceof RaftMessage.Committed commit && commit.endOffset() > offset) {
+            isCovered |= message instanceof RaftMessage.LastLine;
+            if (message == RaftMessage.Break.GAP) {
+                return NextFetch.MISSING;
+            } else if (message instanceof RaftMessage.Committed commit && commit.endOffset() > offset) {
                 return NextFetch.SEEN;
             } else if (message instanceof RaftMessage.Left left) {
                 return left.highWatermark() > offset ? NextFetch.SEEN : NextFetch.MISSING;
@@ -36,6 +40,11 @@ record NextFetches(List<RaftLine> lines, List<CopyHistory> copies, Branch branch
                 return NextFetch.UNKNOWN;
             }
         }
+        return isCovered ? byEndOfCopy(sighting, logged) : NextFetch.MISSING;
+    }
+
+    private NextFetch byEndOfCopy(Sighting sighting, long logged) {
+        long offset = sighting.record().offset();
         long end = copies.stream().mapToLong(copy -> copy.held().sharedEnd(branch.held())).max().orElse(0);
         boolean isCopiedLater = end > offset && copies.stream().allMatch(copy -> copy.held().lastEpoch().orElse(-1)
             <= sighting.epoch());

@@ -17,7 +17,7 @@ enum QuorumSetting {
     FETCH_TIMEOUT("controller.quorum.fetch.timeout.ms", 2000),
     /** Before Kafka 4.3, a fetch brought up to 8 MiB. */
     FETCH_BYTES("controller.quorum.fetch.max.bytes", 1 << 20),
-    LOGGED_WAIT("controller.performance.always.log.threshold.ms", 2000);
+    LOGGED_WAIT("controller.performance.always.log.threshold.ms", RaftMessage.Active.LOGGED_WAIT_MS);
 
     private final String key;
     private final long byDefault;

@@ -1,18 +1,15 @@
 package kraftaudit.replay.quorum.timing;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.settings.Release;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
@@ -24,10 +21,6 @@ import kraftaudit.replay.quorum.watermark.Watermarks;
 
 /** Finds the bounds that need no voter change: those of the leaders' text logs, and of the copies of their followers. */
 final class Terms {
-    /** The line of releases whose controllers time their writes, and its first metadata.version. */
-    private static final Release FIRST_THAT_TIMES = Release.parse("4.0").orElseThrow();
-    private static final int FIRST_LEVEL_THAT_TIMES = 22;
-
     /** A leader gathers writes for 25 ms by default, and is sometimes late. */
     private static final long LINGER_MS = 100;
     private static final int TIMEOUTS_OF_A_SLOW_FETCH = 3;
@@ -48,7 +41,7 @@ final class Terms {
 
     /**
      * One for each time that the text log of a leader covers. A wait is only logged when it ends, so a term reaches no further
-     * than other evidence shows this leader to have committed while the log went on.
+     * than its own lines or other evidence show this leader to have committed while the log went on.
      *
      * @param others the bounds without these terms
      */
@@ -57,33 +50,28 @@ final class Terms {
         for (EpochRange range : branch.held().ranges()) {
             OptionalLong began = records.at(range.baseOffset());
             OptionalLong lastWrite = records.at(range.endOffset() - 1);
-            if (began.isPresent() && lastWrite.isPresent() && range.baseOffset() >= branch.forkOffset().orElse(0)) {
-                evidence.timesWithEveryWait(range.epoch(), began.getAsLong(), lastWrite.getAsLong())
-                    .forEach(covered -> timed(range, covered, lastWrite.getAsLong(), others).ifPresent(terms::add));
+            if (began.isPresent() && lastWrite.isPresent() && range.baseOffset() >= branch.forkOffset().orElse(0)
+                && evidence.waitCoverage().isTimed(range.epoch(), range.endOffset() - 1)) {
+                evidence.waitCoverage().of(range.epoch(), began.getAsLong(), lastWrite.getAsLong())
+                    .forEach(covered -> terms.add(timed(range, covered, lastWrite.getAsLong(), others)));
             }
         }
         return terms;
     }
 
-    private Optional<Term> timed(EpochRange range, LoggedWaits.Covered covered, long lastWrite, Bounds others) {
+    private Term timed(EpochRange range, WaitCoverage.Covered covered, long lastWrite, Bounds others) {
         OptionalInt leader = evidence.leaderOf(OptionalInt.of(range.epoch()));
-        long last = range.endOffset() - 1;
-        if (covered.period() == 0 && levelAt(last) < FIRST_LEVEL_THAT_TIMES && !ran(FIRST_THAT_TIMES, leader, last)) {
-            return Optional.empty();
-        }
         long until = Math.min(covered.until(), lastWrite);
-        long end = others.at(until, until, watermarks.logEnds()::orZero).atLeast();
-        if (covered.until() == Bounds.END) {
-            end = Math.max(end, evidence.lastLoggedIn(range.epoch()));
-        }
-        end = Math.max(end, acknowledgedTo(leader, range, until));
+        long end = LongStream.of(others.at(until, until, watermarks.logEnds()::orZero).atLeast(),
+            evidence.lastLoggedIn(range.epoch(), covered.until()), acknowledgedTo(leader, range, until),
+            watermarks.logEnds().orZero(covered.committedBefore() - LINGER_MS)).max().orElseThrow();
         long threshold = evidence.loggedWaitOf(leader);
         // Only the controller's writes are timed, and it writes once the election's own records are committed.
         long active = others.firstAbove(range.baseOffset()).map(Bounds.AtLeast::time).orElse(Bounds.END);
         List<Waits.Wait> waits = new ArrayList<>(evidence.waits().logged(range.epoch()));
         records.electionOf(range.epoch()).ifPresent(elected -> waits.add(new Waits.Wait(elected, active)));
-        return Optional.of(new Term(range.baseOffset(), Math.min(end, range.endOffset()), covered.from(),
-            Math.min(covered.until(), lastWrite + threshold), threshold, new Waits(waits)));
+        return new Term(range.baseOffset(), Math.min(end, range.endOffset()), covered.from(),
+            Math.min(covered.until(), lastWrite + threshold), threshold, new Waits(waits));
     }
 
     /**
@@ -101,18 +89,6 @@ final class Terms {
 
     private Optional<VoterSet> votersAt(long highWatermark) {
         return watermarks.spanAt(highWatermark).flatMap(VoterSpan::voters).filter(set -> !set.voters().isEmpty());
-    }
-
-    private int levelAt(long offset) {
-        return branch.state().metadataVersion().at(offset).value().orElse(0);
-    }
-
-    private boolean ran(Release least, OptionalInt leader, long offset) {
-        long time = records.at(offset).orElse(-1);
-        return leader.stream().mapToObj(quorum.textLogs()::ofNode).flatMap(Collection::stream)
-            .flatMap(log -> log.processes().stream()).filter(process -> process.first().millis() <= time)
-            .max(Comparator.comparing(KafkaProcess::first)).flatMap(KafkaProcess::release).flatMap(Release::parse)
-            .filter(release -> release.isAtLeast(least)).isPresent();
     }
 
     /**

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.LongStream;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -93,9 +92,11 @@ final class TimedEvidence {
         return witnesses.stream().anyMatch(witness -> witness.highestIn(epoch) > offset);
     }
 
-    /** How far the leader of an epoch is logged to have committed in the end. */
-    long lastLoggedIn(int epoch) {
-        return witnesses.stream().mapToLong(witness -> witness.lastIn(epoch)).max().orElse(0);
+    /** How far the leader of an epoch had committed in the end, by the lines of the nodes that had left it by a time. */
+    long lastLoggedIn(int epoch, long by) {
+        OptionalInt leader = leaderOf(OptionalInt.of(epoch));
+        return witnesses.stream().mapToLong(witness -> witness.lastIn(epoch, by, leader.equals(OptionalInt.of(witness.node()))))
+            .max().orElse(0);
     }
 
     boolean hasResigned(int epoch) {
@@ -114,18 +115,8 @@ final class TimedEvidence {
         return waits;
     }
 
-    /**
-     * The parts of a term in which a wait that its leader's text log lacks did not happen. After its last report, a quiet log has
-     * no line that shows how far it reaches. It then counts as far as the leader's other files do.
-     *
-     * @param until the leader's last write
-     */
-    List<LoggedWaits.Covered> timesWithEveryWait(int epoch, long from, long until) {
-        OptionalInt leader = leaderOf(OptionalInt.of(epoch));
-        LongStream lastLines = leader.stream().mapToObj(quorum.textLogs()::ofNode).flatMap(List::stream)
-            .flatMapToLong(log -> log.last().utc().stream());
-        long copied = lastLines.reduce(records.at(copiedEndOf(leader) - 1).orElse(-1), Math::max);
-        return waits.logOf(epoch).covered(from, until, copied);
+    WaitCoverage waitCoverage() {
+        return new WaitCoverage(quorum, branch, this);
     }
 
     /** How far the copies of a node have this branch; 0 if it has none. */
@@ -134,10 +125,10 @@ final class TimedEvidence {
             .mapToLong(copy -> copy.held().sharedEnd(branch.held())).max().orElse(0);
     }
 
-    /** The shortest wait that a leader logs. */
+    /** The shortest wait that a leader logs, and that its reports vouch for. */
     long loggedWaitOf(OptionalInt leader) {
         return thresholds.computeIfAbsent(leader, first -> QuorumSetting.LOGGED_WAIT.of(quorum, leader.stream().boxed().toList())
-            .max().orElse(QuorumSetting.LOGGED_WAIT.byDefault()));
+            .reduce(QuorumSetting.LOGGED_WAIT.byDefault(), Math::max));
     }
 
     /** The time of the next record, if the controller of the same leader wrote it. Only those are timed. */

@@ -42,7 +42,6 @@ final class Witness {
     private final Map<Long, List<Sighting>> sightings;
     private final List<HighWatermarkLine> highWatermarks = new ArrayList<>();
     private final Map<Integer, Long> highest = new HashMap<>();
-    private final Map<Integer, Long> atLeaving = new HashMap<>();
     /** The lines that follow a record of an epoch, and so show how this node's clock compares with that leader's. */
     private final Map<Integer, List<RaftLine>> echoes = new HashMap<>();
 
@@ -85,7 +84,6 @@ final class Witness {
                 }
             } else if (line.message() instanceof RaftMessage.Left left) {
                 highWatermarks.add(new HighWatermarkLine(left.highWatermark(), left.epoch(), line));
-                atLeaving.merge(left.epoch(), left.highWatermark(), Math::max);
             } else if (line.message() instanceof RaftMessage.Waits waits && waits.highWatermark() != waitedAt) {
                 waitedAt = waits.highWatermark();
                 // A leader's high watermark lies within its own epoch.
@@ -131,9 +129,13 @@ final class Witness {
             .filter(line -> !line.mayBeForged() && line.message() instanceof RaftMessage.Left left && left.led());
     }
 
-    /** Its high watermark when it left an epoch. A checkpoint only names the epoch of its last record, whoever committed that. */
-    long lastIn(int epoch) {
-        return atLeaving.getOrDefault(epoch, 0L);
+    /** Its high watermark when it left an epoch, if it did so by a time. */
+    long lastIn(int epoch, long by, boolean isLeader) {
+        return highWatermarks.stream()
+            .filter(logged -> logged.epoch() == epoch && logged.line().message() instanceof RaftMessage.Left)
+            .filter(logged -> isLeader ? logged.line().time().millis() <= by
+                : commit(logged, false).filter(commit -> commit.time() <= by).isPresent())
+            .mapToLong(HighWatermarkLine::highWatermark).max().orElse(0);
     }
 
     private Optional<Commit> commit(HighWatermarkLine logged, boolean isLeader) {
@@ -174,6 +176,7 @@ final class Witness {
             nextFetches.after(sighting, latest(sighting.line()) - lag), sighting.line().line()));
     }
 
+    /** The lines have a gap wherever their coverage begins, and before each one that is outside of it. */
     private boolean isCompleteBetween(long from, long until) {
         return lines.stream().filter(line -> from <= line.time().millis() && line.time().millis() <= until)
             .noneMatch(line -> line.message() == RaftMessage.Break.GAP || line.message() == RaftMessage.Break.UNREADABLE);
