@@ -89,6 +89,7 @@ class RaftJudgeTest {
      * <li>A checkpoint names the epoch of a change that only the next leader committed.
      * <li>A static quorum becomes dynamic and loses a voter within one term.
      * <li>Only a late checkpoint shows that the followers were stuck.
+     * <li>An idle leader raises kraft.version while its majority is behind.
      * </ol>
      */
     @Slow
@@ -96,7 +97,7 @@ class RaftJudgeTest {
     @CsvSource({"38, CLOCKS_SLIGHTLY_OFF", "720260, BACKLOG", "721053, USUAL", "721191, WHOLE_SECONDS", "721678, IDLE_STALLS",
         "721241, BACKLOG", "722027, CLOCKS_SLIGHTLY_OFF", "722121, MAJORITY_BEHIND", "722563, LOST_CHANGES",
         "722650, IDLE_STALLS", "722778, MAJORITY_BEHIND", "723866, ONE_COPY", "723982, IDLE_STALLS", "724602, WHOLE_SECONDS",
-        "723822, MAJORITY_BEHIND"})
+        "723822, MAJORITY_BEHIND", "2001, LATE_RETURN"})
     void noBoundIsTooHighWhileACommitWaits(long seed, Kind kind) throws Exception {
         Score score = RaftCampaign.judge(seed, 1, any -> kind);
         assertEquals(List.of(), score.cases(Result.WRONG));

@@ -75,6 +75,9 @@ public final class CommitTimes {
                 .forEach(upper::add);
         blockedEnd.map(BlockedEnd::bound).ifPresent(upper::add);
         List<Long> offsets = new ArrayList<>(verdicts.unprovenChanges());
+        // A new kraft.version comes in one batch with the voters, so it is not timed either.
+        branch.state().kraftVersion().steps().stream().filter(step -> step.cause().kind() == Cause.Kind.RECORD)
+            .forEach(step -> offsets.add(step.offset()));
         List<ChangeBounds> ofCommitted = new ArrayList<>();
         for (Step<VoterSet> step : branch.state().voters().steps()) {
             if (step.cause().kind() == Cause.Kind.RECORD && step.value().isPresent()) {

@@ -135,7 +135,7 @@ public final class Bounds {
 
     /**
      * @param leaders the times that the text log of a leader covers
-     * @param changes the offsets of the voter changes
+     * @param changes the offsets of the records that change the voters or kraft.version
      */
     public Bounds(Collection<? extends AtLeast> atLeast, Collection<AtMost> atMost, Collection<Term> leaders,
         Collection<Long> changes) {
