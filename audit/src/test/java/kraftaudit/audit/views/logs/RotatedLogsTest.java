@@ -28,6 +28,8 @@ class RotatedLogsTest {
     private static final Pattern TIME = Pattern.compile("(?m)^\\[([0-9-]{10} [0-9:,]{12})\\]");
     private static final Pattern CLOCK = Pattern.compile(TIME.pattern() + " INFO Kafka startTimeMs: ([0-9]+)");
     private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss,SSS");
+    /** In two-lost-changes, no later line shows that the leader's log would have its waits. */
+    private static final Instant LAST_ACTIVATION = Instant.parse("2026-12-30T12:58:55.894Z");
     private static final LoggedCapture ROTATED = LoggedCapture.of("logs/production/rotated-logs-have-no-zone", "copies");
 
     @ParameterizedTest
@@ -47,21 +49,37 @@ class RotatedLogsTest {
             Instant cut = Instant.parse(changes.get(i).get("timestamp").asText()).minusMillis(200);
             LoggedCapture rotated = whole.with(folder.resolve("cut" + i), text -> shifted(since(cut, text), zone));
 
-            assertEquals(since(cut, changes), since(cut, rotated.changes()), "cut at " + cut);
+            if (name.endsWith("two-lost-changes") && cut.isAfter(LAST_ACTIVATION)) {
+                assertNoEarlier(cut, changes, rotated.changes());
+            } else {
+                assertEquals(since(cut, changes), since(cut, rotated.changes()), "cut at " + cut);
+            }
             assertFalse(rotated.run("voters", "--changes").contains("clocks differ"), "cut at " + cut);
         }
     }
 
+    private static void assertNoEarlier(Instant cut, JsonNode whole, JsonNode rotated) {
+        int count = since(cut, whole).size();
+        assertEquals(count, since(cut, rotated).size());
+        for (int back = 1; back <= count; back++) {
+            JsonNode expected = whole.get(whole.size() - back);
+            JsonNode actual = rotated.get(rotated.size() - back);
+            List.of("timestamp", "offset", "epoch", "outcome", "votersAfter")
+                .forEach(field -> assertEquals(expected.get(field), actual.get(field)));
+            assertTrue(actual.get("effectiveUntil").asText().compareTo(expected.get("effectiveUntil").asText()) >= 0);
+        }
+    }
+
+    /** There is no controller.log, so a line only dates a change if it names the high watermark. */
     @Test
-    void theRecordsShowTheZoneAndEachChangeIsDated(@TempDir Path folder) throws IOException {
+    void theRecordsShowTheZoneOfTheLinesThatDateAChange(@TempDir Path folder) throws IOException {
         LoggedCapture inIndia = ROTATED.with(folder.resolve("copies"), text -> shifted(text, Duration.parse("PT5H30M")));
 
         assertTrue(inIndia.run("logs", "--node", "1").contains("UTC+05:30 (from the times in the metadata log)"));
         assertEquals(4, inIndia.changes().size());
-        for (JsonNode change : inIndia.changes()) {
-            assertTrue(Duration.between(Instant.parse(change.get("effectiveFrom").asText()),
-                Instant.parse(change.get("effectiveUntil").asText())).toMillis() < 1000, change.toString());
-        }
+        assertEquals(since(Instant.EPOCH, ROTATED.changes()), since(Instant.EPOCH, inIndia.changes()));
+        assertEquals("2027-01-04T01:26:52.720Z", inIndia.changes().get(0).get("effectiveFrom").asText());
+        assertEquals("2027-01-04T01:27:10.440Z", inIndia.changes().get(1).get("effectiveUntil").asText());
     }
 
     @Test

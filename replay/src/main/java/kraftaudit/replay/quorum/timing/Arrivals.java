@@ -52,12 +52,14 @@ final class Arrivals {
      * be cut off right after its line. The leader's text log shows that wait, or else another follower has to be there to take
      * its place.
      *
-     * @param lacksWaits whether lines about the leader's waits can be missing
+     * @param isTimed  whether the leader logs its waits
+     * @param hasWaits whether its log is shown to have them. Otherwise the follower's own log has to show that it stayed
      */
-    Optional<Majority> majority(boolean lacksWaits) {
-        int needed = followersNeeded + (hasLeadersLine && !lacksWaits ? 0 : 1);
+    Optional<Majority> majority(boolean isTimed, boolean hasWaits) {
+        int needed = followersNeeded + (hasLeadersLine && (hasWaits || !isTimed) ? 0 : 1);
         List<Witness.Arrival> first = logged.stream()
             .filter(arrival -> isFromItsLeader(arrival) && arrival.next() != NextFetch.MISSING)
+            .filter(arrival -> hasWaits || arrival.next() != NextFetch.NOT_COVERED)
             .sorted(Comparator.comparingLong(Witness.Arrival::latest)).limit(needed).toList();
         return first.size() == needed && needed > 0 ? Optional.of(new Majority(change, first)) : Optional.empty();
     }

@@ -63,7 +63,8 @@ final class ChangeBounds {
     private Optional<Commit> byMajority(Bounds seen) {
         WaitCoverage coverage = evidence.waitCoverage();
         long committed = seen.firstAbove(change.offset()).map(Bounds.AtLeast::time).orElse(Bounds.END);
-        return arrivals.majority(coverage.isTimed(epoch, change.offset()) && !coverage.hasWaitsBehind(change, committed))
+        boolean isTimed = coverage.isTimed(epoch, change.offset());
+        return arrivals.majority(isTimed, isTimed && coverage.hasWaitsBehind(change, committed))
             .filter(majority -> majority.fetchedAgain() || evidence.wasSeenCommitted(change.offset(), epoch))
             .flatMap(this::afterWaits);
     }

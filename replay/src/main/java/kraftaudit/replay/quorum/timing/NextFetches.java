@@ -25,7 +25,7 @@ record NextFetches(List<RaftLine> lines, List<CopyHistory> copies, Branch branch
             RaftMessage message = line.message();
             isCovered |= message instanceof RaftMessage.LastLine;
             if (message == RaftMessage.Break.GAP) {
-                return NextFetch.MISSING;
+                return NextFetch.NOT_COVERED;
             } else if (message instanceof RaftMessage.Committed commit && commit.endOffset() > offset) {
                 return NextFetch.SEEN;
             } else if (message instanceof RaftMessage.Left left) {
@@ -40,7 +40,7 @@ record NextFetches(List<RaftLine> lines, List<CopyHistory> copies, Branch branch
                 return NextFetch.UNKNOWN;
             }
         }
-        return isCovered ? byEndOfCopy(sighting, logged) : NextFetch.MISSING;
+        return isCovered ? byEndOfCopy(sighting, logged) : NextFetch.NOT_COVERED;
     }
 
     private NextFetch byEndOfCopy(Sighting sighting, long logged) {

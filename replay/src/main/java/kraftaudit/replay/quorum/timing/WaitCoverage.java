@@ -30,14 +30,20 @@ record WaitCoverage(QuorumEvidence quorum, Branch branch, TimedEvidence evidence
     record Covered(long from, long until, long committedBefore) {
     }
 
-    /** The parts that overlap a time within a term. The leader has to show that it was active, and miss no report. */
+    /** The parts that overlap a time within a term, as long as the leader misses no report. */
     List<Covered> of(int epoch, long from, long until) {
         long ended = endOfProcess(epoch);
-        return evidence.waits().logOf(epoch).activities(from, until).stream().flatMap(active -> {
+        List<LogCoverage.Stretch> stretches = logsOf(epoch).flatMap(log -> log.coverage().of(LogCoverage.Lines.WAITS).stream())
+            .toList();
+        List<LoggedWaits.Activity> logged = evidence.waits().logOf(epoch).activities(from, until);
+        // A log that begins in the last minute of a term has neither its beginning nor a report.
+        Stream<LoggedWaits.Activity> activities = !logged.isEmpty() ? logged.stream() : stretches.stream()
+            .map(stretch -> stretch.from().millis()).filter(first -> first > from)
+            .map(first -> new LoggedWaits.Activity(first, first, 0));
+        return activities.flatMap(active -> {
             long end = Math.min(ended, active.nextReport() >= until ? Bounds.END : active.until());
-            return logsOf(epoch).flatMap(log -> log.coverage().of(LogCoverage.Lines.WAITS).stream())
-                .map(stretch -> covered(epoch, Math.max(Math.max(from, active.from()), stretch.from().millis()),
-                    Math.min(end, stretch.until().millis())));
+            return stretches.stream().map(stretch -> covered(epoch, Math.max(Math.max(from, active.from()),
+                stretch.from().millis()), Math.min(end, stretch.until().millis())));
         }).filter(part -> part.from() <= Math.min(until, part.until())).toList();
     }
 
