@@ -42,6 +42,10 @@ final class ServerLog {
         line(time, "High watermark set to " + offset(highWatermark) + " for the first time for epoch " + epoch);
     }
 
+    void losesConnection(long time, int other) {
+        line(time, "Node " + other + " disconnected.");
+    }
+
     void truncates(long time, long end) {
         line(time, "Truncated to offset " + end + " from Fetch response from leader 0");
     }
@@ -63,6 +67,13 @@ final class ServerLog {
         text.append('[').append(Instant.ofEpochSecond(time / 1000).toString().replace("Z", "." + millis + "Z"))
             .append("] INFO [RaftManager id=").append(node).append("] ").append(message)
             .append(" (org.apache.kafka.raft." + logger + ")\n");
+    }
+
+    /** Moves the lines so far to a rotated file. */
+    NodeDirectory rotate(NodeDirectory directory, String name) {
+        NodeDirectory rotated = directory.file("logs/" + name, NodeFiles.utf8(text.toString()));
+        text.setLength(0);
+        return rotated;
     }
 
     /** Adds the file to a node's directory, unless it has no line. */
