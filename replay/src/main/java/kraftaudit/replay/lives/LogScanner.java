@@ -3,6 +3,8 @@ package kraftaudit.replay.lives;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +15,6 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.EntryReader;
@@ -233,8 +234,11 @@ public final class LogScanner {
             : RaftMessages.parse(text, from);
         if (RaftMessages.isTransition(text, from)) {
             run.lastTransition = stamp;
-            acceptRaft(run, Stream.of(parsed, RaftMessages.listedVoters(text, from), RaftMessages.stateLeft(text, from))
-                .flatMap(Optional::stream).toList(), Transition.parse(text, from));
+            List<RaftMessage> messages = new ArrayList<>();
+            parsed.ifPresent(messages::add);
+            RaftMessages.listedVoters(text, from).ifPresent(messages::add);
+            RaftMessages.stateLeft(text, from).ifPresent(messages::add);
+            acceptRaft(run, messages, Transition.parse(text, from));
         } else if (parsed.isPresent()) {
             acceptRaft(run, List.of(parsed.get()), Optional.empty());
         }
@@ -251,10 +255,11 @@ public final class LogScanner {
     /** Every start logs the same sets of voters again, and they are kept once. */
     private void acceptRaft(Run run, List<RaftMessage> messages, Optional<Transition> transition) {
         if (raftLines < MOST_RAFT_LINES) {
+            RaftMessage[] shared = new RaftMessage[messages.size()];
+            Arrays.setAll(shared, i -> raftMessages.computeIfAbsent(messages.get(i), first -> first));
             RaftLines.Step step = ++raftLines == MOST_RAFT_LINES
                 ? new RaftLines.Step(stamp, entry.line(), List.of(RaftMessage.Break.GAP), Optional.empty())
-                : new RaftLines.Step(stamp, entry.line(), messages.stream()
-                    .map(message -> raftMessages.computeIfAbsent(message, first -> first)).toList(), transition);
+                : new RaftLines.Step(stamp, entry.line(), List.of(shared), transition);
             raftLines -= run.raft.add(step) ? 1 : 0;
             finder.clientText.watch(step::doubt);
         } else {

@@ -1,9 +1,10 @@
 package kraftaudit.replay.lives;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 import kraftaudit.reader.text.QuorumPhrases;
 import kraftaudit.replay.cluster.RaftState.Role;
 
@@ -16,6 +17,7 @@ import kraftaudit.replay.cluster.RaftState.Role;
  */
 record Transition(Optional<State> from, State to, boolean isStart) {
     private static final String FROM = ") from ";
+    private static final Pattern COMMA = Pattern.compile(", ");
     private static final int MOST_DIGITS = 18;
 
     /** @param timeout the election timeout, which Kafka draws at random for each state without a leader; -1 for the others */
@@ -57,8 +59,16 @@ record Transition(Optional<State> from, State to, boolean isStart) {
         String name = " voters=[";
         int begin = text.indexOf(name);
         int end = begin < 0 ? -1 : text.indexOf(']', begin);
-        return end < 0 ? List.of() : Stream.of(text.substring(begin + name.length(), end).split(", "))
-            .map(id -> Context.number(id, 0)).filter(id -> id >= 0).sorted().toList();
+        if (end < 0) {
+            return List.of();
+        }
+        List<Integer> voters = new ArrayList<>();
+        for (String id : COMMA.split(text.substring(begin + name.length(), end))) {
+            voters.add(Context.number(id, 0));
+        }
+        voters.removeIf(id -> id < 0);
+        voters.sort(null);
+        return List.copyOf(voters);
     }
 
     /** Empty if the line was cut within the number. */
