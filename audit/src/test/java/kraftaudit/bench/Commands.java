@@ -63,14 +63,15 @@ public final class Commands {
     // ---- groups ----
 
     private void start() throws IOException, InterruptedException {
-        Path sample = Samples.all().resolve("reconfiguration");
+        Path sample = Samples.all().resolve("lost-voter-change");
         Map<String, List<String>> group = new LinkedHashMap<>();
         group.put("a Java program of one line",
             List.of(java, "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), OneLine.class.getName()));
         group.put("kraft-audit --version", List.of(launcher, "--version"));
         group.put("kraft-audit --help", List.of(launcher, "--help"));
         group.put("kraft-audit rules", List.of(launcher, "rules"));
-        group.put("kraft-audit audit samples/reconfiguration", List.of(launcher, "audit", sample.toString()));
+        group.put("kraft-audit voters samples/lost-voter-change", List.of(launcher, "voters", sample.toString()));
+        group.put("kraft-audit audit samples/lost-voter-change", List.of(launcher, "audit", sample.toString()));
         group.put("kafka-dump-log on one of its segments", dumpLog(Captures.segments(sample.resolve("node1")).get(0), true));
         print(group, "kafka-dump-log on one of its segments");
     }
