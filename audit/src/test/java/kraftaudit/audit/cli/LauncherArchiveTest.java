@@ -90,6 +90,19 @@ class LauncherArchiveTest extends LauncherProject {
         assertTrue(Files.exists(own));
     }
 
+    /** In a container of 512 MiB, Java would begin with a heap of 8 MiB, and refuse to start with the archive. */
+    @Test
+    void anArchiveIsOnlyUsedWithAHeapThatHasRoomForIt() throws Exception {
+        for (String options : List.of("", "-XX:MaxRAM=512m", "-Xmx128m", "-Xms2g -Xmx2g", "-XX:+UseParallelGC")) {
+            String out = run(project, Map.of("JDK_JAVA_OPTIONS", options), "./kraft-audit", "redact").out();
+            assertTrue(out.contains("[-XX:AOTCache=") && out.contains("[-XX:MinHeapSize=64m]"), out);
+        }
+        for (String options : List.of("-Xmx32m", "-Xms8m", "-Xmx1g -Xmn900m", "@options")) {
+            String out = run(project, Map.of("JDK_JAVA_OPTIONS", options), "./kraft-audit", "redact").out();
+            assertFalse(out.contains("AOTCache") || out.contains("MinHeapSize"), out);
+        }
+    }
+
     @Test
     void aPackageArchivesTheClassesOfItsOwnListForTheWindow() throws Exception {
         write(project.resolve("gui/src/package/lib/launcher.classes"), "listed");
