@@ -59,8 +59,9 @@
     <exec.mainClass>kraftaudit.simulation.Campaign</exec.mainClass>
     <exec.classpathScope>test</exec.classpathScope>
 
-    <!-- Not Jackson 3: the library runs on the Jackson 2 of Spark, and the tests hand JSON to Kafka's classes. -->
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
+    <!-- Only for the tests that hand JSON to Kafka's classes. -->
+    <jackson2.version>2.23.1</jackson2.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <snakeyaml.version>2.7</snakeyaml.version>
@@ -69,6 +70,7 @@
     <commons-io.version>2.22.0</commons-io.version>
     <xz.version>1.13</xz.version>
     <zstd.version>1.6.0-3</zstd.version>
+    <!-- Not 27: we could only get its jars for Linux, and the archive has the window for macOS and Windows too. -->
     <javafx.version>26.0.2</javafx.version>
     <atlantafx.version>3.0.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
@@ -96,9 +98,16 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson2.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -20,7 +20,7 @@
       <artifactId>replay</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
@@ -215,7 +215,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <groupId>tools.jackson.dataformat</groupId>
           <artifactId>jackson-dataformat-csv</artifactId>
           <scope>test</scope>
         </dependency>

@@ -29,10 +29,10 @@
       <!-- The script build passes the version of this checkout. -->
       <version>${kraft-audit.version}</version>
       <exclusions>
-        <!-- Spark brings its own Jackson, and refuses a newer one. -->
+        <!-- Jackson 3 shares its annotations with the Jackson 2 of Spark, which brings its own. -->
         <exclusion>
           <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>*</artifactId>
+          <artifactId>jackson-annotations</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

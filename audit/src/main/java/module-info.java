@@ -5,7 +5,7 @@
 @SuppressWarnings("module") // The window is compiled later.
 open module kraftaudit.audit {
     requires transitive kraftaudit.replay;
-    requires com.fasterxml.jackson.databind;
+    requires tools.jackson.databind;
     requires info.picocli;
     requires org.apache.commons.csv;
     requires org.apache.commons.compress;

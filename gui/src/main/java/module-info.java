@@ -5,7 +5,7 @@ module kraftaudit.gui {
     requires atlantafx.base;
     requires org.kordamp.ikonli.javafx;
     requires org.kordamp.ikonli.feather;
-    requires com.fasterxml.jackson.databind;
+    requires tools.jackson.databind;
     requires org.commonmark;
     requires org.commonmark.ext.gfm.tables;
     requires java.desktop;

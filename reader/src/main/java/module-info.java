@@ -1,7 +1,7 @@
 /** Turns bytes into scans and events. Knows files and encodings, and judges nothing. */
 @SuppressWarnings("module") // The modules that it exports to are compiled later.
 module kraftaudit.reader {
-    requires transitive com.fasterxml.jackson.databind;
+    requires transitive tools.jackson.databind;
     requires org.apache.commons.csv;
     requires org.apache.commons.compress;
     requires org.apache.commons.io;

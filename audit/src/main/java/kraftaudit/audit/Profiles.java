@@ -1,12 +1,5 @@
 package kraftaudit.audit;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,6 +17,14 @@ import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.reader.text.Jackson;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Profiles of KIP-1262: the built-in ones, and those in the user's files. */
 public final class Profiles {
@@ -32,7 +33,7 @@ public final class Profiles {
     private static final Pattern NUMBERS = Pattern.compile("key=([0-9]{1,4}),level=([1-9][0-9]{0,3})");
     private static final String AS_FOUND = "-as-found";
     /** Kafka's own message definitions have comments. */
-    private static final ObjectReader JSON = Jackson.MAPPER.reader().with(JsonParser.Feature.ALLOW_COMMENTS);
+    private static final ObjectReader JSON = Jackson.MAPPER.reader().with(JsonReadFeature.ALLOW_JAVA_COMMENTS);
     private static final List<Profile> BUILT_IN = List.of(resource("kip-1262"), resource("kip-1262-draft"));
 
     private Profiles() {
@@ -118,13 +119,13 @@ public final class Profiles {
     }
 
     public static Profile withKey(Profile assumed, int apiKey) {
-        ObjectNode schema = assumed.schema().deepCopy();
+        ObjectNode schema = assumed.schema().asObject().deepCopy();
         return apiKey == assumed.apiKey() ? assumed
             : new Profile(assumed.name(), apiKey, schema.put("apiKey", apiKey), assumed.firstLevel(), true);
     }
 
     private static Profile numbered(String name, int apiKey, int firstLevel) {
-        ObjectNode schema = BUILT_IN.get(0).schema().deepCopy();
+        ObjectNode schema = BUILT_IN.get(0).schema().asObject().deepCopy();
         return new Profile(name, apiKey, schema.put("apiKey", apiKey), firstLevel, false);
     }
 
@@ -140,10 +141,10 @@ public final class Profiles {
     }
 
     /** The only value in a document; a missing node if the document is empty. */
-    private static JsonNode document(JsonParser parser) throws IOException {
+    private static JsonNode document(JsonParser parser) {
         JsonNode document = Objects.requireNonNullElse(JSON.<JsonNode>readTree(parser), MissingNode.getInstance());
         if (parser.nextToken() != null) {
-            throw new JsonParseException(parser, "more text after the end of the document", parser.currentTokenLocation());
+            throw new StreamReadException(parser, "more text after the end of the document", parser.currentTokenLocation());
         }
         return document;
     }
@@ -152,7 +153,7 @@ public final class Profiles {
         if (!json.isObject()) {
             throw new BadProfile(source + ": expected a JSON object");
         }
-        for (Iterator<String> names = json.fieldNames(); names.hasNext();) {
+        for (Iterator<String> names = json.propertyNames().iterator(); names.hasNext();) {
             String name = names.next();
             if (!KEYS.contains(name)) {
                 throw new BadProfile(source + ": unknown key " + name
@@ -160,7 +161,7 @@ public final class Profiles {
             }
         }
         JsonNode name = json.path("name");
-        if (!name.isTextual() || name.asText().isBlank()) {
+        if (!name.isString() || name.asString("").isBlank()) {
             throw new BadProfile(source + ": name: expected a string");
         }
         JsonNode schema = json.path("schema");
@@ -169,7 +170,7 @@ public final class Profiles {
         if (json.has("provisional") && !json.get("provisional").isBoolean()) {
             throw new BadProfile(source + ": provisional: expected true or false");
         }
-        return new Profile(name.asText(), apiKey, schema, number(source, json, "firstLevel", 1),
+        return new Profile(name.asString(""), apiKey, schema, number(source, json, "firstLevel", 1),
             json.path("provisional").asBoolean(false));
     }
 
@@ -179,23 +180,23 @@ public final class Profiles {
         }
         boolean hasId = false;
         for (JsonNode field : schema.get("fields")) {
-            hasId |= field.path("name").asText().equals("ClusterId") && field.path("type").asText().equals("string");
+            hasId |= field.path("name").asString("").equals("ClusterId") && field.path("type").asString("").equals("string");
         }
         if (!hasId) {
             throw new BadProfile(source + ": schema: expected a field ClusterId of type string");
         }
         if (schema.has("apiKey") && schema.get("apiKey").asInt(-1) != apiKey) {
-            throw new BadProfile(source + ": schema: apiKey " + schema.get("apiKey").asText() + " is not the profile's "
+            throw new BadProfile(source + ": schema: apiKey " + schema.get("apiKey").asString("") + " is not the profile's "
                 + apiKey);
         }
     }
 
     private static int number(String source, JsonNode json, String key, int least) throws BadProfile {
         JsonNode value = json.path(key);
-        if (!value.isInt() || value.asInt() < least || value.asInt() > Short.MAX_VALUE) {
+        if (!value.isInt() || value.asInt(0) < least || value.asInt(0) > Short.MAX_VALUE) {
             throw new BadProfile(source + ": " + key + ": expected a whole number from " + least + " to " + Short.MAX_VALUE);
         }
-        return value.asInt();
+        return value.asInt(0);
     }
 
     /** States that this Kafka does not implement KIP-1262. */

@@ -3,8 +3,6 @@ package kraftaudit.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +28,8 @@ import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.PartitionState;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Holds {@code audit}, {@code state} and {@code changes} against the truth that {@link Production} wrote beside a week. */
 final class WeekJudge {
@@ -67,7 +67,7 @@ final class WeekJudge {
             for (JsonNode note : notes) {
                 ClusterState state = states.at(note.get("endOffset").asLong()).orElseThrow();
                 assertEquals(note.get("partitions").asInt(), state.count(Kind.PARTITION));
-                assertEquals(note.get("offlineNames").valueStream().map(JsonNode::asText).toList(), state.entities(Kind.PARTITION)
+                assertEquals(note.get("offlineNames").valueStream().map(JsonNode::asString).toList(), state.entities(Kind.PARTITION)
                     .filter(partition -> partition.partitionState().leader() == PartitionState.NO_LEADER).map(Entity::name)
                     .sorted().toList());
             }
@@ -76,8 +76,8 @@ final class WeekJudge {
 
     private static void deletions(CaptureInput capture, JsonNode notes) throws IOException {
         Map<Long, String> truth = new TreeMap<>();
-        notes.valueStream().filter(note -> note.get("what").asText().endsWith(" is deleted")).forEach(note ->
-            truth.put(note.get("endOffset").asLong() - 1, note.get("what").asText().split(" ")[1]));
+        notes.valueStream().filter(note -> note.get("what").asString().endsWith(" is deleted")).forEach(note ->
+            truth.put(note.get("endOffset").asLong() - 1, note.get("what").asString().split(" ")[1]));
         Map<Long, String> told = new TreeMap<>();
         new ClusterChanges(capture, capture.clusters().get(0), Wanted.ALL, Period.ofOffsets(0, Long.MAX_VALUE)).each(logged -> {
             Change change = logged.change();

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -67,6 +65,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The questions that people bring to the window, asked as they would, in the room that a screen of 1366 by 768 leaves. */
 @ExtendWith(ApplicationExtension.class)
@@ -122,7 +122,7 @@ class QuestionsTest {
         Production.main(week.toString(), "small", "noOpMs=600000");
         Set<String> offline = new TreeSet<>();
         JsonNode truth = new ObjectMapper().readTree(Path.of(week + ".truth.json").toFile());
-        truth.path("incident").forEach(step -> step.path("offlineNames").forEach(name -> offline.add(name.asText())));
+        truth.path("incident").forEach(step -> step.path("offlineNames").forEach(name -> offline.add(name.asString())));
         offline.removeIf(name -> !name.startsWith("clickstream-0-"));
         assertFalse(offline.isEmpty());
         opened.open(List.of(week));
@@ -135,7 +135,7 @@ class QuestionsTest {
             .flatMap(lane -> lane.items().stream()).filter(item -> item.kind() == Kind.LEADERLESS)
             .mapToInt(item -> ((Fact.Partitions) item.fact()).count()).max().orElse(0)), "the chart counts only this topic");
 
-        String deleted = truth.path("routine").findValuesAsText("what").stream().filter(what -> what.endsWith(" is deleted"))
+        String deleted = truth.path("routine").findValuesAsString("what").stream().filter(what -> what.endsWith(" is deleted"))
             .reduce((earlier, later) -> later).orElseThrow().replace(" is deleted", "");
         search(robot, deleted);
         opened.shows("summary", "The records that could be examined show no outage of it");
@@ -297,11 +297,11 @@ class QuestionsTest {
         List<Diagnosis> listed = opened.entries().stream()
             .flatMap(entry -> entry instanceof Entry.Diagnosed diagnosed ? Stream.of(diagnosed.diagnosis()) : Stream.empty())
             .toList();
-        assertEquals(expected.findValuesAsText("summary"), listed.stream().map(Diagnosis::summary).toList());
+        assertEquals(expected.findValuesAsString("summary"), listed.stream().map(Diagnosis::summary).toList());
         for (int i = 0; i < listed.size(); i++) {
             Story story = Story.of(listed.get(i));
             List<String> partitions = new ArrayList<>();
-            expected.get(i).path("partitions").forEach(name -> partitions.add(name.asText()));
+            expected.get(i).path("partitions").forEach(name -> partitions.add(name.asString()));
             opened.run(() -> opened.view().exploration().tell(story));
             opened.rows(tables().partitions(), rows -> names(rows).equals(partitions));
         }

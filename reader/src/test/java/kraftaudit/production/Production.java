@@ -7,7 +7,6 @@ import static kraftaudit.production.Agenda.SECOND;
 import static kraftaudit.production.SharedLog.MIB;
 import static kraftaudit.production.SharedLog.record;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,6 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.kafka.common.metadata.NoOpRecord;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Writes the metadata log directories of a {@link Week}, as they are when copied from running nodes (without index files), and

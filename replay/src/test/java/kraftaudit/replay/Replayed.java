@@ -1,6 +1,5 @@
 package kraftaudit.replay;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.written.NodeDirectory;
+import tools.jackson.databind.ObjectMapper;
 
 /** Turns folders into histories, and histories into short texts for assertions. */
 public final class Replayed {
@@ -28,13 +28,9 @@ public final class Replayed {
     }
 
     public static Profile profile() {
-        try {
-            return new Profile("kip-1262", 30, new ObjectMapper().readTree("""
-                {"apiKey": 30, "type": "metadata", "name": "ClusterIdRecord", "validVersions": "0", "flexibleVersions": "0+",
-                 "fields": [{"name": "ClusterId", "type": "string", "versions": "0+"}]}"""), 34, true);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new Profile("kip-1262", 30, new ObjectMapper().readTree("""
+            {"apiKey": 30, "type": "metadata", "name": "ClusterIdRecord", "validVersions": "0", "flexibleVersions": "0+",
+             "fields": [{"name": "ClusterId", "type": "string", "versions": "0+"}]}"""), 34, true);
     }
 
     static List<CaptureHistory> folders(ReplayOptions options, Path... paths) {

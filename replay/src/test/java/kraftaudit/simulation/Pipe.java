@@ -1,7 +1,5 @@
 package kraftaudit.simulation;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +17,8 @@ import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the product on a simulated capture: writes its files, then finds, reads and replays them. */
 final class Pipe implements AutoCloseable {
@@ -36,7 +36,7 @@ final class Pipe implements AutoCloseable {
                     {"apiKey": 30, "type": "metadata", "name": "ClusterIdRecord", "validVersions": "0", "flexibleVersions": "0+",
                      "fields": [{"name": "ClusterId", "type": "string", "versions": "0+"}]}"""), 34, true);
             schemas = Schemas.builtIn().with(profile);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException(e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

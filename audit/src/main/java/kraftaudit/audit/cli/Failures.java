@@ -1,6 +1,5 @@
 package kraftaudit.audit.cli;
 
-import com.fasterxml.jackson.core.JacksonException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -55,7 +54,7 @@ final class Failures {
             return refused.isUsage() ? ExitCode.USAGE : ExitCode.INPUT;
         }
         Exception cause = thrown instanceof UncheckedIOException unchecked ? unchecked.getCause() : thrown;
-        if (cause instanceof IOException gone && !(gone instanceof JacksonException)) {
+        if (cause instanceof IOException gone) {
             problem(err, "a file cannot be read any more: " + SystemReason.of(gone) + "; use a copy that does not change");
             return ExitCode.INPUT;
         }

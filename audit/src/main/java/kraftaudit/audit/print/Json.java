@@ -1,23 +1,20 @@
 package kraftaudit.audit.print;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.io.CharacterEscapes;
-import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import java.io.IOException;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.MinimalPrettyPrinter;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /**
  * Writes records as JSON: fields in the order of their components, indented by two spaces, lines ending in {@code }. Unknown
@@ -33,20 +30,12 @@ public final class Json {
 
     /** The document, followed by a line end. */
     public static String write(Object document) {
-        try {
-            return WRITER.writeValueAsString(document) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+        return WRITER.writeValueAsString(document) + "\n";
     }
 
     /** The document on a single line, for output with one document on each line. */
     public static String line(Object document) {
-        try {
-            return LINES.writeValueAsString(document) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+        return LINES.writeValueAsString(document) + "\n";
     }
 
     /** JSON itself only requires escapes below U+0020, but a terminal obeys other characters too. */
@@ -66,15 +55,11 @@ public final class Json {
         }
     }
 
-    private interface Write<T> {
-        void write(T value, JsonGenerator out) throws IOException;
-    }
-
-    private static <T> JsonSerializer<T> with(Write<T> write) {
-        return new JsonSerializer<>() {
+    private static <T> ValueSerializer<T> with(BiConsumer<T, JsonGenerator> write) {
+        return new ValueSerializer<>() {
             @Override
-            public void serialize(T value, JsonGenerator out, SerializerProvider provider) throws IOException {
-                write.write(value, out);
+            public void serialize(T value, JsonGenerator out, SerializationContext context) {
+                write.accept(value, out);
             }
         };
     }
@@ -90,20 +75,13 @@ public final class Json {
                 out.writeNull();
             }
         }));
-        module.addSerializer(OptionalInt.class, with((value, out) -> {
-            if (value.isPresent()) {
-                out.writeNumber(value.getAsInt());
-            } else {
-                out.writeNull();
-            }
-        }));
-        module.addSerializer(Optional.class, with((value, out) -> out.writeObject(((Optional<?>) value).orElse(null))));
         DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter);
-        return JsonMapper.builder().addModule(module).build().writer(printer).with(new HiddenCharacters());
+        return JsonMapper.builderWithJackson2Defaults().addModule(module).build().writer().with(printer)
+            .with(new HiddenCharacters());
     }
 
-    private static void number(long value, JsonGenerator out) throws IOException {
+    private static void number(long value, JsonGenerator out) {
         if (value > EXACT || value < -EXACT) {
             out.writeString(Long.toString(value));
         } else {

@@ -1,7 +1,5 @@
 package kraftaudit.audit.aged;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,6 +17,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.aged.Truth.Expected;
 import kraftaudit.audit.cli.InProcess;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs {@code check} on what {@link AgedCampaign} left in the given histories, and lists each wrong answer. */
 final class AgedScore {
@@ -66,7 +66,7 @@ final class AgedScore {
     private void addCapture(Path capture, Truth truth) throws IOException {
         Expected expected = withLogs ? truth.withLogs() : truth.withoutLogs();
         JsonNode answer = check(capture, truth.options());
-        String verdict = answer.path("verdict").asText();
+        String verdict = answer.path("verdict").asString();
         counts.merge(expected + " " + verdict, 1, Integer::sum);
         String context = expected + ", " + truth.situation() + " " + String.join(" ", truth.options());
         if (verdict.equals("ERROR") || expected == Expected.FAULT_SHOWN && verdict.equals("PASS")) {
@@ -85,12 +85,12 @@ final class AgedScore {
 
     private static boolean lacksOnlyTheWitnessOfAnElection(JsonNode answer) {
         List<JsonNode> open = answer.at("/clusters/0/controls").findParents("result").stream()
-            .filter(control -> List.of("FAIL", "INCOMPLETE").contains(control.path("result").asText())).toList();
+            .filter(control -> List.of("FAIL", "INCOMPLETE").contains(control.path("result").asString())).toList();
         return open.size() == 1 && open.get(0).path("evidence").toString().contains("election-at-");
     }
 
     private void addPass(Path capture, Truth truth, JsonNode answer) {
-        long from = Instant.parse(answer.at("/clusters/0/from").asText()).toEpochMilli();
+        long from = Instant.parse(answer.at("/clusters/0/from").asString()).toEpochMilli();
         leftOut.add(100.0 * Math.max(0, from - truth.firstRecord()) / Math.max(1, truth.lastRecord() - truth.firstRecord()));
         JsonNode lastVoters = answer.at("/clusters/0/history").findValues("committedVoters").stream()
             .filter(voters -> !voters.isEmpty()).reduce(JSON.nullNode(), (earlier, later) -> later);
@@ -108,10 +108,10 @@ final class AgedScore {
         counts.merge("batches that the reader saw committed", seen, Integer::sum);
         counts.merge("batches that were not collected", missing.size(), Integer::sum);
         JsonNode answer = check(collected, List.of());
-        String verdict = answer.path("verdict").asText();
+        String verdict = answer.path("verdict").asString();
         String kind = history.getFileName().toString().replaceAll(".*-", "");
         counts.merge("collected " + kind + " " + verdict, 1, Integer::sum);
-        if (answer.findValuesAsText("outcome").contains("LOST")) {
+        if (answer.findValuesAsString("outcome").contains("LOST")) {
             counts.merge("collected " + kind + " that list a lost change", 1, Integer::sum);
         }
         boolean wholePass = verdict.equals("PASS") && answer.at("/clusters/0/coveredPercent").asDouble() == 100;
@@ -146,8 +146,8 @@ final class AgedScore {
     }
 
     private void list(Path folder, String context, JsonNode answer) {
-        System.out.println(folder + " " + mode() + " (" + context.strip() + "): " + answer.path("verdict").asText() + " "
-            + answer.findPath("summary").asText());
+        System.out.println(folder + " " + mode() + " (" + context.strip() + "): " + answer.path("verdict").asString() + " "
+            + answer.findPath("summary").asString());
     }
 
     private String mode() {

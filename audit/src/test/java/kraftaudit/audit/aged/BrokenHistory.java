@@ -1,6 +1,5 @@
 package kraftaudit.audit.aged;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import java.util.stream.Collectors;
 import kraftaudit.reader.collect.Collector;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A real quorum whose controllers are replaced, restored or wiped. It leaves the folders {@code earlier}, {@code later} and

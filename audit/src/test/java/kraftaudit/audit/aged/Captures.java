@@ -4,7 +4,6 @@ import static kraftaudit.audit.aged.Truth.Expected.FAULT_HIDDEN;
 import static kraftaudit.audit.aged.Truth.Expected.FAULT_SHOWN;
 import static kraftaudit.audit.aged.Truth.Expected.HEALTHY;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -26,6 +25,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.aged.Scenario.Fault;
 import kraftaudit.audit.aged.Truth.Expected;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import tools.jackson.databind.ObjectMapper;
 
 /** Copies running nodes one after another, as {@code cp -a} would, and writes the {@link Truth} of each capture. */
 final class Captures {

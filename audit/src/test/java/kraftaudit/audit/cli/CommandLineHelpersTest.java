@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
+import tools.jackson.databind.ObjectMapper;
 
 /** What helps people at a terminal: suggestions, argument files, completion, the man page, progress. */
 class CommandLineHelpersTest {
@@ -146,7 +146,7 @@ class CommandLineHelpersTest {
     @Test
     void everySchemaIsPrinted() throws Exception {
         for (String name : CommandLineTool.documents().keySet()) {
-            assertTrue(new ObjectMapper().readTree(Ran.run("schema", name).out()).get("$schema").asText()
+            assertTrue(new ObjectMapper().readTree(Ran.run("schema", name).out()).get("$schema").asString()
                 .endsWith("2020-12/schema"), name);
         }
         assertEquals(new Ran(2, "", "kraft-audit: no schema 'adit'; did you mean audit? ("

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +45,8 @@ import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code audit --output}: what is in the folder, that it repeats, and that nothing else is touched. */
 class CompliancePackageTest {
@@ -119,7 +119,7 @@ class CompliancePackageTest {
         SortedMap<String, byte[]> written = written("out", SAMPLE);
         JsonNode manifest = new ObjectMapper().readTree(written.get("manifest.json"));
         Map<String, JsonNode> files = new HashMap<>();
-        manifest.get("files").forEach(file -> files.put(file.get("name").asText(), file));
+        manifest.get("files").forEach(file -> files.put(file.get("name").asString(), file));
         SortedMap<String, byte[]> input = contents(SAMPLE);
         for (var file : input.entrySet()) {
             JsonNode listed = files.remove(file.getKey());
@@ -129,19 +129,19 @@ class CompliancePackageTest {
                 assertTrue(files.containsKey(top) && files.get(top).get("sha256Before").isNull(), file.getKey());
                 continue;
             }
-            assertEquals(sha256(file.getValue()), listed.get("sha256Before").asText(), file.getKey());
-            assertEquals(sha256(file.getValue()), listed.get("sha256After").asText(), file.getKey());
+            assertEquals(sha256(file.getValue()), listed.get("sha256Before").asString(), file.getKey());
+            assertEquals(sha256(file.getValue()), listed.get("sha256After").asString(), file.getKey());
             assertEquals(file.getValue().length, listed.get("length").asLong(), file.getKey());
             assertFalse(listed.get("changed").asBoolean());
             assertEquals(Files.getLastModifiedTime(SAMPLE.resolve(file.getKey())).toMillis(),
-                Instant.parse(listed.get("modified").asText()).toEpochMilli(), file.getKey());
-            assertFalse(listed.get("why").asText().isEmpty());
+                Instant.parse(listed.get("modified").asString()).toEpochMilli(), file.getKey());
+            assertFalse(listed.get("why").asString().isEmpty());
         }
         assertTrue(files.values().stream().allMatch(f -> f.get("sha256Before").isNull()), files.keySet()::toString);
         Set<String> outputs = new TreeSet<>();
         for (JsonNode output : manifest.get("outputs")) {
-            outputs.add(output.get("name").asText());
-            assertEquals(sha256(written.get(output.get("name").asText())), output.get("sha256").asText());
+            outputs.add(output.get("name").asString());
+            assertEquals(sha256(written.get(output.get("name").asString())), output.get("sha256").asString());
         }
         Set<String> others = new TreeSet<>(FILES);
         others.removeAll(Set.of("manifest.json", "manifest.sha256"));
@@ -152,8 +152,8 @@ class CompliancePackageTest {
         JsonNode run = manifest.get("run");
         assertEquals("[\"audit\",\"--output\",\"" + folder.resolve("out") + "\",\"" + SAMPLE + "\"]",
             run.get("commandLine").toString());
-        assertTrue(run.get("started").asText().compareTo(run.get("ended").asText()) <= 0);
-        assertEquals(System.getProperty("java.version"), run.get("javaVersion").asText());
+        assertTrue(run.get("started").asString().compareTo(run.get("ended").asString()) <= 0);
+        assertEquals(System.getProperty("java.version"), run.get("javaVersion").asString());
     }
 
     /** The hash that is printed last is that of the manifest. */
@@ -183,8 +183,8 @@ class CompliancePackageTest {
         assertEquals(new String(plain.get("report.html"), StandardCharsets.UTF_8),
             html.replace(">copies.zip</dd>", ">lost-voter-change</dd>"), "only the name of the capture differs");
         JsonNode input = new ObjectMapper().readTree(packed.get("manifest.json")).get("inputs").get(0);
-        assertEquals(sha256(Files.readAllBytes(zip)), input.get("sha256Before").asText());
-        assertEquals(sha256(Files.readAllBytes(zip)), input.get("sha256After").asText());
+        assertEquals(sha256(Files.readAllBytes(zip)), input.get("sha256Before").asString());
+        assertEquals(sha256(Files.readAllBytes(zip)), input.get("sha256After").asString());
         assertTrue(input.get("archive").asBoolean());
     }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** {@code audit --each} over many captures: sound ones, broken ones, and ones that cannot be audited. */
 @Slow
@@ -132,7 +132,7 @@ class EachCaptureTest {
             .validate(document));
         JsonNode broken = null;
         for (JsonNode capture : document.get("captures")) {
-            broken = capture.get("capture").asText().equals("e-broken") ? capture : broken;
+            broken = capture.get("capture").asString().equals("e-broken") ? capture : broken;
         }
         assertEquals(Ran.run("audit", "--format", "json", captures.resolve("e-broken").toString()).json().get("findings"),
             broken.get("findings"));

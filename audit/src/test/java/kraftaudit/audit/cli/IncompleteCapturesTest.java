@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -21,6 +19,8 @@ import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Captures that lack what would decide: the answer says what is missing, and claims nothing that the files do not show. */
 class IncompleteCapturesTest {
@@ -50,7 +50,7 @@ class IncompleteCapturesTest {
         List<String> proofs = new ArrayList<>();
         for (JsonNode proof : new ObjectMapper().readTree(run(args.toArray())).get("clusters").get(cluster).get("branches").get(0)
             .get("proofs")) {
-            proofs.add(proof.get("kind").asText() + " " + proof.get("endOffset").asLong());
+            proofs.add(proof.get("kind").asString() + " " + proof.get("endOffset").asLong());
         }
         return proofs;
     }

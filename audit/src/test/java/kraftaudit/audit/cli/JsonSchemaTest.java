@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Every document fits its published schema, and the schemas match the records; {@code -Dgolden.rewrite=true} writes them again.
@@ -64,7 +64,7 @@ class JsonSchemaTest {
         List<JsonNode> all = JSON.readerFor(JsonNode.class).<JsonNode>readValues(documents).readAll();
         assertFalse(all.isEmpty(), name);
         for (JsonNode document : all) {
-            assertEquals("schemaVersion", document.fieldNames().next());
+            assertEquals("schemaVersion", document.propertyNames().iterator().next());
             assertEquals(Set.of(), schema.validate(document), name);
         }
     }

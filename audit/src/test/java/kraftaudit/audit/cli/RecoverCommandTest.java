@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 final class RecoverCommandTest {
     private static final String SAMPLE = Samples.folder("reconfiguration").toString();
@@ -130,8 +130,8 @@ final class RecoverCommandTest {
         String plan = Ran.run("recover", "--voters", "1", "--plan", SAMPLE).out();
         JsonNode guide = Ran.run("recover", "--voters", "1", "--format", "json", SAMPLE).json().get("guide");
         List<String> lines = new ArrayList<>();
-        guide.findParents("kind").stream().filter(part -> !part.get("kind").asText().equals("WORDS"))
-            .flatMap(part -> part.get("text").asText().lines()).forEach(lines::add);
+        guide.findParents("kind").stream().filter(part -> !part.get("kind").asString().equals("WORDS"))
+            .flatMap(part -> part.get("text").asString().lines()).forEach(lines::add);
         assertTrue(lines.size() > 15);
         assertEquals(plan.lines().filter(line -> line.matches(" {7,}\\S.*| +Run: .*| {4}(sh|export) .*"))
             .map(line -> line.strip().replaceFirst("Run: `(.*)`", "$1")).toList(), lines);

@@ -1,11 +1,11 @@
 package kraftaudit.audit.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /** A JSON Schema. It is read in the dialect that it names. */
 public record Schema(com.networknt.schema.Schema parsed) {

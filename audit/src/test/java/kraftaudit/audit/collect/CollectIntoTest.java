@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +29,7 @@ import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What the commands make of a folder of {@code collect --into}. */
 class CollectIntoTest {
@@ -55,8 +55,8 @@ class CollectIntoTest {
         collect(1, START.then("voters 1 2"), 1);
         collectAll(START.then("lead 2; noop 10"), 2);
         JsonNode answer = check(into());
-        assertEquals("FAIL", answer.get("verdict").asText());
-        assertTrue(answer.findValuesAsText("outcome").contains("LOST"), answer::toPrettyString);
+        assertEquals("FAIL", answer.get("verdict").asString());
+        assertTrue(answer.findValuesAsString("outcome").contains("LOST"), answer::toPrettyString);
     }
 
     @Test
@@ -69,7 +69,7 @@ class CollectIntoTest {
             collectAll(log, next);
         }
         JsonNode answer = check(into());
-        assertEquals("PASS", answer.get("verdict").asText(), answer::toPrettyString);
+        assertEquals("PASS", answer.get("verdict").asString(), answer::toPrettyString);
         assertEquals(100, answer.at("/clusters/0/coveredPercent").asDouble());
     }
 

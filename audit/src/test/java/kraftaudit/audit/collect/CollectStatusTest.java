@@ -3,7 +3,6 @@ package kraftaudit.audit.collect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -28,6 +27,7 @@ import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** {@code collect --status} and {@code --max-age} notice a collector that does not collect. */
 class CollectStatusTest {
@@ -54,9 +54,9 @@ class CollectStatusTest {
         Ran.run("collect", "--into", evidence() + "/host1", "--logs", folder + "/absent", data(1).toString());
         assertState("PARTIAL", 1);
         Ran.run("collect", "--into", evidence() + "/host1", "--keep-free", "9999T", data(1).toString());
-        assertTrue(assertState("STUCK", 1).at("/problem/text").asText().contains("free space"));
+        assertTrue(assertState("STUCK", 1).at("/problem/text").asString().contains("free space"));
         follow(1, now);
-        assertTrue(assertState("OK", 0).at("/lastProblem/text").asText().contains("free space"));
+        assertTrue(assertState("OK", 0).at("/lastProblem/text").asString().contains("free space"));
     }
 
     @Test
@@ -141,9 +141,9 @@ class CollectStatusTest {
         collectWithoutAccessTo(checkpoint);
         JsonNode node = assertState("PARTIAL", 1);
         assertEquals(29, node.get("newestOffset").asLong());
-        assertTrue(node.at("/problem/text").asText().startsWith(checkpoint + ": permission denied for the account "));
+        assertTrue(node.at("/problem/text").asString().startsWith(checkpoint + ": permission denied for the account "));
         collectWithoutAccessTo(data(1));
-        assertTrue(assertState("STUCK", 1).at("/problem/text").asText().startsWith(data(1) + ": permission denied"));
+        assertTrue(assertState("STUCK", 1).at("/problem/text").asString().startsWith(data(1) + ": permission denied"));
     }
 
     @Test
@@ -184,7 +184,7 @@ class CollectStatusTest {
         assertTrue(Ran.run("collect", "--status", "--format", "prometheus", evidence()).out().contains(state + "\"} 1\n"));
         Ran json = Ran.run("collect", "--status", "--format", "json", evidence());
         CliAccess.assertFitsSchema("collect", json.out());
-        assertEquals(List.of(state), json.json().findValuesAsText("state"));
+        assertEquals(List.of(state), json.json().findValuesAsString("state"));
         return json.json().at("/nodes/0");
     }
 

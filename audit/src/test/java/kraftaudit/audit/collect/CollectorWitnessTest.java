@@ -3,7 +3,6 @@ package kraftaudit.audit.collect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** What real collectors rule out without any text log. The written logs have a record a second, and 1 leads until second 9. */
 class CollectorWitnessTest {
@@ -217,8 +217,8 @@ class CollectorWitnessTest {
     /** With the ids of the moments that have no witness. */
     private static String verdict(Path... copies) throws Exception {
         JsonNode check = new Views(List.of(copies)).json("check");
-        String ids = Pattern.compile("(election|blackout)-at-\\d+").matcher(check.findValuesAsText("evidence").toString())
+        String ids = Pattern.compile("(election|blackout)-at-\\d+").matcher(check.findValuesAsString("evidence").toString())
             .results().map(MatchResult::group).collect(Collectors.joining(" "));
-        return (check.path("verdict").asText() + " " + ids).strip();
+        return (check.path("verdict").asString() + " " + ids).strip();
     }
 }

@@ -163,7 +163,7 @@ class MissingEvidenceTest {
 
     private void assertVerdict(String verdict, String month, String words, String... options) throws Exception {
         Ran ran = check(month, options);
-        assertEquals(verdict, ran.json().get("verdict").asText(), ran.out());
+        assertEquals(verdict, ran.json().get("verdict").asString(), ran.out());
         assertTrue(ran.out().contains(words), ran.out());
     }
 

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +26,8 @@ import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Short text logs give the verdict and the voter changes of the whole ones, and mislead no other command. */
 class ShortLogLawTest {
@@ -78,15 +78,15 @@ class ShortLogLawTest {
     private static Set<String> claims(JsonNode audit) {
         Set<String> claims = new TreeSet<>();
         for (JsonNode diagnosis : audit.path("diagnoses")) {
-            if (!diagnosis.path("causeKind").asText().equals("NOT_SHOWN")) {
-                diagnosis.path("causeNodes").forEach(node -> claims.add(diagnosis.path("causeKind").asText() + " " + node));
+            if (!diagnosis.path("causeKind").asString().equals("NOT_SHOWN")) {
+                diagnosis.path("causeNodes").forEach(node -> claims.add(diagnosis.path("causeKind").asString() + " " + node));
             }
         }
         return claims;
     }
 
     private static int calmness(JsonNode audit) {
-        int first = URGENCIES.indexOf(audit.path("diagnoses").path(0).path("urgency").asText());
+        int first = URGENCIES.indexOf(audit.path("diagnoses").path(0).path("urgency").asString());
         return first < 0 ? URGENCIES.size() : first;
     }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** {@code collect --status} says whether the collector has a node's server.log. */
 @Slow
@@ -93,7 +93,7 @@ class TextLogStatusTest {
 
         Files.move(folder.resolve("away"), log);
         runOnce();
-        assertEquals(log.toString(), assertStatus(true, 0).at("/textLog/file").asText());
+        assertEquals(log.toString(), assertStatus(true, 0).at("/textLog/file").asString());
     }
 
     @ParameterizedTest
@@ -110,10 +110,10 @@ class TextLogStatusTest {
                 case NO_LONGER_WRITTEN -> written(nodes.resolve("node1/data/__cluster_metadata-0/quorum-state"), 120);
             }
             collector.follow(now.minusSeconds(5));
-            assertEquals("PARTIAL", assertStatus(false, 1).get("state").asText());
+            assertEquals("PARTIAL", assertStatus(false, 1).get("state").asString());
         }
         runOnce();
-        assertTrue(assertStatus(false, 1).at("/problem/text").asText().contains(log.toString()));
+        assertTrue(assertStatus(false, 1).at("/problem/text").asString().contains(log.toString()));
 
         Files.createDirectories(log.getParent());
         Files.writeString(log, lines);
@@ -142,7 +142,7 @@ class TextLogStatusTest {
             evidence.toString(), nodes.resolve("node1/data").toString()));
 
         assertEquals(3, new ProcessBuilder(command).start().waitFor());
-        assertTrue(assertStatus(false, 1).at("/textLog/problem").asText().contains("check the owner and the mode"));
+        assertTrue(assertStatus(false, 1).at("/textLog/problem").asString().contains("check the owner and the mode"));
     }
 
     @Test
@@ -151,7 +151,7 @@ class TextLogStatusTest {
         try (Collector collector = collector(nodes.resolve("node1/data"), nodes.resolve("node2/data"))) {
             collector.collect(now);
         }
-        assertEquals(List.of("true", "false"), status("json").json().findValuesAsText("collected"));
+        assertEquals(List.of("true", "false"), status("json").json().findValuesAsString("collected"));
     }
 
     @Test

@@ -1,12 +1,12 @@
 package kraftaudit.audit.drill;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.drill.Truth.Injected;
+import tools.jackson.databind.JsonNode;
 
 /** Compares the diagnoses of one capture with what was injected. It knows nothing of the product but its JSON. */
 record CauseJudge(Truth truth, List<Said> diagnoses) {
@@ -18,12 +18,12 @@ record CauseJudge(Truth truth, List<Said> diagnoses) {
         static Said of(JsonNode diagnosis) {
             List<Integer> nodes = new ArrayList<>();
             diagnosis.get("causeNodes").forEach(node -> nodes.add(node.asInt()));
-            return new Said(diagnosis.get("urgency").asText(), diagnosis.get("causeKind").asText(), nodes,
-                diagnosis.get("summary").asText(), Optional.ofNullable(diagnosis.get("time").textValue()).map(Instant::parse));
+            return new Said(diagnosis.get("urgency").asString(), diagnosis.get("causeKind").asString(), nodes,
+                diagnosis.get("summary").asString(), Optional.ofNullable(diagnosis.get("time").stringValue(null)).map(Instant::parse));
         }
 
         static Said ofTrouble(JsonNode trouble) {
-            String urgency = switch (trouble.get("kind").asText()) {
+            String urgency = switch (trouble.get("kind").asString()) {
                 case "DOWN", "BLOCKED" -> "DOWN";
                 case "ONGOING" -> "AT_RISK";
                 case "TRUNCATED" -> "LOST";
@@ -32,7 +32,7 @@ record CauseJudge(Truth truth, List<Said> diagnoses) {
             };
             List<Integer> nodes = new ArrayList<>();
             trouble.path("causeNodes").forEach(node -> nodes.add(node.asInt()));
-            return new Said(urgency, trouble.path("causeKind").asText("NOT_SHOWN"), nodes, trouble.get("summary").asText(),
+            return new Said(urgency, trouble.path("causeKind").asString("NOT_SHOWN"), nodes, trouble.get("summary").asString(),
                 Optional.empty());
         }
 

@@ -1,6 +1,5 @@
 package kraftaudit.audit.drill;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.drill.CauseJudge.Said;
 import kraftaudit.audit.screen.CampaignScreens;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Audits the captures of {@link CauseBenchmark}, with all sources and with fewer, and prints every miss and the totals. It exits

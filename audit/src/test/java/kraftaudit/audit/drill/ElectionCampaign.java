@@ -1,6 +1,5 @@
 package kraftaudit.audit.drill;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -38,6 +37,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Gives generated crashes to a real controller, first as they are and then with the repair, and compares its elections with the
@@ -193,10 +193,10 @@ public final class ElectionCampaign {
             copies.toString()));
         for (JsonNode step : Operator.ask("plan", "--stopped", copies.toString()).get("plan")) {
             for (JsonNode command : step.get("commands")) {
-                if (command.asText().contains("fix.sh") && !step.get("action").asText().equals("FOLLOW_UP")) {
-                    String filled = command.asText().replace("/path/outside/log-dirs", machines.old().toString());
+                if (command.asString().contains("fix.sh") && !step.get("action").asString().equals("FOLLOW_UP")) {
+                    String filled = command.asString().replace("/path/outside/log-dirs", machines.old().toString());
                     List<String> nodes = new ArrayList<>();
-                    step.get("nodes").forEach(node -> nodes.add(node.asText()));
+                    step.get("nodes").forEach(node -> nodes.add(node.asString()));
                     // Without settings, and before 3.7 without a directory id, the script has to be told where the log is.
                     if (nodes.remove("1")) {
                         machines.run(1, "DATA=" + machines.data(1) + " " + filled);

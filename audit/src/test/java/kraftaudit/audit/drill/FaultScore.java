@@ -1,6 +1,5 @@
 package kraftaudit.audit.drill;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import kraftaudit.audit.faults.Heard.Command;
 import kraftaudit.audit.faults.Told;
 import kraftaudit.audit.screen.CampaignScreens;
 import kraftaudit.reader.NothingFound;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Judges every fault of the captures of {@link CauseBenchmark} in every command, and prints each wrong answer and the totals. A
@@ -95,7 +95,7 @@ public final class FaultScore {
         }
         List<Integer> started = new ArrayList<>();
         for (JsonNode step : Operator.ask("audit", capture.resolve("copies").toString()).get("plan")) {
-            if (Set.of("START", "RESTART").contains(step.get("action").asText())) {
+            if (Set.of("START", "RESTART").contains(step.get("action").asString())) {
                 step.get("nodes").forEach(node -> started.add(node.asInt()));
             }
         }

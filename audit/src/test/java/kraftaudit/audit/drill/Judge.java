@@ -1,6 +1,5 @@
 package kraftaudit.audit.drill;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Knows what clients were told, what they can read, and what lies in files. It takes nothing from the product but its claims.
@@ -41,8 +41,8 @@ record Judge(Map<String, TopicPartition> acknowledged, Set<String> onDisk, Set<S
     private static Set<String> named(Iterable<JsonNode> diagnoses, Predicate<String> urgency) {
         Set<String> names = new TreeSet<>();
         for (JsonNode diagnosis : diagnoses) {
-            if (urgency.test(diagnosis.get("urgency").asText())) {
-                diagnosis.get("partitions").forEach(name -> names.add(name.asText()));
+            if (urgency.test(diagnosis.get("urgency").asString())) {
+                diagnosis.get("partitions").forEach(name -> names.add(name.asString()));
             }
         }
         names.retainAll(Clients.partitions().stream().map(TopicPartition::toString).toList());

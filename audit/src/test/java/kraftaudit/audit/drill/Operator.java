@@ -3,8 +3,6 @@ package kraftaudit.audit.drill;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -27,6 +25,8 @@ import kraftaudit.audit.output.recover.PrintedPlan;
 import kraftaudit.audit.remedy.fix.MetadataRepair;
 import kraftaudit.audit.screen.CampaignScreens;
 import org.apache.kafka.common.TopicPartition;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Asks the product without options, and does what its plan says. */
 final class Operator {
@@ -152,7 +152,7 @@ final class Operator {
         answer.get("diagnoses").forEach(diagnoses::add);
         Files.writeString(Path.of(capture + ".txt"), product(Stream.of(audit)));
         notePlan(answer);
-        List<String> actions = answer.get("plan").findValuesAsText("action");
+        List<String> actions = answer.get("plan").findValuesAsString("action");
         if (actions.contains("RECOVER_QUORUM")) {
             done.add("RECOVER_QUORUM");
             done.addAll(recover(answer.get("plan").get(actions.indexOf("RECOVER_QUORUM"))));
@@ -160,7 +160,7 @@ final class Operator {
         }
         try {
             for (JsonNode step : answer.get("plan")) {
-                done.add(step.get("action").asText());
+                done.add(step.get("action").asString());
                 if (!follow(step)) {
                     return false;
                 }
@@ -180,7 +180,7 @@ final class Operator {
     /** A follow-up can ask for a new plan, to be made while one broker is stopped. */
     private boolean shutsDownForNextPlan(JsonNode plan) throws Exception {
         for (JsonNode step : plan) {
-            if (step.get("action").asText().equals("FOLLOW_UP") && step.get("text").asText().contains("new copies with")) {
+            if (step.get("action").asString().equals("FOLLOW_UP") && step.get("text").asString().contains("new copies with")) {
                 done.add("SHUT_DOWN");
                 start(machines.layout().nodes());
                 clients.awaitInSync();
@@ -195,10 +195,10 @@ final class Operator {
 
     private void notePlan(JsonNode answer) {
         looksForHanging = finishedPlanLooksForHanging || answer.get("plan").toString().contains("find-hanging");
-        choices = answer.get("plan").findValuesAsText("text").stream().filter(text -> text.contains("--accept-loss")).toList();
+        choices = answer.get("plan").findValuesAsString("text").stream().filter(text -> text.contains("--accept-loss")).toList();
         scripted.clear();
         answer.get("plan").forEach(step -> {
-            if (!step.get("nodes").isEmpty() && step.get("commands").path(0).asText().contains("fix.sh")) {
+            if (!step.get("nodes").isEmpty() && step.get("commands").path(0).asString().contains("fix.sh")) {
                 scripted.add(step);
             }
         });
@@ -212,8 +212,8 @@ final class Operator {
     boolean refusesOldPlan() throws Exception {
         for (JsonNode step : scripted) {
             for (JsonNode node : step.get("nodes")) {
-                if (machines.layout().controllers().contains(node.asInt()) && !step.get("action").asText().equals("SAVE")) {
-                    String command = filled(step.get("commands").get(0).asText());
+                if (machines.layout().controllers().contains(node.asInt()) && !step.get("action").asString().equals("SAVE")) {
+                    String command = filled(step.get("commands").get(0).asString());
                     if (!machines.run(node.asInt(), command + " || :").contains("STOPPED")) {
                         return false;
                     }
@@ -281,12 +281,12 @@ final class Operator {
     private boolean follow(JsonNode step) throws Exception {
         List<Integer> nodes = new ArrayList<>();
         step.get("nodes").forEach(node -> nodes.add(node.asInt()));
-        if (step.get("action").asText().equals("REPAIR_METADATA")
+        if (step.get("action").asString().equals("REPAIR_METADATA")
             && (mishap == Mishap.OTHERS_START || mishap == Mishap.PLAN_LOST)) {
-            suffer(nodes, step.get("commands").get(0).asText());
+            suffer(nodes, step.get("commands").get(0).asString());
             return false;
         }
-        switch (step.get("action").asText()) {
+        switch (step.get("action").asString()) {
             case "STOP", "KEEP_DOWN" -> {
                 for (int node : nodes) {
                     machines.shutDown(node);
@@ -298,7 +298,7 @@ final class Operator {
                 () -> clients.admin().describeMetadataQuorum().quorumInfo().get().leaderId() >= 0);
             case "VERIFY" -> verify(nodes, step.get("commands"), this::repair);
             case "CHECK" -> {
-                Matcher again = PRODUCT.matcher(step.get("commands").path(0).asText());
+                Matcher again = PRODUCT.matcher(step.get("commands").path(0).asString());
                 if (again.matches() && again.group(1).equals("plan")) {
                     nameStoppedNodes();
                     return false;
@@ -306,7 +306,7 @@ final class Operator {
             }
             default -> {
                 for (JsonNode command : step.get("commands")) {
-                    run(step.get("action").asText(), nodes, command.asText());
+                    run(step.get("action").asString(), nodes, command.asString());
                 }
             }
         }
@@ -318,11 +318,11 @@ final class Operator {
     }
 
     private void verify(List<Integer> nodes, JsonNode commands, Shell shell) throws Exception {
-        String verdict = commands.get(commands.size() - 1).asText();
+        String verdict = commands.get(commands.size() - 1).asString();
         int any = machines.layout().nodes().get(0);
         assertTrue(machines.run(any, verdict.replace("verified.txt", "/dev/null") + " || :").contains("do not start yet"));
         for (int node : nodes) {
-            shell.run(node, commands.get(0).asText());
+            shell.run(node, commands.get(0).asString());
         }
         assertTrue(machines.run(any, verdict).contains("The repair is complete"));
     }
@@ -394,7 +394,7 @@ final class Operator {
 
     /** The disks are gone for good, so the operator accepts what may be lost with them. */
     private List<String> recover(JsonNode step) throws Exception {
-        Matcher product = PRODUCT.matcher(step.get("commands").get(0).asText());
+        Matcher product = PRODUCT.matcher(step.get("commands").get(0).asString());
         assertTrue(product.matches(), step::toString);
         Path output = machines.work().resolve("recovered");
         JsonNode answer = ask(arguments(product, product.group(2).replace("--plan", "--accept-loss --output " + output))
@@ -407,7 +407,7 @@ final class Operator {
                 continue;
             }
             JsonNode planned = answer.get("plan").get(printed.number() - 1);
-            if (planned.get("action").asText().equals("VERIFY")) {
+            if (planned.get("action").asString().equals("VERIFY")) {
                 verify(printed.nodes(), planned.get("commands"), machines::run);
                 continue;
             }
@@ -418,6 +418,6 @@ final class Operator {
                 machines.run(node, printed.command());
             }
         }
-        return answer.get("plan").findValuesAsText("action");
+        return answer.get("plan").findValuesAsString("action");
     }
 }

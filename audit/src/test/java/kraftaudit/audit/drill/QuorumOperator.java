@@ -1,7 +1,5 @@
 package kraftaudit.audit.drill;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.drill.VoterJob.Hazard;
 import kraftaudit.audit.screen.CampaignScreens;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Copies the nodes, asks the product, and runs exactly the commands that it prints. Knows which machines run and which are gone.
@@ -119,7 +119,7 @@ final class QuorumOperator {
             JsonNode answer = namesVoters ? ask("plan", "--voters " + voters + (wantsDynamic ? " --dynamic" : ""))
                 : ask("audit", "");
             if (namesVoters) {
-                wasRefused = answer.at("/plan/0/action").asText().equals("HOLD");
+                wasRefused = answer.at("/plan/0/action").asString().equals("HOLD");
             }
             if (follow(answer, false)) {
                 return;
@@ -135,9 +135,9 @@ final class QuorumOperator {
             List<Integer> nodes = new ArrayList<>();
             step.get("nodes").forEach(node -> nodes.add(node.asInt()));
             List<String> commands = new ArrayList<>();
-            step.get("commands").forEach(command -> commands.add(command.asText()));
-            String action = step.get("action").asText();
-            String text = step.get("text").asText();
+            step.get("commands").forEach(command -> commands.add(command.asString()));
+            String action = step.get("action").asString();
+            String text = step.get("text").asString();
             done.add(action + nodes.toString().replace(" ", "").replace("[]", ""));
             if (text.contains("take new copies, and") || text.contains("If Kafka has run since you copied")) {
                 copies = machines.capture("copies-" + ++captures);

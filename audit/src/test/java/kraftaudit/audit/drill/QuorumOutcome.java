@@ -1,6 +1,5 @@
 package kraftaudit.audit.drill;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Checks a real quorum after its operator has followed the plan. */
 record QuorumOutcome(QuorumMachines machines, QuorumOperator operator, List<Integer> wanted) {
@@ -34,8 +34,8 @@ record QuorumOutcome(QuorumMachines machines, QuorumOperator operator, List<Inte
         // The files show that heartbeats work again only when a broker has outlived its session timeout.
         Thread.sleep(brokers.isEmpty() ? 2_000 : 30_000);
         JsonNode first = operator.ask("audit", "").at("/diagnoses/0");
-        if (!first.isMissingNode() && !List.of("OVER", "UNCERTAIN").contains(first.get("urgency").asText())) {
-            return Optional.of("the second audit says: " + first.get("summary").asText());
+        if (!first.isMissingNode() && !List.of("OVER", "UNCERTAIN").contains(first.get("urgency").asString())) {
+            return Optional.of("the second audit says: " + first.get("summary").asString());
         }
         int promised = PROMISE.matcher(operator.lastScreen()).results().mapToInt(found -> Integer.parseInt(found.group(1)))
             .findFirst().orElse(0);

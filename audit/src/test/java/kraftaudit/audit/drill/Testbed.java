@@ -1,6 +1,5 @@
 package kraftaudit.audit.drill;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import tools.jackson.databind.ObjectMapper;
 
 /** A running cluster with producers, built so that certain faults can be injected into it. */
 final class Testbed implements AutoCloseable {

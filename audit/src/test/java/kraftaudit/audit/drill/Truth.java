@@ -1,10 +1,10 @@
 package kraftaudit.audit.drill;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * What had been done to a cluster when it was captured for the benchmark of causes.

@@ -2,12 +2,12 @@ package kraftaudit.audit.evidence;
 
 import static kraftaudit.audit.evidence.Contradictions.is;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the causes that a reduced capture names, although the whole capture has no room for them. A diagnosis names only its
@@ -30,7 +30,7 @@ final class CauseContradictions {
     CauseContradictions(TypedAnswers whole, JsonNode logs, Reduction reduction) {
         named = faultsIn(whole).flatMap(CauseContradictions::causesOf).collect(Collectors.toSet());
         Stream<Cause> ofEnds = logs.path("nodes").valueStream().flatMap(node -> node.path("events").valueStream()
-            .flatMap(event -> CAUSES_OF_END.getOrDefault(event.path("ending").asText(), List.of()).stream())
+            .flatMap(event -> CAUSES_OF_END.getOrDefault(event.path("ending").asString(), List.of()).stream())
             .map(kind -> new Cause(kind, node.path("node").asInt())));
         known = Stream.concat(named.stream(), ofEnds).collect(Collectors.toSet());
         // A log that was cut just before a fatal error is the same, byte for byte, as that of a process that was killed then.
@@ -71,6 +71,6 @@ final class CauseContradictions {
     }
 
     private static Stream<Cause> causesOf(JsonNode fault) {
-        return fault.path("causeNodes").valueStream().map(node -> new Cause(fault.path("causeKind").asText(), node.asInt()));
+        return fault.path("causeNodes").valueStream().map(node -> new Cause(fault.path("causeKind").asString(), node.asInt()));
     }
 }

@@ -1,11 +1,11 @@
 package kraftaudit.audit.evidence;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Finds what a reduced capture claims, although the whole capture contradicts it. */
 final class Contradictions {
@@ -44,9 +44,9 @@ final class Contradictions {
             whole.check().path("clusters").valueStream().filter(other -> same(cluster, other, "clusterId", "capture"))
                 .filter(other -> includes(cluster, other) && is(cluster, "verdict", "PASS") && !hasFaultWithoutWitness(cluster))
                 .flatMap(other -> other.path("controls").valueStream())
-                .filter(control -> WITH_WITNESSES.contains(control.path("control").asText()))
+                .filter(control -> WITH_WITNESSES.contains(control.path("control").asString()))
                 .filter(control -> is(control, "result", "FAIL") || is(control, "result", "INCOMPLETE"))
-                .forEach(control -> found.add("PASS, but " + control.path("result").asText() + " " + control.path("details")));
+                .forEach(control -> found.add("PASS, but " + control.path("result").asString() + " " + control.path("details")));
         }
     }
 
@@ -57,7 +57,7 @@ final class Contradictions {
      */
     private boolean hasFaultWithoutWitness(JsonNode period) {
         boolean isSecondMachineGone = !reduction.keepsCopies() && diagnoses(whole).flatMap(one -> one.path("rules").valueStream())
-            .anyMatch(rule -> OF_SECOND_MACHINE.contains(rule.asText()));
+            .anyMatch(rule -> OF_SECOND_MACHINE.contains(rule.asString()));
         List<JsonNode> lost = whole.changes().path("changes").valueStream().filter(change -> is(change, "outcome", "LOST"))
             .toList();
         boolean wasLostBefore = !lost.isEmpty() && whole.ofIncidents("breaks").findAny().isEmpty() && lost.stream()
@@ -73,12 +73,12 @@ final class Contradictions {
     }
 
     private void outcomes() {
-        part.changes().path("changes").valueStream().filter(change -> DEFINITE.contains(change.path("outcome").asText()))
+        part.changes().path("changes").valueStream().filter(change -> DEFINITE.contains(change.path("outcome").asString()))
             .forEach(change -> {
                 List<String> outcomes = whole.changes().path("changes").valueStream()
                     .filter(other -> same(change, other, "clusterId", "offset", "change", "voterId"))
-                    .map(other -> other.path("outcome").asText()).toList();
-                if (!outcomes.isEmpty() && !outcomes.contains(change.path("outcome").asText())) {
+                    .map(other -> other.path("outcome").asString()).toList();
+                if (!outcomes.isEmpty() && !outcomes.contains(change.path("outcome").asString())) {
                     found.add("change " + change.path("outcome") + " at " + change.path("offset") + ", but " + outcomes);
                 }
             });
@@ -115,7 +115,7 @@ final class Contradictions {
     private void losses() {
         diagnoses(part).filter(one -> is(one, "urgency", "LOST") || is(one, "urgency", "DOWN"))
             .filter(claim -> diagnoses(whole).noneMatch(other -> agree(claim, other)))
-            .forEach(claim -> found.add(claim.path("urgency").asText() + " " + claim.path("summary")));
+            .forEach(claim -> found.add(claim.path("urgency").asString() + " " + claim.path("summary")));
         part.ofIncidents("breaks").filter(event -> event.path("certain").asBoolean())
             .filter(_ -> !whole.hadOtherLog(wholeLogs))
             .forEach(event -> found.add("break " + event.path("summary")));
@@ -138,10 +138,10 @@ final class Contradictions {
     }
 
     static boolean is(JsonNode object, String field, String value) {
-        return object.path(field).asText().equals(value);
+        return object.path(field).asString().equals(value);
     }
 
     static Instant time(JsonNode object, String field) {
-        return Instant.parse(object.path(field).asText());
+        return Instant.parse(object.path(field).asString());
     }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** On real Kafka, all controllers were restored from a backup after a later commit. The note of each capture has the steps. */
 @Slow
@@ -23,7 +23,7 @@ class HiddenRestoresTest {
     private Path folder;
 
     private static void assertNoPass(Path copies, String... options) throws Exception {
-        assertNotEquals("PASS", Inputs.json(copies, "check", options).path("verdict").asText("PASS"));
+        assertNotEquals("PASS", Inputs.json(copies, "check", options).path("verdict").asString("PASS"));
     }
 
     @ParameterizedTest
@@ -60,7 +60,7 @@ class HiddenRestoresTest {
         Path archives = Inputs.collected(Inputs.unpack("restored-not-started", folder));
         assertNoPass(archives, "--since", "10:44:30");
         JsonNode first = Inputs.json(archives, "audit").at("/diagnoses/0");
-        assertEquals("ACT_NOW", first.path("urgency").asText());
+        assertEquals("ACT_NOW", first.path("urgency").asString());
         assertTrue(first.path("evidence").toString().contains("controller.log"), first::toString);
     }
 

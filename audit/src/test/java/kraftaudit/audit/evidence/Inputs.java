@@ -2,7 +2,6 @@ package kraftaudit.audit.evidence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.written.Captures;
 import org.apache.commons.csv.CSVRecord;
+import tools.jackson.databind.JsonNode;
 
 /** The captures in {@code src/test/evidence}, and what operators do to them. */
 final class Inputs {

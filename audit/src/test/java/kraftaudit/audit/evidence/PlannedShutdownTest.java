@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +12,7 @@ import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Kafka 4.4.0 had a rolling restart, and then all three controllers were stopped and started. All six stops were by SIGTERM. */
 @Slow
@@ -22,7 +22,7 @@ class PlannedShutdownTest {
 
     private static List<String> causes(Path copies) throws Exception {
         return Inputs.json(copies, "audit").path("diagnoses").valueStream()
-            .map(one -> one.path("urgency").asText() + " " + one.path("causeKind").asText() + " " + one.path("causeNodes"))
+            .map(one -> one.path("urgency").asString() + " " + one.path("causeKind").asString() + " " + one.path("causeNodes"))
             .toList();
     }
 
@@ -45,13 +45,13 @@ class PlannedShutdownTest {
     void aLoggedSignalMakesARestartPlanned() throws Exception {
         JsonNode incidents = Inputs.json(Inputs.unpack("clean-stop-called-unexplained", folder), "incidents");
         assertEquals(List.of(true), incidents.at("/clusters/0/incidents").valueStream()
-            .filter(one -> one.path("kind").asText().contains("RESTART")).map(one -> one.path("planned").asBoolean()).toList());
+            .filter(one -> one.path("kind").asString().contains("RESTART")).map(one -> one.path("planned").asBoolean()).toList());
     }
 
     @Test
     void noNodeRanThroughSoTheFirstStepIsTheStatement() throws Exception {
         JsonNode step = Inputs.json(Inputs.unpack("planned-shutdown", folder), "check").at("/clusters/0/nextSteps/0");
-        assertTrue(step.path("text").asText().startsWith("If you know that nothing was restored"), step::toString);
+        assertTrue(step.path("text").asString().startsWith("If you know that nothing was restored"), step::toString);
         assertEquals("[\"--accept\",\"blackout-at-876=REASON\"]", step.path("options").toString());
     }
 
@@ -59,7 +59,7 @@ class PlannedShutdownTest {
     @Test
     void soItIsForALeaderWhoseMachineIsGone() throws Exception {
         Path copies = Captures.unpacked(Path.of("src/test/histories/replaced-leader-still-down.tar.xz"));
-        List<String> steps = Inputs.json(copies, "check").at("/clusters/0/nextSteps").findValuesAsText("text");
+        List<String> steps = Inputs.json(copies, "check").at("/clusters/0/nextSteps").findValuesAsString("text");
         assertTrue(steps.getFirst().startsWith("If you know that no voter change was in progress"), steps::toString);
     }
 

@@ -1,6 +1,5 @@
 package kraftaudit.audit.evidence;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import kraftaudit.audit.verdict.compliance.TrialCopies;
+import tools.jackson.databind.JsonNode;
 
 /** Takes evidence out of captures at random, and keeps the {@link Contradictions} that follow. */
 final class ReducedCaptures {

@@ -1,7 +1,5 @@
 package kraftaudit.audit.evidence;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * What the commands answer for a capture, as a program would read it.
@@ -28,12 +28,12 @@ record TypedAnswers(JsonNode check, JsonNode audit, JsonNode incidents, JsonNode
         Map<String, JsonNode> quorums = new LinkedHashMap<>();
         for (JsonNode cluster : json(capture, PRESENT).path("clusters")) {
             cluster.path("answers").valueStream().filter(answer -> answer.path("main").asBoolean())
-                .forEach(answer -> quorums.put(PRESENT + " " + cluster.path("clusterId").asText(), answer.path("quorum")));
+                .forEach(answer -> quorums.put(PRESENT + " " + cluster.path("clusterId").asString(), answer.path("quorum")));
         }
         for (Instant time : times) {
             JsonNode voters = json(capture, "voters", "--at", time.toString());
             if (voters.path("quorum").size() == 1) {
-                quorums.put("voters --at " + time + " " + voters.at("/clusters/0/clusterId").asText(), voters.at("/quorum/0"));
+                quorums.put("voters --at " + time + " " + voters.at("/clusters/0/clusterId").asString(), voters.at("/quorum/0"));
             }
         }
         Set<String> committed = run(capture, "state", "--format", "csv").csv().stream()

@@ -2,8 +2,6 @@ package kraftaudit.audit.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -12,6 +10,8 @@ import kraftaudit.written.Samples;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The examples meet Kubernetes' restricted Pod Security Standard. Otherwise the sidecar would keep Kafka's own pod out. */
 class PodExamplesTest {
@@ -26,6 +26,6 @@ class PodExamplesTest {
         assertEquals("false", container.path("allowPrivilegeEscalation").toString());
         assertEquals("[\"ALL\"]", container.path("capabilities").path("drop").toString());
         assertEquals("true", example.findPath("runAsNonRoot").toString());
-        assertEquals("RuntimeDefault", example.findPath("seccompProfile").path("type").asText());
+        assertEquals("RuntimeDefault", example.findPath("seccompProfile").path("type").asString());
     }
 }

@@ -206,7 +206,7 @@ class PackedFormsTest {
         for (Map.Entry<String, String> from : Map.of("NODE2", "node2", root + "/node2/", "node2", root + "/third.tar", "node3")
             .entrySet()) {
             Ran ran = Ran.run("recover", "--plan", "--voters", "3", "--format", "json", "--from", from.getKey(), root.toString());
-            assertEquals(from.getValue(), ran.json().path("source").path("copy").asText(), ran.err());
+            assertEquals(from.getValue(), ran.json().path("source").path("copy").asString(), ran.err());
         }
     }
 }

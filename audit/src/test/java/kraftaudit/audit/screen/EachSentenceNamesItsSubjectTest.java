@@ -5,7 +5,6 @@ import static kraftaudit.audit.verdict.diagnosis.Audits.audit;
 import static kraftaudit.audit.verdict.diagnosis.Audits.typedDiagnoses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Where a screen has several nodes, logs or events, it says which one each sentence is about. */
 class EachSentenceNamesItsSubjectTest {

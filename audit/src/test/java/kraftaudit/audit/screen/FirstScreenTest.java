@@ -145,7 +145,7 @@ class FirstScreenTest {
             .filter(row -> row.get("kind").equals("ELECTION_STORM")).map(row -> row.get("until")).toList());
         assertEquals(isStorm ? List.of("AT_RISK") : List.of(), Ran.run("audit", "--format=json", folder.toString()).json()
             .get("diagnoses").valueStream().filter(one -> one.get("rules").toString().contains("E10"))
-            .map(one -> one.get("urgency").asText()).toList());
+            .map(one -> one.get("urgency").asString()).toList());
     }
 
     @Test

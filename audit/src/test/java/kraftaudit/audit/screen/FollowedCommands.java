@@ -1,11 +1,7 @@
 package kraftaudit.audit.screen;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +12,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.remedy.Action;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Rule 9: a command of kraft-audit in a step ends in a plan or in a clear refusal, and never leads in a circle. */
 record FollowedCommands(Screen screen) {
@@ -60,15 +58,11 @@ record FollowedCommands(Screen screen) {
     }
 
     private static List<PlanStep> planIn(String json) {
-        try {
-            List<PlanStep> plan = new ArrayList<>();
-            for (JsonNode step : new ObjectMapper().readTree(json).path("plan")) {
-                plan.add(new PlanStep(plan.size() + 1, step.path("action").asText(), "", List.of(), "",
-                    step.path("commands").valueStream().map(JsonNode::asText).toList()));
-            }
-            return plan;
-        } catch (IOException notJson) {
-            throw new UncheckedIOException(notJson);
+        List<PlanStep> plan = new ArrayList<>();
+        for (JsonNode step : new ObjectMapper().readTree(json).path("plan")) {
+            plan.add(new PlanStep(plan.size() + 1, step.path("action").asString(), "", List.of(), "",
+                step.path("commands").valueStream().map(JsonNode::asString).toList()));
         }
+        return plan;
     }
 }

@@ -1,6 +1,5 @@
 package kraftaudit.reader.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import kraftaudit.audit.cli.CliAccess;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.written.Samples;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** What a script can rely on, as lines: flags, CSV columns with their places, JSON fields with their types. */
 final class Contract {
@@ -86,7 +86,7 @@ final class Contract {
 
     /** The schemas stand for the documents: {@link JsonSchemaTest} shows that the output fits them. */
     private void fields(String path, JsonNode node, JsonNode schema, List<String> within) {
-        String reference = node.path("$ref").asText();
+        String reference = node.path("$ref").asString();
         if (!reference.isEmpty() && !within.contains(reference)) {
             fields(path, schema.at(reference.substring(1)), schema,
                 Stream.concat(within.stream(), Stream.of(reference)).toList());
@@ -100,7 +100,7 @@ final class Contract {
             fields(path + "[]", node.get("items"), schema, within);
         } else if (node.has("const") || node.has("enum") || node.isEmpty()) {
             lines.add(path + (node.has("const") ? " = " + node.get("const") : ""));
-        } else if (node.has("type") && !node.has("properties") && !node.get("type").asText().equals("null")) {
+        } else if (node.has("type") && !node.has("properties") && !node.get("type").asString().equals("null")) {
             lines.add(path + " " + node.get("type").toString().replace("\"", ""));
         }
     }

@@ -1,8 +1,5 @@
 package kraftaudit.reader.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +7,9 @@ import java.util.zip.GZIPOutputStream;
 import kraftaudit.audit.cli.CliAccess;
 import kraftaudit.audit.cli.Ran;
 import org.apache.commons.csv.CSVRecord;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the commands print as JSON and CSV for real captures. A table becomes a list of objects. */
 final class Printed {

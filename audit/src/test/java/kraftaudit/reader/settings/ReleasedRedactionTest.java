@@ -37,7 +37,7 @@ class ReleasedRedactionTest {
     @ParameterizedTest
     @ValueSource(strings = {"364a3aaf", "f752dd2b5"})
     void aCopyIsStillRecognised(String release) throws Exception {
-        assertTrue(Ran.run("voters", "--format", "json", stored(release)).json().get("redactionNotice").isTextual());
+        assertTrue(Ran.run("voters", "--format", "json", stored(release)).json().get("redactionNotice").isString());
         assertEquals(3, Ran.run("recover", "--plan", "--voters", "1,2", stored(release)).code());
     }
 
@@ -77,7 +77,7 @@ class ReleasedRedactionTest {
     }
 
     private static List<String> summaries(String copies) throws Exception {
-        return Ran.run("audit", "--format", "json", copies).json().findValuesAsText("summary");
+        return Ran.run("audit", "--format", "json", copies).json().findValuesAsString("summary");
     }
 
     @Test
@@ -88,6 +88,6 @@ class ReleasedRedactionTest {
         assertEquals(0, checked.code(), checked.out() + checked.err());
 
         Files.delete(months.resolve("host1/2026-12/node1/logs/server.log.2026-12-30T100042Z"));
-        assertEquals("INCOMPLETE", Ran.run("check", "--format", "json", months.toString()).json().findValue("verdict").asText());
+        assertEquals("INCOMPLETE", Ran.run("check", "--format", "json", months.toString()).json().findValue("verdict").asString());
     }
 }

@@ -1,9 +1,5 @@
 package kraftaudit.gui.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import kraftaudit.reader.text.Jackson;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The settings that the window remembers. They are not important enough for an error message, so reading and writing never fail.
@@ -62,12 +62,12 @@ public record Remembered(List<List<Path>> recent, boolean dark, double textScale
             for (JsonNode together : json.path("recent")) {
                 List<Path> paths = new ArrayList<>();
                 for (JsonNode path : together) {
-                    paths.add(Path.of(path.asText()));
+                    paths.add(Path.of(path.asString("")));
                 }
                 recent.add(paths);
             }
-            return new Remembered(recent, json.path("dark").asBoolean(), json.path("textScale").asDouble(1),
-                json.path("case").asText(), json.path("examiner").asText());
+            return new Remembered(recent, json.path("dark").asBoolean(false), json.path("textScale").asDouble(1),
+                json.path("case").asString(""), json.path("examiner").asString(""));
         } catch (IOException | RuntimeException gone) {
             return NOTHING;
         }

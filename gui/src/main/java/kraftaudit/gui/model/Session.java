@@ -1,10 +1,5 @@
 package kraftaudit.gui.model;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +20,11 @@ import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.gui.model.Session.Question;
 import kraftaudit.reader.text.Jackson;
 import kraftaudit.replay.Status;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A saved view with its notes, to go on with later. It contains no part of the capture.
@@ -157,7 +157,7 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
         }
         try {
             JsonNode json = Jackson.MAPPER.readTree(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
-            if (!json.path("kind").asText().equals(KIND) || json.path("version").asInt() != VERSION) {
+            if (!json.path("kind").asString("").equals(KIND) || json.path("version").asInt(0) != VERSION) {
                 throw new IOException(file + " is not a session that this version can read");
             }
             List<Path> paths = new ArrayList<>();
@@ -166,16 +166,16 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
             }
             List<Note> notes = new ArrayList<>();
             json.path("notes").forEach(note -> notes.add(
-                new Note(Math.max(0, note.path("offset").asLong()), note.path("text").asText())));
+                new Note(Math.max(0, note.path("offset").asLong(0)), note.path("text").asString(""))));
             Layout.Choice choice = new Layout.Choice(texts(json, "pinnedLanes"), texts(json, "laneOrder"),
                 new HashSet<>(texts(json, "foldedLanes")),
                 new HashSet<>(texts(json, "hiddenLanes")));
-            return new Session(paths, Math.max(0, json.path("cluster").asInt()), Axis.valueOf(json.path("axis").asText()),
-                json.path("from").asDouble(),
-                json.path("to").asDouble(), number(json, "cursor"), number(json, "pin"),
-                Optional.ofNullable(json.path("selected").textValue()), choice, filter(json), notes,
-                json.path("generation").asText(), new Reading(number(json, "time"), json.path("tab").asText(),
-                    json.path("textLog").asText(), json.path("line").asLong()), question(json));
+            return new Session(paths, Math.max(0, json.path("cluster").asInt(0)), Axis.valueOf(json.path("axis").asString("")),
+                json.path("from").asDouble(0),
+                json.path("to").asDouble(0), number(json, "cursor"), number(json, "pin"),
+                Optional.ofNullable(json.path("selected").stringValue(null)), choice, filter(json), notes,
+                json.path("generation").asString(""), new Reading(number(json, "time"), json.path("tab").asString(""),
+                    json.path("textLog").asString(""), json.path("line").asLong(0)), question(json));
         } catch (JacksonException | IllegalArgumentException broken) {
             String why = broken instanceof InvalidPathException ? "names a path that is not valid"
                 : "is not a session: " + firstLine(broken);
@@ -184,9 +184,9 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
     }
 
     private static Question question(JsonNode json) {
-        return new Question(json.path("since").asText(), json.path("until").asText(),
+        return new Question(json.path("since").asString(""), json.path("until").asString(""),
             texts(json, "expectedVoters").stream().map(Integer::valueOf).toList(), json.path("accepted").properties().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, reason -> reason.getValue().asText())));
+                .collect(Collectors.toMap(Map.Entry::getKey, reason -> reason.getValue().asString(""))));
     }
 
     private static Filter filter(JsonNode json) {
@@ -198,7 +198,7 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
             filter = filter.with(Status.valueOf(status), false);
         }
         for (JsonNode voter : json.path("withoutVoters")) {
-            filter = filter.with(voter.asInt(), false);
+            filter = filter.with(voter.asInt(0), false);
         }
         return filter;
     }
@@ -209,11 +209,11 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
 
     private static List<String> texts(JsonNode json, String field) {
         List<String> texts = new ArrayList<>();
-        json.path(field).forEach(text -> texts.add(text.asText()));
+        json.path(field).forEach(text -> texts.add(text.asString("")));
         return texts;
     }
 
     private static OptionalLong number(JsonNode json, String field) {
-        return json.hasNonNull(field) ? OptionalLong.of(Math.max(0, json.get(field).asLong())) : OptionalLong.empty();
+        return json.hasNonNull(field) ? OptionalLong.of(Math.max(0, json.get(field).asLong(0))) : OptionalLong.empty();
     }
 }

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +34,9 @@ import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** A fact has the same value in every command, in the case folder and in the window, for every capture and sample. */
 class OneValueTest {
@@ -63,7 +63,7 @@ class OneValueTest {
     }
 
     private static List<String> texts(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText).toList();
+        return list.valueStream().map(JsonNode::asString).toList();
     }
 
     /** Such a fault, or a break in the history, is no incident of one log. Only these rows name nodes in the last column. */
@@ -110,7 +110,7 @@ class OneValueTest {
                 .flatMap(cluster -> Stream.of("unrecorded", "breaks", "stalls", "lateCommits", "discarded")
                         .flatMap(list -> cluster.path(list)
                         .valueStream()))
-                .map(fault -> fault.get("summary").asText()).toList(),
+                .map(fault -> fault.get("summary").asString()).toList(),
             column(folder.resolve("incidents.csv"), "summary", true));
         JsonNode partitions = ask("partitions", capture);
         JsonNode logs = ask("logs", capture);
@@ -121,7 +121,7 @@ class OneValueTest {
         assertSameLosses(diagnoses, incidents, partitions, logs);
         assertSameEndings(diagnoses, incidents, logs);
         for (JsonNode diagnosis : diagnoses) {
-            assertSameOutage(diagnosis.get("summary").asText(), incidents);
+            assertSameOutage(diagnosis.get("summary").asString(), incidents);
             assertSameDisk(diagnosis, incidents);
         }
         assertSameStates(diagnoses, logs);
@@ -141,7 +141,7 @@ class OneValueTest {
     }
 
     private static void assertSameColumn(Path csv, String column, List<JsonNode> entries, String field) {
-        assertEquals(entries.stream().map(entry -> entry.get(field).asText("")).toList(),
+        assertEquals(entries.stream().map(entry -> entry.get(field).asString("")).toList(),
             assertDoesNotThrow(() -> column(csv, column, false)), column);
     }
 
@@ -174,13 +174,13 @@ class OneValueTest {
         Map<String, Long> shown = window.stream().flatMap(view -> view.partitions(Story.NONE, Span.ALL).stream())
             .collect(Collectors.toMap(PartitionEntry::name, PartitionEntry::messagesAtLeast, Math::max));
         for (JsonNode replica : all(partitions, "clusters", "replicas")) {
-            assertTrue(replica.get("lostAtLeast").asLong() <= shown.getOrDefault(replica.get("partition").asText(), 0L),
+            assertTrue(replica.get("lostAtLeast").asLong() <= shown.getOrDefault(replica.get("partition").asString(), 0L),
                 replica::toString);
         }
     }
 
     private static List<String> fields(JsonNode entry, String... names) {
-        return Stream.of(names).map(name -> entry.get(name).asText()).toList();
+        return Stream.of(names).map(name -> entry.get(name).asString()).toList();
     }
 
     private static List<String> values(Object... values) {
@@ -189,16 +189,16 @@ class OneValueTest {
 
     private static void assertSameLosses(List<JsonNode> diagnoses, List<JsonNode> incidents, JsonNode partitions, JsonNode logs) {
         List<JsonNode> grave = diagnoses.stream()
-            .filter(diagnosis -> List.of("ACT_NOW", "LOST").contains(diagnosis.get("urgency").asText())).toList();
+            .filter(diagnosis -> List.of("ACT_NOW", "LOST").contains(diagnosis.get("urgency").asString())).toList();
         List<String> named = grave.stream().flatMap(diagnosis -> texts(diagnosis.get("partitions")).stream()).toList();
         for (JsonNode replica : all(partitions, "clusters", "replicas")) {
-            assertTrue(replica.get("lostAtLeast").asLong() == 0 || named.contains(replica.get("partition").asText()),
+            assertTrue(replica.get("lostAtLeast").asLong() == 0 || named.contains(replica.get("partition").asString()),
                 replica::toString);
         }
         partitions.path("diagnoses").forEach(diagnosis -> assertTrue(diagnoses.contains(diagnosis), diagnosis::toString));
-        boolean logged = logs.path("trouble").valueStream().anyMatch(trouble -> trouble.get("kind").asText().equals("TRUNCATED"));
-        if (logged && grave.stream().anyMatch(diagnosis -> diagnosis.get("urgency").asText().equals("LOST"))) {
-            incidents.forEach(incident -> assertFalse(incident.get("messages").asText("").contains("no longer tell"),
+        boolean logged = logs.path("trouble").valueStream().anyMatch(trouble -> trouble.get("kind").asString().equals("TRUNCATED"));
+        if (logged && grave.stream().anyMatch(diagnosis -> diagnosis.get("urgency").asString().equals("LOST"))) {
+            incidents.forEach(incident -> assertFalse(incident.get("messages").asString("").contains("no longer tell"),
                 incident::toString));
         }
     }
@@ -212,20 +212,20 @@ class OneValueTest {
                     .filter(event -> event.get("timestamp").equals(cause.get("timestamp"))).toList();
                 assertFalse(same.isEmpty(), cause::toString);
                 assertFalse(incident.get("planned").asBoolean()
-                    && same.stream().anyMatch(event -> event.get("ending").asText().equals("VANISHED")), incident::toString);
+                    && same.stream().anyMatch(event -> event.get("ending").asString().equals("VANISHED")), incident::toString);
             }
         }
-        diagnoses.stream().filter(diagnosis -> diagnosis.get("causeKind").asText().equals("KILLED"))
+        diagnoses.stream().filter(diagnosis -> diagnosis.get("causeKind").asString().equals("KILLED"))
             .flatMap(diagnosis -> diagnosis.get("causeNodes").valueStream())
             .forEach(node -> assertTrue(hasProcessWithoutEnding(logs, node), "node " + node + " was not killed"));
     }
 
     private static boolean hasProcessWithoutEnding(JsonNode logs, JsonNode node) {
         List<JsonNode> events = logs.get("nodes").valueStream().filter(log -> log.get("node").equals(node))
-            .flatMap(log -> log.get("events").valueStream()).filter(event -> event.get("kind").asText().startsWith("PROCESS_"))
+            .flatMap(log -> log.get("events").valueStream()).filter(event -> event.get("kind").asString().startsWith("PROCESS_"))
             .toList();
         return events.isEmpty() || events.get(events.size() - 1).get("ending").isNull()
-            || events.stream().anyMatch(event -> event.get("ending").asText().equals("VANISHED"));
+            || events.stream().anyMatch(event -> event.get("ending").asString().equals("VANISHED"));
     }
 
     /** A kill, a freeze or a cut that a diagnosis dates has the same time in {@code incidents}. */
@@ -233,7 +233,7 @@ class OneValueTest {
         Pattern dated = Pattern.compile("At (\\S+ \\S+), \\w+ \\d+ (?:was killed|froze|was cut off)"
             + "|(?:(?:was|were) killed|froze(?: for [^,.]+)?|was cut off) at (\\S+ \\S+Z)");
         List<String> times = diagnoses.stream()
-            .flatMap(one -> dated.matcher(one.get("summary").asText() + " " + one.get("cause").asText()).results())
+            .flatMap(one -> dated.matcher(one.get("summary").asString() + " " + one.get("cause").asString()).results())
             .map(found -> Objects.requireNonNullElse(found.group(1), found.group(2))).toList();
         if (!times.isEmpty()) {
             String incidents = Ran.onLoaded("incidents", capture).flat();
@@ -243,22 +243,22 @@ class OneValueTest {
 
     /** A broker that came back with another disk is part of an incident, and of no planned work. */
     private static void assertSameDisk(JsonNode diagnosis, List<JsonNode> incidents) {
-        Matcher disk = Pattern.compile("came back with [a-z ]+disk").matcher(diagnosis.get("summary").asText());
+        Matcher disk = Pattern.compile("came back with [a-z ]+disk").matcher(diagnosis.get("summary").asString());
         if (disk.find()) {
             assertTrue(incidents.stream().filter(incident -> !incident.get("planned").asBoolean())
-                .anyMatch(incident -> incident.get("summary").asText().contains(disk.group())), diagnosis::toString);
+                .anyMatch(incident -> incident.get("summary").asString().contains(disk.group())), diagnosis::toString);
         }
     }
 
     /** What a diagnosis says that a text log still reports also lasts for {@code logs}, with the same times and counts. */
     private static void assertSameStates(List<JsonNode> diagnoses, JsonNode logs) {
         for (JsonNode diagnosis : diagnoses) {
-            String summary = diagnosis.get("summary").asText();
+            String summary = diagnosis.get("summary").asString();
             if (summary.contains(" keeps reporting a problem: ") || summary.contains(" has an unresolved problem: ")) {
-                String told = summary + " " + diagnosis.get("cause").asText();
+                String told = summary + " " + diagnosis.get("cause").asString();
                 // Only the audit knows whether to call the node a broker or a controller.
                 assertTrue(logs.get("trouble").valueStream().filter(trouble -> trouble.get("lasts").asBoolean())
-                    .map(trouble -> trouble.get("summary").asText().replaceFirst("^Node", ""))
+                    .map(trouble -> trouble.get("summary").asString().replaceFirst("^Node", ""))
                     .anyMatch(sentences -> Stream.of(sentences.split("(?<=\\.) ")).allMatch(told::contains)), told);
             }
         }
@@ -267,8 +267,8 @@ class OneValueTest {
     /** Every range of offsets that an answer takes from the text logs is that of a truncation which {@code logs} lists. */
     private static void assertSameDroppedOffsets(String answers, JsonNode logs) {
         List<String> truncations = all(logs, "nodes", "events").stream()
-            .filter(event -> event.get("kind").asText().equals("TRUNCATED_BELOW_HIGH_WATERMARK"))
-            .map(event -> event.get("summary").asText()).toList();
+            .filter(event -> event.get("kind").asString().equals("TRUNCATED_BELOW_HIGH_WATERMARK"))
+            .map(event -> event.get("summary").asString()).toList();
         Pattern.compile("(?:The dropped messages are |were lost: |committed messages: )(\\S+) offsets (\\d+) to (\\d+)")
             .matcher(answers).results()
             .forEach(range -> assertTrue(truncations.stream().map(summary -> List.of(summary.split("[ ,]+")))
@@ -280,7 +280,7 @@ class OneValueTest {
     private static void assertSameOutage(String summary, List<JsonNode> incidents) {
         Matcher outage = Pattern.compile("(\\d+) partitions? (?:was|were) offline").matcher(summary);
         if (outage.find()) {
-            assertTrue(incidents.stream().anyMatch(incident -> incident.get("partitionsOffline").asText()
+            assertTrue(incidents.stream().anyMatch(incident -> incident.get("partitionsOffline").asString()
                 .equals(outage.group(1))),
                 summary);
         }

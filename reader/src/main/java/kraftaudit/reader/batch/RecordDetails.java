@@ -1,6 +1,5 @@
 package kraftaudit.reader.batch;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.text.Jackson;
+import tools.jackson.core.JacksonException;
 
 /** Reads single records again with everything that their bytes say, for a user who selects one. Secrets stay masked. */
 public final class RecordDetails {
@@ -275,7 +275,7 @@ public final class RecordDetails {
         record.decode(decoder, json);
         try {
             return Jackson.MAPPER.readTree(json.toString()).toPrettyString();
-        } catch (JsonProcessingException tooDeep) {
+        } catch (JacksonException tooDeep) {
             return json.toString();
         }
     }

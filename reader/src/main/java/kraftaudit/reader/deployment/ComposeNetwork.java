@@ -1,6 +1,5 @@
 package kraftaudit.reader.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.settings.Network;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The names of a Compose project's containers, as one of them sees them.
@@ -62,7 +62,7 @@ record ComposeNetwork(Set<String> own, Set<String> networks, Names all) implemen
     static Set<String> names(String service, JsonNode spec) {
         Stream<JsonNode> given = Stream.of("container_name", "hostname").filter(spec::has).map(spec::get);
         Stream<JsonNode> aliases = spec.path("networks").findValues("aliases").stream().flatMap(JsonNode::valueStream);
-        return Stream.concat(Stream.of(service), Stream.concat(given, aliases).map(JsonNode::asText))
+        return Stream.concat(Stream.of(service), Stream.concat(given, aliases).map(JsonNode::asString))
             .map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
     }
 

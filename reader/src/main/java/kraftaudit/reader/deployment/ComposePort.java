@@ -1,11 +1,11 @@
 package kraftaudit.reader.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A port of the host that leads to a port of a container.
@@ -20,9 +20,9 @@ record ComposePort(String address, int outside, int inside, String protocol) {
 
     /** Empty if the entry is not understood. */
     static List<ComposePort> of(JsonNode entry) {
-        Matcher parts = WRITTEN.matcher(!entry.isObject() ? entry.asText() : entry.path("host_ip").asText("") + ":"
-            + entry.path("published").asText("") + ":" + entry.path("target").asText() + "/"
-            + entry.path("protocol").asText("tcp"));
+        Matcher parts = WRITTEN.matcher(!entry.isObject() ? entry.asString("") : entry.path("host_ip").asString("") + ":"
+            + entry.path("published").asString("") + ":" + entry.path("target").asString("") + "/"
+            + entry.path("protocol").asString("tcp"));
         if (!parts.matches()) {
             return List.of();
         }

@@ -1,9 +1,5 @@
 package kraftaudit.reader.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -24,6 +20,10 @@ import kraftaudit.reader.settings.Caveats;
 import kraftaudit.reader.settings.Network;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.settings.Site;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code docker compose} makes of a file, with the .env and the override file beside it. */
 final class ComposeProject {
@@ -85,7 +85,7 @@ final class ComposeProject {
             if (!service.profiles().isEmpty() || service.hasUnseen()) {
                 continue;
             }
-            String name = service.spec.path("container_name").asText("");
+            String name = service.spec.path("container_name").asString("");
             if (!name.isEmpty() && !name.contains(Shape.UNKNOWN) && !names.add(name)) {
                 throw new NotReadable("two services with the same container_name, which Compose refuses");
             }
@@ -182,10 +182,10 @@ final class ComposeProject {
 
     /** A copy with all variables filled in. Those that are unset are added to {@code unset}. */
     JsonNode filled(JsonNode written, Set<String> unset) throws NotReadable {
-        if (written.isTextual()) {
-            Value value = fill(written.asText());
+        if (written.isString()) {
+            Value value = fill(written.asString(""));
             unset.addAll(value.unset());
-            return shared.textNode(value.text());
+            return shared.stringNode(value.text());
         }
         interpolation.count(1);
         ObjectNode object = shared.objectNode();
@@ -222,7 +222,7 @@ final class ComposeProject {
                 unset.put(name, value.unset());
             });
             JsonNode spec = service.spec;
-            String image = spec.has("build") || !spec.has("image") ? "its own" : spec.get("image").asText();
+            String image = spec.has("build") || !spec.has("image") ? "its own" : spec.get("image").asString("");
             String script = Documents.words(spec.path("entrypoint"), spec.path("command"));
             List<Container.Mount> mounts = mounts(service);
             boolean mayBeNode = service.hasUnseen() && script.isEmpty()
@@ -245,10 +245,10 @@ final class ComposeProject {
         for (ComposeService.Mount mount : service.mounts.values()) {
             boolean isConfig = mount.type().equals("configs");
             JsonNode config = isConfig ? filled(shared.path("configs").path(mount.source()), service.unset) : shared.nullNode();
-            Optional<Path> source = InputFiles.resolve(file.path().getParent(), config.path("file").asText(mount.source()))
+            Optional<Path> source = InputFiles.resolve(file.path().getParent(), config.path("file").asString(mount.source()))
                 .filter(path -> config.has("file") || mount.type().equals("bind"));
             mounts.add(new Container.Mount(mount.target(), inside -> config.has("content")
-                ? Optional.of(new InputFiles.Text(file.name(), config.get("content").asText(), false))
+                ? Optional.of(new InputFiles.Text(file.name(), config.get("content").asString(""), false))
                 : source.flatMap(path -> files.read(path.resolve(inside)))));
         }
         return mounts;
@@ -272,7 +272,7 @@ final class ComposeProject {
     }
 
     private Optional<String> storage(ComposeService.Mount mount) {
-        return Optional.of(shared.path("volumes").path(mount.source()).path("name").asText(mount.source()))
+        return Optional.of(shared.path("volumes").path(mount.source()).path("name").asString(mount.source()))
             .filter(source -> !source.isEmpty() && !source.contains("$") && !source.contains("{{"));
     }
 }

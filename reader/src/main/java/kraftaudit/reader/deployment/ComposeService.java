@@ -1,8 +1,5 @@
 package kraftaudit.reader.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.reader.deployment.Interpolation.Value;
 import kraftaudit.reader.settings.Shape;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A service of a Compose project. Each file that describes it lays its part over what is there. */
 final class ComposeService {
@@ -88,7 +88,7 @@ final class ComposeService {
             switch (key) {
                 case "environment" -> environment(field.getValue());
                 case "env_file" -> entries(field).forEach(file ->
-                    envFiles.put(InputFiles.resolve(folder, file.path("path").asText(file.asText())), file));
+                    envFiles.put(InputFiles.resolve(folder, file.path("path").asString(file.asString(""))), file));
                 case "volumes", "configs", "tmpfs" -> entries(field).forEach(entry -> mount(key, entry, folder));
                 case "ports" -> ports(entries(field));
                 default -> other(key, field.getValue());
@@ -100,9 +100,9 @@ final class ComposeService {
         if (depth > DEEPEST) {
             throw new NotReadable("services that extend each other in a circle, or more than " + DEEPEST + " times");
         }
-        Optional<Path> file = InputFiles.resolve(folder, base.path("file").asText()).filter(path -> base.has("file"));
+        Optional<Path> file = InputFiles.resolve(folder, base.path("file").asString("")).filter(path -> base.has("file"));
         JsonNode others = base.has("file") ? project.services(file) : services;
-        JsonNode part = others.path(base.path("service").asText(base.asText()));
+        JsonNode part = others.path(base.path("service").asString(base.asString("")));
         if (part.isObject()) {
             add(part, others, file.map(Path::getParent).orElse(folder), depth + 1);
         } else {
@@ -127,11 +127,11 @@ final class ComposeService {
         } else if (MERGED.contains(key) || OTHER_NAMES.contains(key)) {
             JsonNode given = filled(value);
             if (key.matches("networks|depends_on") && given.isArray()) {
-                given.forEach(name -> spec.withObjectProperty(key).putIfAbsent(name.asText(), spec.nullNode()));
+                given.forEach(name -> spec.withObjectProperty(key).putIfAbsent(name.asString(""), spec.nullNode()));
             } else {
                 spec.set(key, Documents.merged(spec.path(key), given));
             }
-        } else if (!HARMLESS.matcher(key).matches() && !value.asText().equals("false")) {
+        } else if (!HARMLESS.matcher(key).matches() && !value.asString("").equals("false")) {
             hasUnseen = true;
             gaps.add("what " + Container.shown(key) + " does");
         }
@@ -143,14 +143,14 @@ final class ComposeService {
         for (Map.Entry<String, JsonNode> variable : given.properties()) {
             String name = variable.getKey();
             if (!name.startsWith("!")) {
-                set(name, variable.getValue().isNull() ? passed(name) : project.fill(variable.getValue().asText()));
+                set(name, variable.getValue().isNull() ? passed(name) : project.fill(variable.getValue().asString("")));
             }
         }
         for (JsonNode entry : given.isArray() ? given : List.<JsonNode>of()) {
-            if (entry.isContainerNode()) {
+            if (entry.isContainer()) {
                 throw new NotReadable("an entry in the list of an environment that is not NAME=value, which Compose refuses");
             }
-            Value assignment = project.fill(entry.asText());
+            Value assignment = project.fill(entry.asString(""));
             String[] parts = assignment.text().split("=", 2);
             if (parts[0].contains(Shape.UNKNOWN)) {
                 cover("a variable whose name is filled in");
@@ -178,11 +178,11 @@ final class ComposeService {
     }
 
     private void mount(String key, JsonNode entry, Path folder) {
-        List<String> parts = List.of(entry.asText().split("(?<!^[A-Za-z]):|:(?![\\\\/])|:(?=/[^:]*(:[a-zA-Z,]+)?$)", -1));
+        List<String> parts = List.of(entry.asString("").split("(?<!^[A-Za-z]):|:(?![\\\\/])|:(?=/[^:]*(:[a-zA-Z,]+)?$)", -1));
         boolean hasSource = parts.size() > 1 && !key.equals("tmpfs");
-        String source = entry.path("source").asText(hasSource || key.equals("configs") ? parts.get(0) : "");
-        String target = entry.path("target").asText(key.equals("configs") ? "/" + source : parts.get(hasSource ? 1 : 0));
-        String type = key.equals("volumes") ? entry.path("type").asText(source.matches("[./~].*") ? "bind" : "volume") : key;
+        String source = entry.path("source").asString(hasSource || key.equals("configs") ? parts.get(0) : "");
+        String target = entry.path("target").asString(key.equals("configs") ? "/" + source : parts.get(hasSource ? 1 : 0));
+        String type = key.equals("volumes") ? entry.path("type").asString(source.matches("[./~].*") ? "bind" : "volume") : key;
         if (type.equals("bind")) {
             source = InputFiles.resolve(folder, source).map(Path::toString).orElse(source);
         }
@@ -190,7 +190,7 @@ final class ComposeService {
             hasUnseen = true;
             gaps.add("a volume whose place is not known");
         }
-        boolean readOnly = entry.path("read_only").asBoolean() || parts.size() > 2 && parts.get(2).matches("(.*,)?ro(,.*)?");
+        boolean readOnly = entry.path("read_only").asBoolean(false) || parts.size() > 2 && parts.get(2).matches("(.*,)?ro(,.*)?");
         String written = target;
         target = target.replaceFirst("(?<=.)/$", "");
         // Compose merges by the target as it is written, so the order of two spellings decides.
@@ -232,7 +232,7 @@ final class ComposeService {
             } else {
                 variables.replaceAll((name, value) -> Value.UNKNOWN);
                 hasUnseen = true;
-                gaps.add("the env file " + Container.shown(file.getValue().path("path").asText(file.getValue().asText()))
+                gaps.add("the env file " + Container.shown(file.getValue().path("path").asString(file.getValue().asString("")))
                     + (text.isPresent() ? ", which has a format of its own" : ", which is not among the files"));
             }
         }
@@ -246,6 +246,6 @@ final class ComposeService {
     }
 
     Set<String> profiles() {
-        return spec.path("profiles").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        return spec.path("profiles").valueStream().map(JsonNode::asString).collect(Collectors.toSet());
     }
 }

@@ -1,6 +1,5 @@
 package kraftaudit.reader.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.settings.Site;
+import tools.jackson.databind.JsonNode;
 
 /** The nodes that a set of files describes. The files are read together, because they refer to each other. */
 public final class Deployments {
@@ -124,10 +124,10 @@ public final class Deployments {
     private static Stream<Container> inspected(JsonNode document) {
         return Documents.elements(document).stream().filter(container -> container.path("Config").has("Env")).map(container -> {
             JsonNode config = container.get("Config");
-            List<Container.Mount> mounts = container.path("Mounts").findValuesAsText("Destination").stream()
+            List<Container.Mount> mounts = container.path("Mounts").findValuesAsString("Destination").stream()
                 .map(target -> new Container.Mount(target, inside -> Optional.empty())).toList();
-            return new Container(container.path("Name").asText().replaceFirst("^/", ""), config.path("Image").asText("its own"),
-                EnvFile.assignments(config.get("Env").valueStream().map(JsonNode::asText).toList()),
+            return new Container(container.path("Name").asString("").replaceFirst("^/", ""), config.path("Image").asString("its own"),
+                EnvFile.assignments(config.get("Env").valueStream().map(JsonNode::asString).toList()),
                 Documents.words(config.path("Entrypoint"), config.path("Cmd")), mounts, Set.of(), 1, Site.UNKNOWN,
                 Container.Origin.PLAIN);
         });

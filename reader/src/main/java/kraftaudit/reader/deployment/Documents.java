@@ -1,14 +1,5 @@
 package kraftaudit.reader.deployment;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +26,16 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The documents of a file in YAML or JSON. Scalars stay the text that was written, and no tag makes an object. */
 final class Documents {
@@ -87,14 +88,13 @@ final class Documents {
     }
 
     private static List<JsonNode> json(String text) throws NotReadable {
-        ObjectMapper mapper = new ObjectMapper();
-        mapper.getFactory().setStreamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build());
+        JsonMapper mapper = new JsonMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build()).build());
         try (MappingIterator<JsonNode> all = mapper.readerFor(JsonNode.class).readValues(mapper.createParser(text))) {
             return all.readAll();
-        } catch (IOException failure) {
-            if (failure instanceof JsonProcessingException malformed && malformed.getLocation() != null) {
-                throw new NotReadable("malformed JSON in line " + malformed.getLocation().getLineNr());
-            }
+        } catch (StreamReadException malformed) {
+            throw new NotReadable("malformed JSON in line " + malformed.getLocation().getLineNr());
+        } catch (StreamConstraintsException beyondLimits) {
             throw new NotReadable("JSON with more than 64 levels, or a number of more than 1,000 digits");
         }
     }
@@ -171,7 +171,7 @@ final class Documents {
             return array;
         }
         return node instanceof ScalarNode scalar && !node.getTag().equals(Tag.NULL)
-            ? JsonNodeFactory.instance.textNode(text(scalar)) : JsonNodeFactory.instance.nullNode();
+            ? JsonNodeFactory.instance.stringNode(text(scalar)) : JsonNodeFactory.instance.nullNode();
     }
 
     private static String text(ScalarNode scalar) {
@@ -237,6 +237,6 @@ final class Documents {
 
     /** A command, whether it is written as one text or as a list of words. */
     static String words(JsonNode... parts) {
-        return Stream.of(parts).flatMap(part -> elements(part).stream()).map(JsonNode::asText).collect(Collectors.joining(" "));
+        return Stream.of(parts).flatMap(part -> elements(part).stream()).map(JsonNode::asString).collect(Collectors.joining(" "));
     }
 }

@@ -1,6 +1,5 @@
 package kraftaudit.reader.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,6 +18,7 @@ import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Network;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.settings.Site;
+import tools.jackson.databind.JsonNode;
 
 /** The Kubernetes objects of all files. A workload can refer to a ConfigMap in another file. Secrets are never opened. */
 final class Manifests {
@@ -30,7 +30,7 @@ final class Manifests {
     private static final List<Predicate<Map.Entry<String, JsonNode>>> NODE_FILE = List.of(
         file -> file.getKey().matches("server\\.(properties|config)"),
         file -> file.getKey().matches("(kafka|broker|controller|strimzi)\\.(properties|config)"),
-        file -> !file.getKey().endsWith(".sh") && ONLY_IN_NODES.matcher(file.getValue().asText()).find());
+        file -> !file.getKey().endsWith(".sh") && ONLY_IN_NODES.matcher(file.getValue().asString("")).find());
 
     /** The fields of a container that are read, or that change nothing that is checked. */
     private static final Pattern UNDERSTOOD = Pattern.compile("name|image|imagePullPolicy|command|args|env|envFrom|ports"
@@ -45,11 +45,11 @@ final class Manifests {
 
     private record Resource(String file, JsonNode tree) {
         String name() {
-            return tree.path("metadata").path("name").asText();
+            return tree.path("metadata").path("name").asString("");
         }
 
         String namespace() {
-            return tree.path("metadata").path("namespace").asText("");
+            return tree.path("metadata").path("namespace").asString("");
         }
 
         /** An object without a namespace gets the one that it is applied in. */
@@ -63,7 +63,7 @@ final class Manifests {
 
         /** People also save only the data of a ConfigMap. */
         boolean is(String kind) {
-            return tree.path("kind").asText(tree.has("data") ? "ConfigMap" : "").equals(kind);
+            return tree.path("kind").asString(tree.has("data") ? "ConfigMap" : "").equals(kind);
         }
     }
 
@@ -107,9 +107,9 @@ final class Manifests {
                 .filter(key -> !key.equals("lifecycle") || each.get(key).has("postStart"))
                 .forEach(key -> gaps.add("what " + Container.shown(key) + " does"));
             boolean hasUnseen = !gaps.isEmpty();
-            Documents.elements(each.path("env")).forEach(variable -> variables.put(variable.path("name").asText(),
+            Documents.elements(each.path("env")).forEach(variable -> variables.put(variable.path("name").asString(""),
                 value(workload, variable, variables, sources)));
-            String image = each.path("image").asText("its own");
+            String image = each.path("image").asString("its own");
             String script = Documents.words(each.path("command"), each.path("args"));
             List<Container.Mount> mounts = mounts(workload, pod, each, sources);
             if (!StartScript.isNode(image, variables, script, mounts)) {
@@ -118,7 +118,7 @@ final class Manifests {
             if (ImageName.of(image).hasKnownScript() && script.isEmpty() && !hasUnseen) {
                 variables.putAll(unusable(workload, each));
             }
-            if (!pod.path("enableServiceLinks").asText().equals("false") && hasServiceNamedKafka(workload)) {
+            if (!pod.path("enableServiceLinks").asString("").equals("false") && hasServiceNamedKafka(workload)) {
                 variables.putIfAbsent("KAFKA_PORT", "tcp://address");
             }
             gaps.addAll(PodSpec.gaps(workload.tree(), each));
@@ -144,13 +144,13 @@ final class Manifests {
      */
     private static Map<String, String> unusable(Resource workload, JsonNode container) {
         List<JsonNode> env = Documents.elements(container.path("env"));
-        List<String> names = env.stream().map(variable -> variable.path("name").asText()).toList();
+        List<String> names = env.stream().map(variable -> variable.path("name").asString("")).toList();
         Set<String> all = Set.copyOf(names);
         Set<String> earlier = new HashSet<>();
         Map<String, String> values = new HashMap<>();
         for (int i = 0; i < env.size(); i++) {
-            String written = env.get(i).path("value").asText("");
-            boolean isPodName = env.get(i).at("/valueFrom/fieldRef/fieldPath").asText().equals("metadata.name");
+            String written = env.get(i).path("value").asString("");
+            boolean isPodName = env.get(i).at("/valueFrom/fieldRef/fieldPath").asString("").equals("metadata.name");
             boolean isUnresolved = !container.has("envFrom") && REFERENCE.matcher(written).results().map(name -> name.group(1))
                 .anyMatch(name -> !earlier.contains(name) && (all.contains(name) || name.matches("HOSTNAME|(MY_)?POD_.*")));
             earlier.add(names.get(i));
@@ -188,7 +188,7 @@ final class Manifests {
     /** Kubernetes gives each pod variables for every Service that has an address. */
     private boolean hasServiceNamedKafka(Resource workload) {
         return named("kafka", workload).anyMatch(service -> service.is("Service")
-            && !service.tree().path("spec").path("clusterIP").asText().equals("None"));
+            && !service.tree().path("spec").path("clusterIP").asString("").equals("None"));
     }
 
     /** Returns those that are not here. Each could override the variables before it. */
@@ -200,11 +200,11 @@ final class Manifests {
             if (configMap.isPresent()) {
                 sources.add(configMap.get());
                 configMap.get().tree().path("data").properties()
-                    .forEach(entry -> variables.put(from.path("prefix").asText() + entry.getKey(), entry.getValue().asText()));
+                    .forEach(entry -> variables.put(from.path("prefix").asString("") + entry.getKey(), entry.getValue().asString("")));
             } else {
-                variables.replaceAll((name, value) -> name.startsWith(from.path("prefix").asText()) ? Shape.UNKNOWN : value);
+                variables.replaceAll((name, value) -> name.startsWith(from.path("prefix").asString("")) ? Shape.UNKNOWN : value);
                 gaps.add("the variables of the " + (from.has("secretRef") ? "Secret " : "ConfigMap ")
-                    + Container.shown(from.findPath("name").asText()));
+                    + Container.shown(from.findPath("name").asString("")));
             }
         }
         return gaps;
@@ -215,10 +215,10 @@ final class Manifests {
             JsonNode reference = variable.get("valueFrom").path("configMapKeyRef");
             Optional<Resource> configMap = configMap(workload, reference);
             configMap.ifPresent(sources::add);
-            return configMap.map(found -> found.tree().path("data").path(reference.path("key").asText()).asText(Shape.UNKNOWN))
+            return configMap.map(found -> found.tree().path("data").path(reference.path("key").asString("")).asString(Shape.UNKNOWN))
                 .orElse(Shape.UNKNOWN);
         }
-        String written = variable.path("value").asText("");
+        String written = variable.path("value").asString("");
         // Another variable can be a password, so only numbers are filled in.
         String value = REFERENCE.matcher(written).replaceAll(name -> Matcher.quoteReplacement(
             earlier.getOrDefault(name.group(1), "").matches("[0-9]{1,5}") ? earlier.get(name.group(1)) : Shape.UNKNOWN));
@@ -227,7 +227,7 @@ final class Manifests {
 
     /** One in the workload's own file comes first. Several that differ leave it unknown. */
     private Optional<Resource> configMap(Resource workload, JsonNode reference) {
-        List<Resource> named = named(reference.path("name").asText(), workload)
+        List<Resource> named = named(reference.path("name").asString(""), workload)
             .filter(other -> other.is("ConfigMap") && reference.has("name")).toList();
         List<Resource> beside = named.stream().filter(other -> other.file().equals(workload.file())).toList();
         List<Resource> nearest = beside.isEmpty() ? named : beside;
@@ -242,9 +242,9 @@ final class Manifests {
         for (JsonNode given : Documents.elements(container.path("volumeMounts"))) {
             Optional<Resource> configMap = Optional.ofNullable(volumes.get(given.path("name")))
                 .filter(reference -> !reference.has("items")).flatMap(reference -> configMap(workload, reference));
-            Container.Mount mount = new Container.Mount(given.path("mountPath").asText(), inside -> configMap
-                .flatMap(found -> Optional.ofNullable(found.tree().path("data").path(given.path("subPath").asText(inside))
-                    .textValue()).map(text -> new InputFiles.Text(found.file(), text, false))));
+            Container.Mount mount = new Container.Mount(given.path("mountPath").asString(""), inside -> configMap
+                .flatMap(found -> Optional.ofNullable(found.tree().path("data").path(given.path("subPath").asString(inside))
+                    .stringValue(null)).map(text -> new InputFiles.Text(found.file(), text, false))));
             if (mount.mayHoldSettings() && mount.settings().isPresent()) {
                 sources.add(configMap.orElseThrow());
             }
@@ -259,9 +259,9 @@ final class Manifests {
         Map<String, String> variables = new HashMap<>();
         for (Map.Entry<String, JsonNode> entry : data.properties()) {
             if (entry.getKey().matches("(.*\\.)?env")) {
-                variables.putAll(EnvFile.variables(entry.getValue().asText()));
+                variables.putAll(EnvFile.variables(entry.getValue().asString("")));
             } else {
-                variables.put(entry.getKey(), EnvFile.withoutReferences(entry.getValue().asText()));
+                variables.put(entry.getKey(), EnvFile.withoutReferences(entry.getValue().asString("")));
             }
         }
         Container container = Container.ofVariables(configMap.name(), variables,
@@ -275,8 +275,8 @@ final class Manifests {
             boolean isOfNode = isAlone && !ofVariables.variables().isEmpty() || container.isNode();
             return isOfNode ? List.of(ofVariables) : List.of();
         }
-        return files.stream().map(file -> new Described(file.getValue().asText(), ofVariables.variables(),
-            Launch.ofFile(files.size() == 1 ? configMap.name() : file.getKey(), FIXED_ID.matcher(file.getValue().asText())
+        return files.stream().map(file -> new Described(file.getValue().asString(""), ofVariables.variables(),
+            Launch.ofFile(files.size() == 1 ? configMap.name() : file.getKey(), FIXED_ID.matcher(file.getValue().asString(""))
                     .find())))
             .toList();
     }

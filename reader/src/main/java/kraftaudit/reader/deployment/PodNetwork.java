@@ -1,6 +1,5 @@
 package kraftaudit.reader.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.reader.settings.Network;
 import kraftaudit.reader.settings.Site;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The names that Kubernetes gives Services and pods, as the pods of one workload see them.
@@ -38,7 +38,7 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
                 .collect(Collectors.groupingBy(PodNetwork::name)),
                 objects.stream().filter(object -> pod(object).at("/spec/containers").isArray()).toList(),
                 Collections.synchronizedMap(new IdentityHashMap<>()),
-                objects.stream().map(object -> object.path("kind").asText()).filter(kind -> !UNDERSTOOD.matcher(kind).matches())
+                objects.stream().map(object -> object.path("kind").asString("")).filter(kind -> !UNDERSTOOD.matcher(kind).matches())
                     .distinct().limit(3).toList());
         }
     }
@@ -48,16 +48,16 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
     }
 
     private static String name(JsonNode object) {
-        return object.at("/metadata/name").asText();
+        return object.at("/metadata/name").asString("");
     }
 
     private static boolean is(String kind, JsonNode object) {
-        return object.path("kind").asText().equals(kind);
+        return object.path("kind").asString("").equals(kind);
     }
 
     @Override
     public Destination find(String host, int port) {
-        String namespace = workload.at("/metadata/namespace").asText();
+        String namespace = workload.at("/metadata/namespace").asString("");
         Matcher qualified = QUALIFIED.matcher(host);
         if (qualified.matches() && !namespace.isEmpty() && !qualified.group(2).equals(namespace)) {
             return new Destination(Kind.UNLISTED, port);
@@ -95,7 +95,7 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
         if (is("StatefulSet", workload)) {
             return isNumbered(host);
         }
-        return host.equals(pod(workload).at("/spec/hostname").asText(is("Pod", workload) ? name(workload) : ""));
+        return host.equals(pod(workload).at("/spec/hostname").asString(is("Pod", workload) ? name(workload) : ""));
     }
 
     private boolean isNumbered(String pod) {
@@ -105,7 +105,7 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
 
     /** A pod of a StatefulSet is called NAME-NUMBER.SERVICE, after the Service in serviceName. */
     private Kind ofPod(String pod, String service, boolean isQualified) {
-        boolean isOwnService = service.equals(workload.at("/spec/serviceName").asText());
+        boolean isOwnService = service.equals(workload.at("/spec/serviceName").asString(""));
         if (!isOwnService && !isQualified && (services(service).isEmpty() || !services(pod).isEmpty())) {
             // The second label can also be a namespace or a domain.
             return isNumbered(pod) && services(pod).isEmpty() ? Kind.UNLISTED : Kind.UNKNOWN;
@@ -151,7 +151,7 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
             // Its pods can be in a file that is not here, unless it is named after these.
             return new Destination(name(service).equals(name(workload)) ? Kind.EMPTY_SERVICE : Kind.UNKNOWN, port);
         }
-        if (service.at("/spec/clusterIP").asText().equals("None")) {
+        if (service.at("/spec/clusterIP").asString("").equals("None")) {
             return new Destination(isOwn ? Kind.OWN : Kind.OTHER, port);
         }
         for (JsonNode entry : service.at("/spec/ports")) {
@@ -178,7 +178,7 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
         JsonNode probe = container.path("readinessProbe");
         Matcher tool = TOOL.matcher(Documents.words(probe.at("/exec/command")));
         // Earlier releases may open their ports before they have a quorum.
-        boolean opensEarly = ImageName.of(container.path("image").asText()).release()
+        boolean opensEarly = ImageName.of(container.path("image").asString("")).release()
             .filter(release -> release.compareTo("3.6") < 0).isPresent();
         int port = opensEarly ? 0 : number(probe.at("/tcpSocket/port"));
         if (tool.matches()) {
@@ -187,10 +187,10 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
         if (port == 0) {
             return Optional.empty();
         }
-        boolean isOrdered = is("StatefulSet", workload) && !workload.at("/spec/podManagementPolicy").asText().equals("Parallel");
+        boolean isOrdered = is("StatefulSet", workload) && !workload.at("/spec/podManagementPolicy").asString("").equals("Parallel");
         Set<String> services = around.services().values().stream().flatMap(List::stream)
             .filter(service -> selects(service, workload))
-            .filter(service -> !service.at("/spec/publishNotReadyAddresses").asBoolean()).map(PodNetwork::name)
+            .filter(service -> !service.at("/spec/publishNotReadyAddresses").asBoolean(false)).map(PodNetwork::name)
             .collect(Collectors.toSet());
         return Optional.of(new Site.Gate(port, isOrdered, services));
     }

@@ -1,7 +1,5 @@
 package kraftaudit.reader.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import kraftaudit.reader.settings.Site;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** What the pod of a workload gives one of its containers. */
 final class PodSpec {
@@ -25,8 +25,8 @@ final class PodSpec {
 
     static boolean hasOtherNames(JsonNode workload) {
         JsonNode pod = PodNetwork.pod(workload).path("spec");
-        return pod.path("hostNetwork").asBoolean() || pod.has("hostAliases") || pod.has("dnsConfig")
-            || !pod.path("dnsPolicy").asText("ClusterFirst").startsWith("ClusterFirst");
+        return pod.path("hostNetwork").asBoolean(false) || pod.has("hostAliases") || pod.has("dnsConfig")
+            || !pod.path("dnsPolicy").asString("ClusterFirst").startsWith("ClusterFirst");
     }
 
     /** What is not modelled, as noun phrases. None of it changes a variable. */
@@ -38,16 +38,16 @@ final class PodSpec {
         if (hasOtherNames(workload)) {
             gaps.add("where its addresses lead, because of its pod's network or DNS settings");
         }
-        if (container.at("/securityContext/readOnlyRootFilesystem").asBoolean()) {
+        if (container.at("/securityContext/readOnlyRootFilesystem").asBoolean(false)) {
             gaps.add("what readOnlyRootFilesystem does");
         }
-        Set<String> mounted = new TreeSet<>(container.path("volumeMounts").findValuesAsText("name"));
+        Set<String> mounted = new TreeSet<>(container.path("volumeMounts").findValuesAsString("name"));
         if (pod.path("initContainers").findValues("volumeMounts").stream()
-            .flatMap(mounts -> mounts.findValuesAsText("name").stream()).anyMatch(mounted::contains)) {
+            .flatMap(mounts -> mounts.findValuesAsString("name").stream()).anyMatch(mounted::contains)) {
             gaps.add("what an init container does to its volumes");
         }
-        pod.path("volumes").forEach(volume -> mounted.remove(volume.path("name").asText()));
-        workload.at("/spec/volumeClaimTemplates").forEach(claim -> mounted.remove(claim.at("/metadata/name").asText()));
+        pod.path("volumes").forEach(volume -> mounted.remove(volume.path("name").asString("")));
+        workload.at("/spec/volumeClaimTemplates").forEach(claim -> mounted.remove(claim.at("/metadata/name").asString("")));
         mounted.forEach(name -> gaps.add("the volume " + Container.shown(name) + ", which its pod does not define"));
         return gaps;
     }
@@ -57,10 +57,10 @@ final class PodSpec {
         PodNetwork.pod(workload).at("/spec/volumes").forEach(volume -> byName.put(volume.path("name"), volume));
         return Documents.elements(container.path("volumeMounts")).stream().map(mount -> {
             JsonNode volume = byName.getOrDefault(mount.path("name"), MissingNode.getInstance());
-            Optional<String> claim = Optional.ofNullable(volume.at("/persistentVolumeClaim/claimName").textValue())
+            Optional<String> claim = Optional.ofNullable(volume.at("/persistentVolumeClaim/claimName").stringValue(null))
                 .filter(name -> !mount.has("subPathExpr"))
-                .map(name -> workload.at("/metadata/namespace").asText() + "/" + name + "/" + mount.path("subPath").asText());
-            return new Site.Volume(mount.path("mountPath").asText(), claim, mount.path("readOnly").asBoolean(),
+                .map(name -> workload.at("/metadata/namespace").asString("") + "/" + name + "/" + mount.path("subPath").asString(""));
+            return new Site.Volume(mount.path("mountPath").asString(""), claim, mount.path("readOnly").asBoolean(false),
                 !volume.has("emptyDir"));
         }).toList();
     }

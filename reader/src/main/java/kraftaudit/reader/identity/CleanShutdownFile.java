@@ -1,11 +1,11 @@
 package kraftaudit.reader.identity;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
 import kraftaudit.reader.text.Jackson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Reads .kafka_cleanshutdown: empty up to Kafka 3.6, {@code {"version":0,"brokerEpoch":N}} since 3.7. Kafka lets Jackson map
@@ -38,7 +38,7 @@ final class CleanShutdownFile {
                 return OptionalLong.empty();
             }
             Long epoch = null;
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                 String field = parser.currentName();
                 parser.nextToken();
                 if (field.equals("version")) {
@@ -51,7 +51,7 @@ final class CleanShutdownFile {
                 }
             }
             return epoch == null ? OptionalLong.empty() : OptionalLong.of(epoch);
-        } catch (IOException unreadable) {
+        } catch (JacksonException unreadable) {
             return OptionalLong.empty();
         }
     }

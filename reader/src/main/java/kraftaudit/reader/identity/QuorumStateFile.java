@@ -1,11 +1,5 @@
 package kraftaudit.reader.identity;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,6 +12,13 @@ import java.util.Set;
 import kraftaudit.reader.identity.FileReading.Kind;
 import kraftaudit.reader.identity.SmallFile.Refused;
 import kraftaudit.reader.text.Jackson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads quorum-state: one JSON object in one line. {@code data_version} decides about its fields (Kafka's
@@ -60,7 +61,7 @@ final class QuorumStateFile {
         JsonNode tree;
         try {
             tree = Jackson.MAPPER.readTree(line);
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             throw new Refused(OptionalInt.of(1), "", "a JSON object in the first line", notJson(file, line));
         }
         if (!(tree instanceof ObjectNode object)) {
@@ -86,7 +87,7 @@ final class QuorumStateFile {
             throw refused(VERSION, "0 or 1");
         }
         // As in Kafka's conversion: any value that is not a number counts as 0, and 65537 as 1.
-        version = versionNode.shortValue();
+        version = versionNode.isNumber() ? versionNode.numberValue().shortValue() : 0;
         if (version != 0 && version != 1) {
             throw refused(VERSION, "0 or 1");
         }
@@ -137,10 +138,10 @@ final class QuorumStateFile {
 
     private String textField(String field, boolean required, String absent) throws Refused {
         JsonNode node = object.get(field);
-        if (node == null && required || node != null && !node.isTextual()) {
+        if (node == null && required || node != null && !node.isString()) {
             throw refused(field, "a text, which " + VERSION + " " + version + " requires");
         }
-        return node == null ? absent : node.asText();
+        return node == null ? absent : node.asString("");
     }
 
     private int intField(JsonNode from, String field) throws Refused {
@@ -195,7 +196,7 @@ final class QuorumStateFile {
             do {
                 JsonToken token = parser.nextToken();
                 depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-                if (depth == 1 && token == JsonToken.FIELD_NAME && !seen.add(parser.currentName())) {
+                if (depth == 1 && token == JsonToken.PROPERTY_NAME && !seen.add(parser.currentName())) {
                     file.odd(Kind.WRONG, OptionalInt.of(1), SmallFile.shorten(parser.currentName()), "once",
                         "more than once, and the last value counts");
                 }
@@ -204,7 +205,7 @@ final class QuorumStateFile {
             if (!rest.isBlank()) {
                 file.odd(Kind.WRONG, OptionalInt.of(1), "", "the end of the file after the object", rest);
             }
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             file.odd(Kind.WRONG, OptionalInt.of(1), "", "JSON", "text that is only partly JSON");
         }
         String second;

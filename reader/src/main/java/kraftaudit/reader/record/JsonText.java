@@ -1,6 +1,5 @@
 package kraftaudit.reader.record;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * The JSON of decoded records, and whatever an output needs around it. The JSON is what Kafka's converters print, except that
@@ -46,7 +46,8 @@ public final class JsonText extends FieldVisitor {
 
     /** Text as a JSON string. */
     public static String quoted(String text) {
-        String json = new String(JsonStringEncoder.getInstance().quoteAsString(text));
+        StringBuilder json = new StringBuilder();
+        JsonStringEncoder.getInstance().quoteAsString(text, json);
         return '"' + UNSAFE.matcher(json).replaceAll(found -> found.group().chars()
             .mapToObj(unit -> String.format(Locale.ROOT, "\\\\u%04X", unit)).collect(Collectors.joining())) + '"';
     }

@@ -1,8 +1,5 @@
 package kraftaudit.reader.record;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -12,6 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.reader.text.Jackson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * A record type from Kafka's message definitions: JSON with comments, the input of Kafka's own message generator. Only what
@@ -27,7 +29,7 @@ import kraftaudit.reader.text.Jackson;
  */
 record MessageDefinition(String name, String type, OptionalInt apiKey, Versions versions, Versions flexible,
                          List<FieldDefinition> fields, Map<String, List<FieldDefinition>> structs) {
-    private static final ObjectReader JSON = Jackson.MAPPER.reader().with(JsonParser.Feature.ALLOW_COMMENTS);
+    private static final ObjectReader JSON = Jackson.MAPPER.reader().with(JsonReadFeature.ALLOW_JAVA_COMMENTS);
 
     MessageDefinition {
         fields = List.copyOf(fields);
@@ -99,12 +101,14 @@ record MessageDefinition(String name, String type, OptionalInt apiKey, Versions 
     static MessageDefinition read(InputStream in) throws IOException {
         try (JsonParser parser = JSON.createParser(in)) {
             return read(parser);
-        } catch (JsonProcessingException notJson) {
+        } catch (JacksonIOException unreadable) {
+            throw unreadable.getCause();
+        } catch (JacksonException notJson) {
             throw new IllegalArgumentException("not JSON: " + reason(notJson), notJson);
         }
     }
 
-    private static String reason(JsonProcessingException notJson) {
+    private static String reason(JacksonException notJson) {
         String message = notJson.getOriginalMessage();
         int aside = message.indexOf(" (start marker");
         return (aside < 0 ? message : message.substring(0, aside))
@@ -112,7 +116,7 @@ record MessageDefinition(String name, String type, OptionalInt apiKey, Versions 
     }
 
     /** Reads one definition from a parser that is just before it. */
-    static MessageDefinition read(JsonParser parser) throws IOException {
+    static MessageDefinition read(JsonParser parser) {
         if (parser.nextToken() == null) {
             throw new IllegalArgumentException("empty");
         }

@@ -1,7 +1,7 @@
 package kraftaudit.reader.record;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The record key and the metadata.version level that carry KIP-1262. Neither is settled, so both are data.

@@ -1,6 +1,5 @@
 package kraftaudit.reader.record;
 
-import com.fasterxml.jackson.core.JsonParser;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +18,9 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import kraftaudit.reader.record.MessageDefinition.Versions;
+import kraftaudit.reader.text.Jackson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 
 /**
  * The record types that can be decoded. They are data: Kafka's own JSON message definitions, which the build takes from the
@@ -124,13 +126,13 @@ public final class Schemas {
      * @throws IllegalArgumentException naming the profile, if its schema is not a message definition
      */
     public Schemas with(Profile profile) {
-        try (JsonParser parser = profile.schema().traverse()) {
+        try (JsonParser parser = Jackson.MAPPER.treeAsTokens(profile.schema())) {
             MessageDefinition definition = MessageDefinition.read(parser);
             Source source = new Source("profile " + profile.name(), snakeCase(definition.name()), definition);
             Map<Integer, List<Source>> all = new TreeMap<>(sources);
             all.put(profile.apiKey(), List.of(source));
             return new Schemas(all, Optional.of(source));
-        } catch (IOException | IllegalArgumentException bad) {
+        } catch (JacksonException | IllegalArgumentException bad) {
             throw new IllegalArgumentException("profile " + profile.name() + ": " + bad.getMessage(), bad);
         }
     }

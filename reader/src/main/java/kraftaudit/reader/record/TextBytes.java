@@ -1,10 +1,10 @@
 package kraftaudit.reader.record;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import tools.jackson.core.io.NumberOutput;
 
 /** Text that grows as UTF-8. With a {@link StringBuilder} in its place, {@code dump} takes nearly twice as long. */
 public final class TextBytes {

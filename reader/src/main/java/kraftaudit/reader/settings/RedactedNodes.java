@@ -1,10 +1,5 @@
 package kraftaudit.reader.settings;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +14,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.reader.text.Jackson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a redacted copy has in place of a Compose file, a manifest or an env file: the conclusions that were drawn from it, as
@@ -47,7 +47,7 @@ public final class RedactedNodes {
         public Destination find(String host, int port) {
             JsonNode found = destinations.path(host + ":" + port);
             return found.isMissingNode() ? UNKNOWN.find(host, port)
-                : new Destination(Kind.valueOf(found.path(0).asText()), found.path(1).asInt());
+                : new Destination(Kind.valueOf(found.path(0).asString("")), found.path(1).asInt(0));
         }
     }
 
@@ -135,44 +135,44 @@ public final class RedactedNodes {
         try {
             return Optional.of(Jackson.MAPPER.readTree(text)).filter(JsonNode::isArray)
                 .map(all -> all.valueStream().map(RedactedNodes::node).toList());
-        } catch (JsonProcessingException | IllegalArgumentException damaged) {
+        } catch (JacksonException | IllegalArgumentException damaged) {
             return Optional.empty();
         }
     }
 
     private static Node node(JsonNode json) {
-        Launch launch = new Launch(json.path("name").asText(), Launch.Image.valueOf(json.path("image").asText()),
-            text(json, "release"), json.path("whole").asBoolean(), list(json, "files"), Set.copyOf(list(json, "hosts")),
-            json.path("replicas").asInt(), text(json, "clusterId"), list(json, "missing"), list(json, "forbidden"),
+        Launch launch = new Launch(json.path("name").asString(""), Launch.Image.valueOf(json.path("image").asString("")),
+            text(json, "release"), json.path("whole").asBoolean(false), list(json, "files"), Set.copyOf(list(json, "hosts")),
+            json.path("replicas").asInt(0), text(json, "clusterId"), list(json, "missing"), list(json, "forbidden"),
             json.has("site") ? site(json.get("site")) : Site.UNKNOWN,
             list(json, "lacking").stream().map(Launch.Credential::valueOf).collect(Collectors.toSet()), List.of(),
-            json.path("heapIsInverted").asBoolean(), new Caveats(list(json, "gaps"), list(json, "unset"),
-                Set.copyOf(list(json, "assumed")), json.path("mayBeRewritten").asBoolean()));
+            json.path("heapIsInverted").asBoolean(false), new Caveats(list(json, "gaps"), list(json, "unset"),
+                Set.copyOf(list(json, "assumed")), json.path("mayBeRewritten").asBoolean(false)));
         return new Node(json.path("settings").propertyStream().collect(Collectors.toMap(Map.Entry::getKey,
-            setting -> setting.getValue().asText())), json.path("hasFile").asBoolean(), launch);
+            setting -> setting.getValue().asString(""))), json.path("hasFile").asBoolean(false), launch);
     }
 
     private static Site site(JsonNode json) {
         // An unknown kind has to be noticed now, and not when a rule asks.
-        json.path("network").forEach(destination -> Network.Kind.valueOf(destination.path(0).asText()));
+        json.path("network").forEach(destination -> Network.Kind.valueOf(destination.path(0).asString("")));
         Network network = json.has("network") ? new KnownAddresses(json.get("network")) : Network.UNKNOWN;
         List<Site.Volume> volumes = json.path("volumes").valueStream().map(volume -> new Site.Volume(
-            volume.path("target").asText(), text(volume, "source"), volume.path("readOnly").asBoolean(),
-            volume.path("lasts").asBoolean())).toList();
+            volume.path("target").asString(""), text(volume, "source"), volume.path("readOnly").asBoolean(false),
+            volume.path("lasts").asBoolean(false))).toList();
         Map<Integer, Integer> published = new TreeMap<>();
-        json.path("published").forEachEntry((outside, inside) -> published.put(Integer.valueOf(outside), inside.asInt()));
-        Optional<Site.Gate> gate = Optional.ofNullable(json.get("gate")).map(probe -> new Site.Gate(probe.path("port").asInt(),
-            probe.path("nextPod").asBoolean(), Set.copyOf(list(probe, "services"))));
-        return new Site(json.path("scope").asText(), Set.copyOf(list(json, "groups")), network, volumes, published,
-            list(json, "contested").stream().map(Integer::valueOf).collect(Collectors.toSet()), json.path("closed").asBoolean(),
+        json.path("published").forEachEntry((outside, inside) -> published.put(Integer.valueOf(outside), inside.asInt(0)));
+        Optional<Site.Gate> gate = Optional.ofNullable(json.get("gate")).map(probe -> new Site.Gate(probe.path("port").asInt(0),
+            probe.path("nextPod").asBoolean(false), Set.copyOf(list(probe, "services"))));
+        return new Site(json.path("scope").asString(""), Set.copyOf(list(json, "groups")), network, volumes, published,
+            list(json, "contested").stream().map(Integer::valueOf).collect(Collectors.toSet()), json.path("closed").asBoolean(false),
             gate);
     }
 
     private static Optional<String> text(JsonNode json, String name) {
-        return Optional.ofNullable(json.path(name).textValue());
+        return Optional.ofNullable(json.path(name).stringValue(null));
     }
 
     private static List<String> list(JsonNode json, String name) {
-        return json.path(name).valueStream().map(JsonNode::asText).toList();
+        return json.path(name).valueStream().map(JsonNode::asString).toList();
     }
 }

@@ -1,15 +1,15 @@
 package kraftaudit.reader.text;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.Optional;
 import java.util.OptionalInt;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.databind.JsonNode;
 
 /** Entries in a {@link JsonLayout} that do not each have a line: they follow each other directly, or are elements of a list. */
 final class JsonEntries implements Line.Source {
@@ -18,7 +18,7 @@ final class JsonEntries implements Line.Source {
     private final int depth;
 
     /** @param depth how deep the entries are nested; 1 if nothing surrounds them */
-    JsonEntries(Reader text, int depth) throws IOException {
+    JsonEntries(Reader text, int depth) {
         this.in = new RecordReader(text);
         this.parser = Jackson.MAPPER.createParser(in);
         this.depth = depth;
@@ -28,8 +28,8 @@ final class JsonEntries implements Line.Source {
     static OptionalInt depth(String sample) {
         try (JsonParser parser = Jackson.MAPPER.createParser(new StringReader(sample))) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.FIELD_NAME && JsonLayout.MESSAGE.contains(parser.currentName())) {
-                    JsonStreamContext entry = parser.getParsingContext();
+                if (token == JsonToken.PROPERTY_NAME && JsonLayout.MESSAGE.contains(parser.currentName())) {
+                    TokenStreamContext entry = parser.streamReadContext();
                     while (entry.getParent().inObject()) {
                         entry = entry.getParent();
                     }
@@ -37,7 +37,7 @@ final class JsonEntries implements Line.Source {
                 }
             }
             return OptionalInt.empty();
-        } catch (IOException noJson) {
+        } catch (JacksonException noJson) {
             return OptionalInt.empty();
         }
     }
@@ -57,16 +57,15 @@ final class JsonEntries implements Line.Source {
         try {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 in.beginRecord();
-                if (token == JsonToken.START_OBJECT && parser.getParsingContext().getNestingDepth() == depth) {
+                if (token == JsonToken.START_OBJECT && parser.streamReadContext().getNestingDepth() == depth) {
                     long number = parser.currentTokenLocation().getLineNr();
                     JsonNode entry = Jackson.MAPPER.readTree(parser);
                     return new Line(number, wrapped(entry, entry.toString()));
                 }
             }
             return null;
-        } catch (JsonProcessingException malformed) {
-            // Its message quotes the text.
-            throw new IOException("the JSON is malformed there");
+        } catch (JacksonException malformed) {
+            throw Jackson.unreadable(malformed);
         }
     }
 }

@@ -1,10 +1,5 @@
 package kraftaudit.reader.text;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,6 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Reads an entry that is one JSON object. There is no common schema, so each part is looked up under its usual names, and
@@ -47,7 +47,7 @@ final class JsonLayout {
         try {
             JsonNode node = WHOLE_LINE.readTree(line);
             return node.isObject() ? node : null;
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             return null;
         }
     }
@@ -63,7 +63,7 @@ final class JsonLayout {
         Map<String, JsonNode> values = values(object);
         Level level = level(values);
         Stamp stamp = stamp(values);
-        Optional<String> message = first(values, MESSAGE).filter(JsonNode::isTextual).map(JsonNode::asText)
+        Optional<String> message = first(values, MESSAGE).filter(JsonNode::isString).map(JsonNode::asString)
             .or(() -> stamp.isKnown() ? longestText(values) : Optional.empty());
         if (level == null || message.isEmpty()) {
             return null;
@@ -75,29 +75,29 @@ final class JsonLayout {
             // A log shipper has wrapped Kafka's own line, and its level says nothing.
             return new Head(inner.origin(), inner.stamp(), inner.level(), inner.logger(), inner.text(), lines);
         }
-        values.values().stream().map(JsonNode::asText).filter(text -> !text.equals(message.get()) && isTrace(text))
+        values.values().stream().map(JsonNode::asString).filter(text -> !text.equals(message.get()) && isTrace(text))
             .max(Comparator.comparingInt(String::length)).ifPresent(trace -> trace.lines().forEach(lines::add));
         JsonNode thrown = object.path("thrown");
         for (int depth = 0; thrown.has("name") && depth < DEEPEST_CAUSE; depth++) {
-            lines.add((depth == 0 ? "" : "Caused by: ") + thrown.get("name").asText() + ": "
-                + thrown.path("message").asText("").lines().findFirst().orElse(""));
+            lines.add((depth == 0 ? "" : "Caused by: ") + thrown.get("name").asString("") + ": "
+                + thrown.path("message").asString("").lines().findFirst().orElse(""));
             thrown = thrown.path("cause");
         }
-        first(values, List.of("kafka.log.trace.class")).ifPresent(type -> lines.add(type.asText() + ": "
-            + values.getOrDefault("kafka.log.trace.message", MissingNode.getInstance()).asText()));
+        first(values, List.of("kafka.log.trace.class")).ifPresent(type -> lines.add(type.asString("") + ": "
+            + values.getOrDefault("kafka.log.trace.message", MissingNode.getInstance()).asString("")));
         return new Head(Entry.Origin.LOGGER, stamp, level, logger(values), context(values) + firstLine, lines);
     }
 
     /** Elastic's Kafka module moves the context of a message, such as {@code [RaftManager id=1]}, to a field of its own. */
     private static String context(Map<String, JsonNode> values) {
-        return first(values, List.of("kafka.log.component")).map(JsonNode::asText).filter(name -> !name.equals("unknown"))
+        return first(values, List.of("kafka.log.component")).map(JsonNode::asString).filter(name -> !name.equals("unknown"))
             .map(name -> "[" + name + "] ").orElse("");
     }
 
     /** The host, pod or container that an entry names. */
     static Writer writer(JsonNode object) {
         String name = values(object).entrySet().stream().filter(value -> Records.namesWriter(value.getKey()))
-            .map(value -> value.getValue().asText()).collect(Collectors.joining(" "));
+            .map(value -> value.getValue().asString("")).collect(Collectors.joining(" "));
         return name.isEmpty() ? Writer.PLAIN : new Writer("", name, 0);
     }
 
@@ -138,17 +138,17 @@ final class JsonLayout {
         if (severity >= 0 && severity < BY_SEVERITY.size()) {
             return BY_SEVERITY.get(severity);
         }
-        return preferring(values, LEVEL).map(JsonNode::asText).filter(text -> text.length() <= "EMERGENCY".length())
+        return preferring(values, LEVEL).map(JsonNode::asString).filter(text -> text.length() <= "EMERGENCY".length())
             .map(Level::named).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     private static Stamp stamp(Map<String, JsonNode> values) {
         for (Map.Entry<String, JsonNode> value : values.entrySet()) {
             Matcher seconds = value.getValue().isIntegralNumber() ? SECONDS.matcher(value.getKey()) : null;
-            if (seconds != null && seconds.matches() && ofEpoch(value.getValue().asLong() * 1000).isKnown()) {
+            if (seconds != null && seconds.matches() && ofEpoch(value.getValue().asLong(0) * 1000).isKnown()) {
                 long nanos = first(values, Stream.of("nanos", "Nanos", "nanoOfSecond").map(seconds.group(1)::concat).toList())
                     .map(JsonNode::asLong).orElse(0L);
-                return ofEpoch(value.getValue().asLong() * 1000 + nanos / 1_000_000);
+                return ofEpoch(value.getValue().asLong(0) * 1000 + nanos / 1_000_000);
             }
         }
         return preferring(values, TIME).map(JsonLayout::time).filter(Stamp::isKnown).findFirst().orElse(Stamp.NONE);
@@ -156,16 +156,16 @@ final class JsonLayout {
 
     private static Stamp time(JsonNode value) {
         if (value.isFloatingPointNumber()) {
-            return ofEpoch(Math.round(value.asDouble() < 1e11 ? value.asDouble() * 1000 : value.asDouble()));
+            return ofEpoch(Math.round(value.asDouble(0) < 1e11 ? value.asDouble(0) * 1000 : value.asDouble(0)));
         }
-        Stamp usual = Stamp.parse(value.asText(), 0);
-        return usual.isKnown() ? usual : TimeFormats.parse(value.asText());
+        Stamp usual = Stamp.parse(value.asString(""), 0);
+        return usual.isKnown() ? usual : TimeFormats.parse(value.asString(""));
     }
 
     private static Optional<String> longestText(Map<String, JsonNode> values) {
         return values.entrySet().stream().filter(value -> !NOT_MESSAGE.matcher(value.getKey()).matches())
-            .map(Map.Entry::getValue).filter(value -> value.asText().strip().contains(" ") && !time(value).isKnown())
-            .map(JsonNode::asText).filter(text -> !isTrace(text)).max(Comparator.comparingInt(String::length));
+            .map(Map.Entry::getValue).filter(value -> value.asString("").strip().contains(" ") && !time(value).isKnown())
+            .map(JsonNode::asString).filter(text -> !isTrace(text)).max(Comparator.comparingInt(String::length));
     }
 
     private static boolean isTrace(String text) {
@@ -174,8 +174,8 @@ final class JsonLayout {
     }
 
     private static String logger(Map<String, JsonNode> values) {
-        return first(values, LOGGER).map(JsonNode::asText).or(() -> values.entrySet().stream()
-            .filter(value -> !NOT_MESSAGE.matcher(value.getKey()).matches()).map(value -> value.getValue().asText())
+        return first(values, LOGGER).map(JsonNode::asString).or(() -> values.entrySet().stream()
+            .filter(value -> !NOT_MESSAGE.matcher(value.getKey()).matches()).map(value -> value.getValue().asString(""))
             .filter(Part::isQualifiedLogger).findFirst().map(Part::logger)).orElse("");
     }
 

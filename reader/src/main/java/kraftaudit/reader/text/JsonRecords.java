@@ -1,9 +1,5 @@
 package kraftaudit.reader.text;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayDeque;
@@ -11,6 +7,10 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamContext;
 
 /** An export in JSON, as one document or as one on each line. Kafka's text can be in any field or array, at any depth. */
 final class JsonRecords extends Records {
@@ -25,7 +25,7 @@ final class JsonRecords extends Records {
         private String writer = "";
     }
 
-    JsonRecords(Reader in, String field) throws IOException {
+    JsonRecords(Reader in, String field) {
         this.parser = Jackson.MAPPER.createParser(in);
         this.field = field;
     }
@@ -34,23 +34,23 @@ final class JsonRecords extends Records {
     static Optional<String> field(Reader sample, Predicate<String> beginsEntry) {
         try (JsonParser parser = Jackson.MAPPER.createParser(sample)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                boolean isText = token == JsonToken.VALUE_STRING && !parser.getParsingContext().inRoot();
-                if (isText && beginsEntry.test(parser.getText())) {
-                    return Optional.of(place(parser.getParsingContext()));
+                boolean isText = token == JsonToken.VALUE_STRING && !parser.streamReadContext().inRoot();
+                if (isText && beginsEntry.test(parser.getString())) {
+                    return Optional.of(place(parser.streamReadContext()));
                 }
             }
             return Optional.empty();
-        } catch (IOException noJson) {
+        } catch (JacksonException noJson) {
             return Optional.empty();
         }
     }
 
     /** The name of a field. A list of lines has the name of its field, and a column in a list of rows its index too. */
-    private static String place(JsonStreamContext context) {
+    private static String place(TokenStreamContext context) {
         if (!context.inArray()) {
-            return Objects.requireNonNullElse(context.getCurrentName(), "");
+            return Objects.requireNonNullElse(context.currentName(), "");
         }
-        JsonStreamContext parent = context.getParent();
+        TokenStreamContext parent = context.getParent();
         return place(parent) + (parent.inArray() ? "[" + context.getCurrentIndex() + "]" : "[]");
     }
 
@@ -62,24 +62,23 @@ final class JsonRecords extends Records {
                 open.push(new Found());
             } else if (token == JsonToken.END_OBJECT) {
                 close(open.pop());
-            } else if (token == JsonToken.VALUE_STRING && parser.getParsingContext().inObject()) {
+            } else if (token == JsonToken.VALUE_STRING && parser.streamReadContext().inObject()) {
                 note(open.element(), parser.currentName());
-            } else if (token == JsonToken.VALUE_STRING && place(parser.getParsingContext()).equals(field)) {
-                add(parser.currentTokenLocation().getLineNr(), 0, open.isEmpty() ? "" : open.element().writer, parser.getText());
+            } else if (token == JsonToken.VALUE_STRING && place(parser.streamReadContext()).equals(field)) {
+                add(parser.currentTokenLocation().getLineNr(), 0, open.isEmpty() ? "" : open.element().writer, parser.getString());
             }
             return token != null;
-        } catch (JsonProcessingException malformed) {
-            // Its message quotes the text.
-            throw new IOException("the JSON is malformed there");
+        } catch (JacksonException malformed) {
+            throw Jackson.unreadable(malformed);
         }
     }
 
-    private void note(Found found, String name) throws IOException {
+    private void note(Found found, String name) {
         if (name.equals(field)) {
-            found.text = parser.getText();
+            found.text = parser.getString();
             found.line = parser.currentTokenLocation().getLineNr();
         } else if (namesWriter(name)) {
-            found.writer += parser.getText() + " ";
+            found.writer += parser.getString() + " ";
         }
     }
 

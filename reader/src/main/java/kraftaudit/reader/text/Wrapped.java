@@ -1,10 +1,10 @@
 package kraftaudit.reader.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A line without what Compose, Docker, Kubernetes, journald, syslog or a quoting mail program put around it.
@@ -114,18 +114,18 @@ record Wrapped(Writer writer, Stamp stamp, String text, boolean partial) {
     private static Wrapped ofJson(String line) {
         boolean candidate = line.contains("\"log\":") || line.contains("\"MESSAGE\"");
         JsonNode object = candidate ? JsonLayout.object(line) : null;
-        if (object != null && object.path("log").isTextual()) {
-            String text = object.get("log").asText();
-            Stamp stamp = Stamp.parse(object.path("time").asText(), 0);
+        if (object != null && object.path("log").isString()) {
+            String text = object.get("log").asString("");
+            Stamp stamp = Stamp.parse(object.path("time").asString(""), 0);
             boolean partial = !text.endsWith("\n") && text.length() >= 1 << 13;
             return new Wrapped(Writer.PLAIN, stamp.hasOffset() ? stamp : Stamp.NONE, partial ? text : text.stripTrailing(),
                 partial);
         }
-        if (object != null && object.path("MESSAGE").isTextual()) {
-            Writer writer = new Writer(object.path("_HOSTNAME").asText(), object.path("SYSLOG_IDENTIFIER").asText(),
-                object.path("_PID").asLong());
-            return new Wrapped(writer, JsonLayout.ofEpoch(object.path("__REALTIME_TIMESTAMP").asLong() / 1000),
-                object.get("MESSAGE").asText(), false);
+        if (object != null && object.path("MESSAGE").isString()) {
+            Writer writer = new Writer(object.path("_HOSTNAME").asString(""), object.path("SYSLOG_IDENTIFIER").asString(""),
+                object.path("_PID").asLong(0));
+            return new Wrapped(writer, JsonLayout.ofEpoch(object.path("__REALTIME_TIMESTAMP").asLong(0) / 1000),
+                object.get("MESSAGE").asString(""), false);
         }
         return new Wrapped(Writer.PLAIN, Stamp.NONE, line, false);
     }

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -23,6 +20,8 @@ import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Records shown field by field. The value of each field must match its bytes, which the test reads itself. */
 class RecordDetailsTest {
@@ -30,13 +29,9 @@ class RecordDetailsTest {
     private final RecordDetails details = new RecordDetails(Schemas.builtIn(), PROFILE);
 
     private static JsonNode schema() {
-        try {
-            return new ObjectMapper().readTree("""
-                {"apiKey": 30, "type": "metadata", "name": "ClusterIdRecord", "validVersions": "0", "flexibleVersions": "0+",
-                 "fields": [{"name": "ClusterId", "type": "string", "versions": "0+"}]}""");
-        } catch (java.io.IOException e) {
-            return JsonNodeFactory.instance.nullNode();
-        }
+        return new ObjectMapper().readTree("""
+            {"apiKey": 30, "type": "metadata", "name": "ClusterIdRecord", "validVersions": "0", "flexibleVersions": "0+",
+             "fields": [{"name": "ClusterId", "type": "string", "versions": "0+"}]}""");
     }
 
     private static Scan scan(Path file, FileKind kind) throws Exception {

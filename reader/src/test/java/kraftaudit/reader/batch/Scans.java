@@ -1,8 +1,5 @@
 package kraftaudit.reader.batch;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -17,6 +14,8 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.written.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Scans of bytes in memory, each compared with a {@link Batches} over the same bytes; and the bytes from which the tests
@@ -37,12 +36,8 @@ public final class Scans {
         String schema = "{\"apiKey\":" + apiKey + ",\"type\":\"metadata\",\"name\":\"ClusterIdRecord\",\"validVersions\":\"0\","
                 + "\"flexibleVersions\":\"0+\",\"fields\":[{\"name\":\"ClusterId\",\"type\":\"string\",\"versions\":\"0+\","
                 + "\"about\":\"\"}]}";
-        try {
-            JsonNode tree = new ObjectMapper().readTree(schema);
-            return new Profile(name, apiKey, tree, firstLevel, true);
-        } catch (JsonProcessingException broken) {
-            throw new UncheckedIOException(broken);
-        }
+        JsonNode tree = new ObjectMapper().readTree(schema);
+        return new Profile(name, apiKey, tree, firstLevel, true);
     }
 
     static Scan segment(byte[] bytes) {

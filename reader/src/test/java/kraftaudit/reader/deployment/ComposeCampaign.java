@@ -1,7 +1,5 @@
 package kraftaudit.reader.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +15,8 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.settings.Shape;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares what is read of seeded projects with {@code docker-compose config}. Arguments: that program, a folder, a count. */
 public final class ComposeCampaign {
@@ -95,13 +95,13 @@ public final class ComposeCampaign {
 
     /** Compose prints a dollar sign twice. From a range of the host's ports for one port, Docker chooses. */
     private static Map<String, String> values(JsonNode service) {
-        Map<String, String> values = new TreeMap<>(Map.of("replicas", service.at("/deploy/replicas").asText("1")));
+        Map<String, String> values = new TreeMap<>(Map.of("replicas", service.at("/deploy/replicas").asString("1")));
         service.path("environment").propertyStream().filter(variable -> !variable.getValue().isNull())
-            .forEach(variable -> values.put(variable.getKey(), variable.getValue().asText().replace("$$", "$")));
-        service.path("volumes").forEach(mount -> values.put(mount.get("target").asText(), mount.get("type").asText() + " "
-            + mount.path("source").asText().replaceFirst("/$", "") + " " + mount.path("read_only").asBoolean()));
-        service.path("ports").forEach(port -> values.put(new ComposePort(port.path("host_ip").asText("0.0.0.0"),
-            port.path("published").asInt(0), port.get("target").asInt(), port.get("protocol").asText()).toString(), "open"));
+            .forEach(variable -> values.put(variable.getKey(), variable.getValue().asString().replace("$$", "$")));
+        service.path("volumes").forEach(mount -> values.put(mount.get("target").asString(), mount.get("type").asString() + " "
+            + mount.path("source").asString().replaceFirst("/$", "") + " " + mount.path("read_only").asBoolean()));
+        service.path("ports").forEach(port -> values.put(new ComposePort(port.path("host_ip").asString("0.0.0.0"),
+            port.path("published").asInt(0), port.get("target").asInt(), port.get("protocol").asString()).toString(), "open"));
         return values;
     }
 }

@@ -2,7 +2,6 @@ package kraftaudit.reader.event;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import tools.jackson.databind.ObjectMapper;
 
 /** Scans as lines of text, in the same format as {@link KafkaScan}. */
 public final class ScanText {

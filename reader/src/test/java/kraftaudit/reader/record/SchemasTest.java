@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SchemasTest {
     private static final String PROFILE_SCHEMA = """
@@ -38,11 +38,7 @@ class SchemasTest {
         "KRaftVersionRecord", ControlRecordType.KRAFT_VERSION, "VotersRecord", ControlRecordType.KRAFT_VOTERS);
 
     static Profile profile(String name, int apiKey) {
-        try {
-            return new Profile(name, apiKey, new ObjectMapper().readTree(PROFILE_SCHEMA.formatted(apiKey)), 34, true);
-        } catch (IOException broken) {
-            throw new AssertionError(broken);
-        }
+        return new Profile(name, apiKey, new ObjectMapper().readTree(PROFILE_SCHEMA.formatted(apiKey)), 34, true);
     }
 
     /** {@code -Dgolden.rewrite=true} writes the index again. */

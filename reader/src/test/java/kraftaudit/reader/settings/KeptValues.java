@@ -1,12 +1,12 @@
 package kraftaudit.reader.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds what a program that read an earlier output would miss in today's. Fields and the objects of a list may be added, and
@@ -47,15 +47,15 @@ final class KeptValues {
             emptied.removeAll(filled(path, today));
             return emptied.stream().map(lost -> lost + " is in no step any more").toList();
         }
-        if (sameType && earlier.isArray() && (earlier.isEmpty() || earlier.get(0).isContainerNode() || isProse(earlier.get(0)))) {
+        if (sameType && earlier.isArray() && (earlier.isEmpty() || earlier.get(0).isContainer() || isProse(earlier.get(0)))) {
             return missedEntries(path + "[]", earlier, today);
         }
-        boolean reworded = isProse(earlier) && !NAMES.contains(field) && today.isTextual() && !today.asText().isEmpty();
+        boolean reworded = isProse(earlier) && !NAMES.contains(field) && today.isString() && !today.asString().isEmpty();
         return reworded || earlier.equals(today) ? List.of() : List.of(path + " was " + earlier + ", and is " + today);
     }
 
     private static boolean isProse(JsonNode value) {
-        return value.isTextual() && value.asText().contains(" ");
+        return value.isString() && value.asString().contains(" ");
     }
 
     /** Each earlier entry needs an entry of its own. One that has none is compared with the closest that is left. */

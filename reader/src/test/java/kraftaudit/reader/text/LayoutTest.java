@@ -3,7 +3,6 @@ package kraftaudit.reader.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.StringNode;
 
 /** Log4j writes the entries of a real controller in other layouts, and they are read back with the same parts. */
 @Slow
@@ -101,7 +101,7 @@ class LayoutTest {
         Function<LogEvent, String> layout = text("%-5p|%d{yyyy/MM/dd HH:mm:ss.SSS}{UTC}|%t|%c|%m%n");
         Random random = new Random(1);
         List<String> records = ENTRIES.stream().map(entry -> layout.apply(event(entry, random)))
-            .map(line -> record.replace("LINE", TextNode.valueOf(line).toString())).collect(Collectors.toList());
+            .map(line -> record.replace("LINE", StringNode.valueOf(line).toString())).collect(Collectors.toList());
         if (isNewestFirst) {
             Collections.reverse(records);
         }

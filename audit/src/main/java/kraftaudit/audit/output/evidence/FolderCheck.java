@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.output.evidence.Difference.Change;
 import kraftaudit.audit.output.evidence.Difference.Part;
 import kraftaudit.reader.capture.FileState;
+import tools.jackson.core.JacksonException;
 
 /**
  * Compares the files of a case folder with its manifest.
@@ -40,7 +41,7 @@ record FolderCheck(Optional<StoredManifest> manifest, Optional<String> manifestS
         StoredManifest manifest;
         try {
             manifest = StoredManifest.read(file);
-        } catch (IOException malformed) {
+        } catch (IOException | JacksonException malformed) {
             return withoutManifest(state.sha256(), Change.CHANGED, "it is not the manifest of a case folder");
         }
 

@@ -1,6 +1,5 @@
 package kraftaudit.audit.output.evidence;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.reader.text.Jackson;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What verifying needs of a manifest.json. Only fields that every release has written are read.
@@ -21,27 +21,27 @@ record StoredManifest(List<EvidenceFile> outputs, List<EvidenceFile> files, List
     static final String NAME = "manifest.json";
     static final String CHECKSUMS = "manifest.sha256";
 
-    /** @throws IOException if the file cannot be read, or is not the manifest of a case folder */
+    /** @throws IOException if the file is JSON, but not the manifest of a case folder */
     static StoredManifest read(Path file) throws IOException {
         JsonNode manifest = Jackson.MAPPER.readTree(file.toFile());
         if (!manifest.path("outputs").isArray() || !manifest.path("files").isArray()) {
             throw new IOException("it does not list the files of a case folder");
         }
         List<EvidenceFile> outputs = new ArrayList<>();
-        manifest.get("outputs").forEach(output -> outputs.add(file(output.path("name").asText(), output, "sha256")));
+        manifest.get("outputs").forEach(output -> outputs.add(file(output.path("name").asString(""), output, "sha256")));
         List<EvidenceFile> files = new ArrayList<>();
-        manifest.get("files").forEach(input -> files.add(file(input.path("name").asText(), input, "sha256Before")));
+        manifest.get("files").forEach(input -> files.add(file(input.path("name").asString(""), input, "sha256Before")));
         List<EvidenceFile> archives = new ArrayList<>();
         for (JsonNode input : manifest.path("inputs")) {
-            if (input.path("archive").asBoolean()) {
-                archives.add(file(input.path("path").asText().replaceFirst("(?s).*[/\\\\]", ""), input, "sha256Before"));
+            if (input.path("archive").asBoolean(false)) {
+                archives.add(file(input.path("path").asString("").replaceFirst("(?s).*[/\\\\]", ""), input, "sha256Before"));
             }
         }
-        return new StoredManifest(outputs, files, archives, manifest.path("run").path("started").asText());
+        return new StoredManifest(outputs, files, archives, manifest.path("run").path("started").asString(""));
     }
 
     private static EvidenceFile file(String name, JsonNode entry, String hashField) {
-        OptionalLong length = entry.hasNonNull("length") ? OptionalLong.of(entry.get("length").asLong()) : OptionalLong.empty();
-        return new EvidenceFile(name, length, Optional.ofNullable(entry.path(hashField).textValue()), 0);
+        OptionalLong length = entry.hasNonNull("length") ? OptionalLong.of(entry.get("length").asLong(0)) : OptionalLong.empty();
+        return new EvidenceFile(name, length, Optional.ofNullable(entry.path(hashField).stringValue(null)), 0);
     }
 }

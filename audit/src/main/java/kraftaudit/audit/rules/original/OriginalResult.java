@@ -1,8 +1,5 @@
 package kraftaudit.audit.rules.original;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +24,9 @@ import kraftaudit.reader.event.Place;
 import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A diagnosis of the original that its redacted copy cannot show. The copy stores it, so that it is never more reassuring. Only
@@ -84,11 +84,11 @@ public record OriginalResult(String clusterId, Urgency urgency, String summary, 
         Optional<Path> file = RedactedCopy.summary(capture).map(summary -> summary.resolveSibling(RedactionMarks.ORIGINAL))
             .filter(Files::exists);
         try {
-            return file.isEmpty() ? Stored.NOTHING : new ObjectMapper()
+            return file.isEmpty() ? Stored.NOTHING : JsonMapper.builderWithJackson2Defaults()
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build()
                 .readValue(file.get().toFile(), Stored.class);
-        } catch (IOException damaged) {
+        } catch (JacksonException damaged) {
             return new Stored(1, List.of(of("The original has a problem, but " + RedactionMarks.ORIGINAL + ", which names it, is "
                 + "damaged.", new BrokenRule("F01", Severity.IRREGULAR))), Map.of());
         }

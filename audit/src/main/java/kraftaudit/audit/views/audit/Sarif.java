@@ -1,8 +1,5 @@
 package kraftaudit.audit.views.audit;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,6 +27,9 @@ import kraftaudit.reader.capture.FileState;
 import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.copy.CopyHistory;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code audit} as SARIF 2.1.0 (OASIS): one run with every rule, a result for each finding, every file with its SHA-256, and what

@@ -1,7 +1,5 @@
 package kraftaudit.audit.views.compare;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -14,6 +12,8 @@ import kraftaudit.audit.views.audit.Documents;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.text.Jackson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** The shapes of {@code compare} in JSON. */
 public final class CompareDocuments {
@@ -182,7 +182,7 @@ public final class CompareDocuments {
     private static JsonNode json(String payload) {
         try {
             return Jackson.MAPPER.readTree(payload);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException(e);
         }
     }

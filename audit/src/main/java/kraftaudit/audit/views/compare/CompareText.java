@@ -1,7 +1,5 @@
 package kraftaudit.audit.views.compare;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -27,6 +25,8 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.changes.Transition;
 import kraftaudit.replay.quorum.changes.Transitions;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** {@code compare} as text: which copy to recover from, then where the copies agree and where they part. */
 public final class CompareText {
@@ -236,7 +236,7 @@ public final class CompareText {
             return !election.has("leaderId") ? asDumped : "controller " + election.get("leaderId") + " was elected. It lists "
                 + "the voters " + voterIds(election.path("voters")) + ", and got the votes of "
                 + voterIds(election.path("grantingVoters")) + ".";
-        } catch (JsonProcessingException undecoded) {
+        } catch (JacksonException undecoded) {
             return asDumped;
         }
     }

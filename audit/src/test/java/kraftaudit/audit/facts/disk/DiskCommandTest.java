@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** {@code disk}, the rules about disks, and what {@code collect} notes for them. */
 class DiskCommandTest {
@@ -73,7 +73,7 @@ class DiskCommandTest {
     }
 
     private static String nextStart(JsonNode partitions) {
-        return partitions.at("/clusters/0/nodes/0/atNextStart").asText();
+        return partitions.at("/clusters/0/nodes/0/atNextStart").asString();
     }
 
     /** Kafka 3.9.1 kept all 9,520 bytes of events-0 and emptied its twin, with a retention of ten seconds. */
@@ -126,7 +126,7 @@ class DiskCommandTest {
         editNotes(archive, " space .*", " space 9000 9000 0 /data");
         JsonNode answer = partitions(archive);
         assertEquals("REFUSES", nextStart(answer));
-        assertTrue(answer.at("/diagnoses/0/summary").asText().contains("is full (0 bytes free, out of 9 MB)"), answer::toString);
+        assertTrue(answer.at("/diagnoses/0/summary").asString().contains("is full (0 bytes free, out of 9 MB)"), answer::toString);
         Ran.run("partitions", "--output", folder.resolve("fix").toString(), archive.toString());
         assertEquals(0, Shell.run("sh", folder, Map.of("OLD", folder.resolve("old").toString()), "sh fix/fix.sh 2").code());
         assertFalse(Files.exists(node.resolve("data/" + STRAY)));
@@ -154,8 +154,8 @@ class DiskCommandTest {
         Path node = node(capture);
         for (JsonNode answer : List.of(partitions(folder), partitions(collect(node)))) {
             assertEquals("REFUSES", nextStart(answer));
-            assertEquals(rule, answer.at("/clusters/0/problems/0/rule").asText());
-            assertTrue(answer.at("/clusters/0/problems/0/message").asText().endsWith(words), answer::toString);
+            assertEquals(rule, answer.at("/clusters/0/problems/0/rule").asString());
+            assertTrue(answer.at("/clusters/0/problems/0/message").asString().endsWith(words), answer::toString);
         }
     }
 
@@ -176,7 +176,7 @@ class DiskCommandTest {
         Path archive = collect(node);
         JsonNode answer = partitions(archive);
         assertEquals("REFUSES", nextStart(answer));
-        assertTrue(answer.at("/clusters/0/problems/0/message").asText().endsWith(node + "/gone did not exist when collect ran"),
+        assertTrue(answer.at("/clusters/0/problems/0/message").asString().endsWith(node + "/gone did not exist when collect ran"),
             answer::toString);
         editNotes(archive, " missing .*\n", "");
         assertEquals("STARTS", nextStart(partitions(archive)));
@@ -203,7 +203,7 @@ class DiskCommandTest {
         Path node = node("unformatted-log-dir");
         Files.write(node.resolve("a/one-0/00000000000000000000.timeindex"), new byte[24], StandardOpenOption.APPEND);
         for (Path input : List.of(node, collect(node))) {
-            assertTrue(partitions(input).findValuesAsText("why").contains("EXPIRES"));
+            assertTrue(partitions(input).findValuesAsString("why").contains("EXPIRES"));
             assertTrue(Ran.run("disk", "--format=csv", input.toString()).out().contains("one,SEGMENTS,1600,1600,,ANCIENT"));
         }
     }
@@ -215,7 +215,7 @@ class DiskCommandTest {
     void theEncodingOfASmallFileIsNamed(String name, String charset, String words) throws Exception {
         Path file = node("unformatted-log-dir").resolve(name);
         Files.write(file, ((charset.equals("UTF-8") ? "\ufeff" : "") + Files.readString(file)).getBytes(charset));
-        assertTrue(partitions(folder).findValuesAsText("message").stream()
+        assertTrue(partitions(folder).findValuesAsString("message").stream()
             .anyMatch(message -> message.contains(file.getFileName().toString()) && message.contains(words)));
     }
 

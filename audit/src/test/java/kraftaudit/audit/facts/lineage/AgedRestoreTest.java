@@ -24,7 +24,7 @@ class AgedRestoreTest {
     @ValueSource(strings = {"backup replaced", "restored collected", "replaced collected/e4",
         "before rejoined/node1 rejoined/node3 rejoined/node9"})
     void itIsOneRestoreAndItIsOver(String folders) throws Exception {
-        List<String> kinds = run("voters --table --format json", folders).json().findPath("breaks").findValuesAsText("kind");
+        List<String> kinds = run("voters --table --format json", folders).json().findPath("breaks").findValuesAsString("kind");
         assertTrue(kinds.size() == 1 && kinds.get(0).startsWith("RESTORE"), kinds::toString);
         assertFalse(run("audit", folders).out().contains("ACT NOW"));
         Ran later = run("check --since 14:44:10", folders);

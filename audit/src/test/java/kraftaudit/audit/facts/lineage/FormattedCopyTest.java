@@ -24,7 +24,7 @@ class FormattedCopyTest {
 
     private List<String> diagnosedRules(String... folders) throws Exception {
         return new Views(Stream.of(folders).map(folder::resolve).toList()).json("audit").path("diagnoses").valueStream()
-            .flatMap(diagnosis -> diagnosis.path("rules").valueStream()).map(rule -> rule.asText()).toList();
+            .flatMap(diagnosis -> diagnosis.path("rules").valueStream()).map(rule -> rule.asString()).toList();
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A combined node was restored from a backup, and came up on another port. */
 class MovedRestoreTest {
     private static List<String> breaks(Views views) throws Exception {
-        return views.breaks().stream().map(event -> event.path("kind").asText()).toList();
+        return views.breaks().stream().map(event -> event.path("kind").asString()).toList();
     }
 
     @Test
@@ -21,7 +21,7 @@ class MovedRestoreTest {
         Views views = new Views(List.of(Path.of(PackedCaptures.history("restore-on-new-address/input"))));
         assertEquals(List.of("RESTORE"), breaks(views));
         assertEquals("FAIL", views.verdict());
-        assertEquals("PASS", views.json("check --since 2027-01-02T18:56:18Z").path("verdict").asText());
+        assertEquals("PASS", views.json("check --since 2027-01-02T18:56:18Z").path("verdict").asString());
     }
 
     @Test

@@ -48,7 +48,7 @@ class OutdatedCopiesTest {
         """)
     void aHealthyQuorumIsLeftAlone(String capture, String folders, String voters, int leader) throws Exception {
         Ran audit = run("audit --format json", capture, folders);
-        List<String> urgencies = audit.json().path("diagnoses").findValuesAsText("urgency");
+        List<String> urgencies = audit.json().path("diagnoses").findValuesAsString("urgency");
         assertFalse(urgencies.contains("ACT_NOW") || urgencies.contains("DOWN"), urgencies::toString);
         List<String> steps = UnfinishedBreaksTest.steps(audit);
         assertTrue(steps.stream().noneMatch(step -> step.matches("(STOP|START|REMOVE|FORMAT|RECOVER).*")), steps::toString);
@@ -70,7 +70,7 @@ class OutdatedCopiesTest {
     @Test
     void twoRestoresOfOneBackupAreTwoBreaksOfOneCluster() throws Exception {
         assertEquals(List.of("RESTORE", "RESTORE"), run("voters --table --format json", "restored-twice", "collected").json()
-            .findPath("breaks").findValuesAsText("kind"));
+            .findPath("breaks").findValuesAsString("kind"));
         assertTrue(run("check --since 15:26:00", "restored-twice", "collected").out().startsWith("PASS"));
         assertFalse(run("audit", "restored-twice", "collected/e1").flat().contains("never reached the new leader"));
     }

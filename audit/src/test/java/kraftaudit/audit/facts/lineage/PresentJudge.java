@@ -1,11 +1,11 @@
 package kraftaudit.audit.facts.lineage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Compares {@code voters} and {@code describe} with the live quorum, on the histories of {@code aged-campaign breaks}: with the
@@ -40,7 +40,7 @@ public final class PresentJudge {
                 laws.require(views.breaks().size() <= (lostCommits ? 1 : 0), "breaks", "too many for " + views);
                 boolean isOpen = views.voters().isEmpty() || views.described().isEmpty() || views.leader().isEmpty();
                 System.out.println(history.getFileName() + " " + input + " " + views.verdict() + " "
-                    + views.breaks().stream().map(one -> one.path("kind").asText()).toList() + (isOpen ? " undecided" : ""));
+                    + views.breaks().stream().map(one -> one.path("kind").asString()).toList() + (isOpen ? " undecided" : ""));
                 undecided += isOpen ? 1 : 0;
                 cases++;
             }

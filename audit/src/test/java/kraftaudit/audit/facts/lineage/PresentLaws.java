@@ -1,11 +1,11 @@
 package kraftaudit.audit.facts.lineage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.print.English;
+import tools.jackson.databind.JsonNode;
 
 /** The laws about the present. Each method adds its violations to a list. */
 final class PresentLaws {
@@ -24,20 +24,20 @@ final class PresentLaws {
         Optional<List<Integer>> described = views.described();
         require(described.isEmpty() || described.equals(views.voters()), "law 1",
             "describe has " + described + ", voters " + views.voters() + " for " + views);
-        List<JsonNode> breaks = views.breaks().stream().filter(one -> SUCCESSIONS.contains(one.path("kind").asText())).toList();
-        List<String> times = breaks.stream().map(one -> one.path("time").asText("")).sorted().toList();
+        List<JsonNode> breaks = views.breaks().stream().filter(one -> SUCCESSIONS.contains(one.path("kind").asString())).toList();
+        List<String> times = breaks.stream().map(one -> one.path("time").asString("")).sorted().toList();
         List<String> incidents = views.csv("incidents").stream().filter(row -> SUCCESSIONS.contains(row.get("kind")))
             .map(row -> row.get("from")).sorted().toList();
         require(times.equals(incidents), "law 1", "incidents has " + incidents + ", voters " + times + " for " + views);
         for (JsonNode event : breaks) {
-            String summary = English.sentences(List.of(event.path("summary").asText())) + ".";
+            String summary = English.sentences(List.of(event.path("summary").asString())) + ".";
             require(views.csv("timeline").stream().anyMatch(row -> summary.equals(row.get("label") + ".")), "law 1",
                 "the timeline lacks " + summary + " for " + views);
             require(views.json("check").findValues("history").stream().flatMap(JsonNode::valueStream)
-                .anyMatch(row -> summary.equalsIgnoreCase(row.path("change").asText() + ".")), "law 1",
+                .anyMatch(row -> summary.equalsIgnoreCase(row.path("change").asString() + ".")), "law 1",
                 "check lacks " + summary + " for " + views);
-            require(views.json("audit").path("diagnoses").valueStream().anyMatch(one -> one.path("summary").asText()
-                .equals(summary) || one.path("urgency").asText().equals("ACT_NOW") || one.toString().contains("\"R03\"")),
+            require(views.json("audit").path("diagnoses").valueStream().anyMatch(one -> one.path("summary").asString()
+                .equals(summary) || one.path("urgency").asString().equals("ACT_NOW") || one.toString().contains("\"R03\"")),
                 "law 1", "audit lacks " + summary + " for " + views);
         }
     }
@@ -45,7 +45,7 @@ final class PresentLaws {
     /** Law 2: an earlier copy does not change the present. It can only leave it open, by showing a break of unknown order. */
     void earlierCopiesKeepThePresent(Views later, Views both) throws Exception {
         boolean mayBeOpen = both.breaks().stream()
-            .anyMatch(one -> !one.path("certain").asBoolean() || !SUCCESSIONS.contains(one.path("kind").asText()));
+            .anyMatch(one -> !one.path("certain").asBoolean() || !SUCCESSIONS.contains(one.path("kind").asString()));
         require(later.voters().isEmpty() || both.voters().equals(later.voters()) || both.voters().isEmpty() && mayBeOpen, "law 2",
             "the voters " + later.voters() + " become " + both.voters() + " for " + both);
         require(later.leader().isEmpty() || both.leader().equals(later.leader()) || both.leader().isEmpty() && mayBeOpen, "law 2",
@@ -66,8 +66,8 @@ final class PresentLaws {
     }
 
     private void requireOrder(JsonNode node, String where) {
-        if (node.path("from").isTextual() && node.path("until").isTextual()) {
-            require(node.get("from").asText().compareTo(node.get("until").asText()) <= 0, "law 4",
+        if (node.path("from").isString() && node.path("until").isString()) {
+            require(node.get("from").asString().compareTo(node.get("until").asString()) <= 0, "law 4",
                 node.get("from") + " to " + node.get("until") + " in " + where);
         }
         node.forEach(child -> requireOrder(child, where));

@@ -55,7 +55,7 @@ class SimulatedBreaksTest {
         List<String> kinds = new ArrayList<>();
         for (Outcome past : histories(Event.RESTORED_ELSEWHERE)) {
             Views views = new Views(List.of(past.folder().resolve("collected")));
-            views.breaks().forEach(event -> kinds.add(event.path("kind").asText()));
+            views.breaks().forEach(event -> kinds.add(event.path("kind").asString()));
             assertFalse(kinds.contains("CLONE"), views::toString);
         }
         assertTrue(kinds.contains("RESTORE"), kinds::toString);

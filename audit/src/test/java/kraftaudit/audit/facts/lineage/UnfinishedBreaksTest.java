@@ -37,7 +37,7 @@ class UnfinishedBreaksTest {
     }
 
     static List<String> steps(Ran audit) throws Exception {
-        return audit.json().path("plan").valueStream().map(step -> step.path("action").asText() + " " + step.path("nodes"))
+        return audit.json().path("plan").valueStream().map(step -> step.path("action").asString() + " " + step.path("nodes"))
             .toList();
     }
 
@@ -125,7 +125,7 @@ class UnfinishedBreaksTest {
         }
         assertFalse(run("timeline --format csv", capture, folders).flat().matches(".*(quorum split|\\(split\\)).*"));
         assertEquals(1, run("audit --format json", capture, folders).json().path("diagnoses").valueStream()
-            .filter(one -> one.path("summary").asText().contains("wiped")).count());
+            .filter(one -> one.path("summary").asString().contains("wiped")).count());
     }
 
     @ParameterizedTest
@@ -200,7 +200,7 @@ class UnfinishedBreaksTest {
     @ValueSource(strings = {"wipe-recovered/recovered", "before wiped collected wipe-recovered/recovered"})
     void aWipeIsStillAWipeAfterTheRecovery(String folders) throws Exception {
         assertEquals(List.of("WIPE"), run("voters --table --format json", RECOVERED, folders).json().findPath("breaks")
-            .findValuesAsText("kind"));
+            .findValuesAsString("kind"));
         assertSays("After a wipe at 2027-01-02 07:21:36Z, controllers 1, 2 and 3", run("incidents", RECOVERED, folders));
     }
 

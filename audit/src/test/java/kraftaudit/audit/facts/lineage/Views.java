@@ -1,6 +1,5 @@
 package kraftaudit.audit.facts.lineage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.cli.CliAccess;
 import kraftaudit.audit.cli.Ran;
 import org.apache.commons.csv.CSVRecord;
+import tools.jackson.databind.JsonNode;
 
 /** What the commands say about some copies, from their JSON and CSV. It uses nothing else, so it also runs on older releases. */
 public final class Views {
@@ -71,7 +71,7 @@ public final class Views {
     }
 
     public String verdict() throws Exception {
-        return json("check").path("verdict").asText();
+        return json("check").path("verdict").asString();
     }
 
     List<JsonNode> breaks() throws Exception {
@@ -85,14 +85,14 @@ public final class Views {
 
     /** The nodes in the steps with one of these actions. */
     Set<Integer> nodesIn(String command, Set<String> actions) throws Exception {
-        return json(command).path("plan").valueStream().filter(step -> actions.contains(step.path("action").asText()))
+        return json(command).path("plan").valueStream().filter(step -> actions.contains(step.path("action").asString()))
             .flatMap(step -> step.path("nodes").valueStream()).map(JsonNode::asInt).collect(Collectors.toSet());
     }
 
     /** The partitions that a start can destroy messages in. */
     Set<String> endangered() throws Exception {
-        return json("audit").path("diagnoses").valueStream().filter(one -> one.path("urgency").asText().equals("ACT_NOW"))
-            .flatMap(one -> one.path("partitions").valueStream()).map(JsonNode::asText).collect(Collectors.toSet());
+        return json("audit").path("diagnoses").valueStream().filter(one -> one.path("urgency").asString().equals("ACT_NOW"))
+            .flatMap(one -> one.path("partitions").valueStream()).map(JsonNode::asString).collect(Collectors.toSet());
     }
 
     @Override

@@ -1,7 +1,5 @@
 package kraftaudit.audit.facts.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,6 +15,8 @@ import kraftaudit.reader.settings.Release;
 import kraftaudit.written.Samples;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The part of the start campaign that disturbs settings and first starts. The product is asked before each start, without any
@@ -198,7 +198,7 @@ final class FirstStarts {
             disturbance.apply(trial);
             JsonNode answer = ask(trial, "partitions");
             List<Integer> refusing = new ArrayList<>();
-            answer.findParents("atNextStart").stream().filter(node -> node.path("atNextStart").asText().equals("REFUSES"))
+            answer.findParents("atNextStart").stream().filter(node -> node.path("atNextStart").asString().equals("REFUSES"))
                 .forEach(node -> refusing.add(node.path("node").asInt()));
             List<String> diagnoses = aboutStarts(ask(trial, "audit"));
             List<Integer> failed = trial.start();
@@ -241,8 +241,8 @@ final class FirstStarts {
         // Other Kafka processes on this machine stand for other machines.
         Files.writeString(machine.resolve("ps"), "#!/bin/sh\n").toFile().setExecutable(true);
         for (JsonNode step : ask(trial, "partitions", "--output=" + script).path("plan")) {
-            if (step.path("action").asText().equals("REPAIR_FILES")) {
-                ProcessBuilder fix = new ProcessBuilder("sh", script.resolve("fix.sh").toString(), step.path("number").asText());
+            if (step.path("action").asString().equals("REPAIR_FILES")) {
+                ProcessBuilder fix = new ProcessBuilder("sh", script.resolve("fix.sh").toString(), step.path("number").asString());
                 fix.environment().putAll(Map.of("OLD", script + "-old", "PATH", machine + ":" + System.getenv("PATH")));
                 return fix.inheritIO().start().waitFor() == 0;
             }
@@ -277,7 +277,7 @@ final class FirstStarts {
         List<String> summaries = new ArrayList<>();
         for (JsonNode diagnosis : audit.path("diagnoses")) {
             if (diagnosis.path("rules").toString().contains("\"N")) {
-                summaries.add(diagnosis.path("summary").asText());
+                summaries.add(diagnosis.path("summary").asString());
             }
         }
         return summaries;

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The answer for settings alone, as a pipeline gets it. */
 class SettingsAloneTest {
@@ -66,7 +66,7 @@ class SettingsAloneTest {
     }
 
     private String answer(Map<String, String> files) throws IOException {
-        return audit(write(files)).path("answer").asText();
+        return audit(write(files)).path("answer").asString();
     }
 
     /** Spreads the variables over five files. */
@@ -101,7 +101,7 @@ class SettingsAloneTest {
             Path whole = write(files);
             for (String name : files.keySet()) {
                 assertNotEquals(CLEAR, audit(files.keySet().stream().filter(other -> !other.equals(name)).map(whole::resolve)
-                    .toArray(Path[]::new)).path("answer").asText(), name + " not given: " + files);
+                    .toArray(Path[]::new)).path("answer").asString(), name + " not given: " + files);
                 // Nothing refers to an override file, so without it the project is another one, and may be sound.
                 if (!name.contains("override")) {
                     Map<String, String> fewer = new TreeMap<>(files);
@@ -152,7 +152,7 @@ class SettingsAloneTest {
     void whatIsNotModelledIsUnknown(String image, String more, String answer, boolean knowsValue, boolean knowsDefault)
         throws Exception {
         Path project = write(Map.of("compose.yaml", single(image, more), ".env", "A=b"));
-        assertEquals(answer, audit(project).path("answer").asText());
+        assertEquals(answer, audit(project).path("answer").asString());
         ServerSettings settings = NodeCopies.settingsAmong(CaptureFinder
             .findWithTextLogsOrSettings(List.of(CaptureFinder.Given.inPlace(project))).others()).get(0).value().orElseThrow();
         assertEquals(List.of(knowsValue, knowsDefault),
@@ -212,7 +212,7 @@ class SettingsAloneTest {
     @Test
     void aPasswordIsNoMisspeltVariable() throws IOException {
         JsonNode document = audit(write(Map.of("compose.yaml", single("apache/kafka:4.1.0", "   KAFKA_SSL_KEY_PASSWORD: x"))));
-        assertEquals(List.of(), document.findValuesAsText("rule").stream().filter("N13"::equals).toList());
+        assertEquals(List.of(), document.findValuesAsString("rule").stream().filter("N13"::equals).toList());
     }
 
     private static String env() {
@@ -234,7 +234,7 @@ class SettingsAloneTest {
         for (String path : List.of("../outside", "env/link")) {
             Path project = write(Map.of("compose.yaml", single("apache/kafka:4.1.0", "  env_file: " + path), "env/other", "x"));
             Files.createSymbolicLink(project.resolve("env/link"), outside);
-            assertEquals("UNKNOWN", audit(project).path("answer").asText());
+            assertEquals("UNKNOWN", audit(project).path("answer").asString());
         }
     }
 
@@ -244,9 +244,9 @@ class SettingsAloneTest {
         String list = "apiVersion: v1\nitems:\n- kind: Pod\n  metadata: {name: %s, namespace: %s}\n"
             + "  spec: {containers: [{image: 'apache/kafka:4.1.0', env: [" + env() + "]}]}\nkind: List\n";
         JsonNode document = audit(write(Map.of("all.yaml", list.formatted("x", first) + list.formatted("y", second))));
-        assertEquals(List.of(2, answer), List.of(document.get("nodes").size(), document.get("answer").asText()));
+        assertEquals(List.of(2, answer), List.of(document.get("nodes").size(), document.get("answer").asString()));
         document = audit(write(Map.of("all.yaml", list.formatted("x", "a") + list.formatted("x", "b"))));
-        assertEquals(List.of("all.yaml (a/x)", "all.yaml (b/x)"), document.findValuesAsText("source"));
+        assertEquals(List.of("all.yaml (a/x)", "all.yaml (b/x)"), document.findValuesAsString("source"));
     }
 
     @Slow
@@ -262,8 +262,8 @@ class SettingsAloneTest {
             "a/server.properties", PLAIN.formatted("controller", "CONTROLLER", host).replace("#", "1") + ofController,
             "b/server.properties", PLAIN.formatted("broker", "PLAINTEXT", host).replace("#", "2") + ofBroker)));
         assertEquals(expected, document.get("findings").valueStream()
-            .filter(finding -> !finding.get("message").asText().contains("__transaction_state"))
-            .map(finding -> finding.get("rule").asText() + " " + finding.get("severity").asText()).collect(Collectors.joining()));
+            .filter(finding -> !finding.get("message").asString().contains("__transaction_state"))
+            .map(finding -> finding.get("rule").asString() + " " + finding.get("severity").asString()).collect(Collectors.joining()));
     }
 
     @ParameterizedTest
@@ -274,8 +274,8 @@ class SettingsAloneTest {
         String broker = single(image, "   KAFKA_DEFAULT_REPLICATION_FACTOR: 2\n").replace("services:\n k", " b")
             .replace("ID: 1", "ID: 2").replace(",controller", "").replace(",CONTROLLER://:9093", "").replace("//k:", "//b:");
         assertEquals(List.of(severity), audit(write(Map.of("compose.yaml", controller + broker))).get("findings").valueStream()
-            .filter(finding -> finding.get("message").asText().contains("default.replication.factor"))
-            .map(finding -> finding.get("severity").asText()).toList());
+            .filter(finding -> finding.get("message").asString().contains("default.replication.factor"))
+            .map(finding -> finding.get("severity").asString()).toList());
     }
 
     /** Kafka 3.9.0 refused these listeners at a real start; its next release accepts them. */

@@ -3,7 +3,6 @@ package kraftaudit.audit.output.recover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,6 +11,7 @@ import kraftaudit.audit.facts.lineage.Views;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** A recovery from brokers 1, 2 and 3, which kept running after controllers 7, 8 and 9 were lost. */
 class AllControllersGoneTest {
@@ -28,8 +28,8 @@ class AllControllersGoneTest {
         List<JsonNode> steps = views.json("recover --plan --running --voters " + voters).path("plan").valueStream().toList();
         JsonNode stop = step(steps, "SHUT_DOWN");
         assertEquals(stopped, stop.path("nodes").toString());
-        assertEquals(isOutage, stop.path("text").asText().contains("takes all partitions offline"));
-        assertEquals(!isOutage, step(steps, "START_LAST").path("text").asText().contains("one at a time"));
+        assertEquals(isOutage, stop.path("text").asString().contains("takes all partitions offline"));
+        assertEquals(!isOutage, step(steps, "START_LAST").path("text").asString().contains("one at a time"));
     }
 
     @Test
@@ -38,10 +38,10 @@ class AllControllersGoneTest {
         JsonNode stop = step(views.json("recover --plan --running --voters 7=127.0.0.1:9093").path("plan").valueStream().toList(),
             "SHUT_DOWN");
         assertEquals("[1,2,3,7,8,9]", stop.path("nodes").toString());
-        assertTrue(stop.path("text").asText().contains("takes all partitions offline"));
+        assertTrue(stop.path("text").asString().contains("takes all partitions offline"));
     }
 
     private static JsonNode step(List<JsonNode> steps, String action) {
-        return steps.stream().filter(step -> step.path("action").asText().equals(action)).findFirst().orElseThrow();
+        return steps.stream().filter(step -> step.path("action").asString().equals(action)).findFirst().orElseThrow();
     }
 }

@@ -1,6 +1,5 @@
 package kraftaudit.audit.output.recover;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,12 +11,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import kraftaudit.audit.facts.replicas.Fate;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import tools.jackson.databind.JsonNode;
 
 /** What the product said about one replica, with the messages that Kafka's own reader found in its folder then. */
 record Prediction(JsonNode row, Path node, SortedMap<Long, String> before) {
 
     static Prediction of(JsonNode row, Path node) throws IOException {
-        return new Prediction(row, node, row.path("folder").isTextual() ? messages(node, row.path("folder").asText())
+        return new Prediction(row, node, row.path("folder").isString() ? messages(node, row.path("folder").asString())
             : new TreeMap<>());
     }
 
@@ -42,11 +42,11 @@ record Prediction(JsonNode row, Path node, SortedMap<Long, String> before) {
 
     /** @param leader the node that followers without a folder fetch from */
     boolean cameTrue(Path leader) throws IOException {
-        String partition = row.path("partition").asText();
+        String partition = row.path("partition").asString();
         SortedMap<Long, String> served = messages(node, partition);
         SortedMap<Long, String> lost = new TreeMap<>(before);
         lost.entrySet().removeAll(served.entrySet());
-        return switch (Fate.valueOf(row.path("atNextStart").asText())) {
+        return switch (Fate.valueOf(row.path("atNextStart").asString())) {
             case KEPT -> lost.isEmpty();
             case TRUNCATED -> !lost.isEmpty() && lost.firstKey() == row.path("discardFrom").asLong()
                 && row.path("lostAtLeast").asLong() <= lost.size() && lost.size() <= row.path("lostAtMost").asLong();
@@ -54,7 +54,7 @@ record Prediction(JsonNode row, Path node, SortedMap<Long, String> before) {
             case DELETED -> messages(node, partition + "*").isEmpty();
             case FETCHED -> !served.isEmpty() && served.equals(messages(leader, partition));
             case EMPTY -> served.isEmpty();
-            case UNUSED -> served.isEmpty() && messages(node, row.path("folder").asText()).equals(before);
+            case UNUSED -> served.isEmpty() && messages(node, row.path("folder").asString()).equals(before);
             case FATAL, UNKNOWN -> false;
         };
     }

@@ -2,8 +2,6 @@ package kraftaudit.audit.output.recover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -40,6 +38,8 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Disturbs stopped brokers of a real cluster, asks the product, starts them and compares. The seed chooses the numbers of
@@ -129,7 +129,7 @@ final class StartCampaign {
     }
 
     private static String result(int node, JsonNode answer) {
-        return about(node, answer.path("nodes")).get(0).path("atNextStart").asText();
+        return about(node, answer.path("nodes")).get(0).path("atNextStart").asString();
     }
 
     private RealCluster.Result paste(int node, String commands) throws Exception {
@@ -139,13 +139,13 @@ final class StartCampaign {
 
     private void follow(int node, JsonNode steps) throws Exception {
         for (JsonNode step : steps) {
-            String commands = step.path("commands").asText();
-            Matcher setting = SETTING.matcher(step.path("words").asText());
-            if (step.path("words").asText().contains("Only after that start")) {
+            String commands = step.path("commands").asString();
+            Matcher setting = SETTING.matcher(step.path("words").asString());
+            if (step.path("words").asString().contains("Only after that start")) {
                 afterStart.add(commands);
             } else if (!commands.isEmpty()) {
                 RealCluster.Result done = paste(node, commands);
-                check(done.code() == 0, "followed: " + step.path("words").asText() + (done.code() == 0 ? "" : done.output()));
+                check(done.code() == 0, "followed: " + step.path("words").asString() + (done.code() == 0 ? "" : done.output()));
             } else if (setting.find()) {
                 Properties settings = cluster.settings(node);
                 settings.put(setting.group(1), setting.group(2));
@@ -227,7 +227,7 @@ final class StartCampaign {
         }
         cluster.stop(13);
         JsonNode problems = ask().path("problems");
-        check(problems.isEmpty(), "no alarm after orderly stops " + problems.findValuesAsText("message"));
+        check(problems.isEmpty(), "no alarm after orderly stops " + problems.findValuesAsString("message"));
     }
 
     private void prepareUpgrade() throws Exception {
@@ -255,7 +255,7 @@ final class StartCampaign {
             RealCluster.Result start = cluster.tryToRun(11, "$KAFKA/bin/kafka-server-start.sh -daemon $CONFIG");
             check(result(11, answer).equals("REFUSES") && start.code() != 0, "refuses: " + way + ": " + result(11, answer));
             check(about(11, answer.path("problems")).stream().allMatch(problem -> product("explain", start.output())
-                .contains("Rule " + problem.path("rule").asText())), "explained: " + start.output().lines()
+                .contains("Rule " + problem.path("rule").asString())), "explained: " + start.output().lines()
                     .filter(line -> line.startsWith("Caused by")).findFirst().orElse(""));
             if (start.code() == 0) {
                 cluster.stop(11);
@@ -295,19 +295,19 @@ final class StartCampaign {
         check(result(13, answer).equals("DO_NOT_START"), "broker 13 should not start");
         List<Prediction> predictions = new ArrayList<>();
         for (JsonNode row : answer.path("replicas")) {
-            if (!row.path("why").asText().equals("DAMAGED_END")) {
+            if (!row.path("why").asString().equals("DAMAGED_END")) {
                 predictions.add(Prediction.of(row, work.resolve("node" + row.path("broker").asInt())));
             }
         }
         cluster.start(13);
         awaitBrokers(4);
         // What changes comes first: by then, retention and replication have also had their chance at what should stay.
-        predictions.sort(Comparator.comparing(one -> one.row().path("atNextStart").asText().matches("KEPT|EMPTY|UNUSED")));
+        predictions.sort(Comparator.comparing(one -> one.row().path("atNextStart").asString().matches("KEPT|EMPTY|UNUSED")));
         long deadline = System.currentTimeMillis() + 20_000;
         for (Prediction one : predictions) {
             check(soon(() -> one.cameTrue(work.resolve("node10")), deadline), Stream.of("partition", "broker", "atNextStart",
                 "why",
-                "lostAtLeast", "lostAtMost").map(field -> one.row().path(field).asText("")).collect(Collectors.joining(" ")));
+                "lostAtLeast", "lostAtMost").map(field -> one.row().path(field).asString("")).collect(Collectors.joining(" ")));
         }
         for (String commands : afterStart) {
             check(paste(10, commands).code() == 0, "followed: assigned again");

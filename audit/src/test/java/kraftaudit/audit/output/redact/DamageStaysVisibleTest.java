@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +33,7 @@ import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What is missing or damaged in the original is so in the copy. */
 class DamageStaysVisibleTest {
@@ -119,7 +119,7 @@ class DamageStaysVisibleTest {
 
     private static List<String> rules(Path capture) throws IOException {
         JsonNode findings = Run.of("audit", "--format", "json", capture).json().get(0).get("findings");
-        return findings.valueStream().map(finding -> finding.get("ruleId").asText()).sorted().toList();
+        return findings.valueStream().map(finding -> finding.get("ruleId").asString()).sorted().toList();
     }
 
     @Test

@@ -3,7 +3,6 @@ package kraftaudit.audit.output.redact;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** With or without its text logs, a copy has every urgency of its original, and fails every command that the original fails. */
 @Slow
@@ -74,12 +74,12 @@ class NeverMoreReassuringTest {
         for (JsonNode document : Run.of("check", "--format", "json", capture).json()) {
             List<JsonNode> clusters = document.findValues("controls");
             for (JsonNode control : clusters.stream().flatMap(all -> all.findParents("result").stream()).toList()) {
-                String result = control.get("result").asText();
+                String result = control.get("result").asString();
                 if (result.equals("FAIL") || result.equals("INCOMPLETE")) {
-                    controls.add(control.get("control").asText());
+                    controls.add(control.get("control").asString());
                 }
                 if (result.equals("FAIL") && clusters.size() == 1) {
-                    controls.add(control.get("control").asText() + " FAIL");
+                    controls.add(control.get("control").asString() + " FAIL");
                 }
             }
         }
@@ -89,7 +89,7 @@ class NeverMoreReassuringTest {
     private static List<String> urgencies(Run audit) throws IOException {
         List<String> urgencies = new ArrayList<>();
         for (JsonNode document : audit.json()) {
-            document.path("diagnoses").forEach(diagnosis -> urgencies.add(diagnosis.get("urgency").asText()));
+            document.path("diagnoses").forEach(diagnosis -> urgencies.add(diagnosis.get("urgency").asString()));
         }
         return urgencies;
     }
@@ -125,13 +125,13 @@ class NeverMoreReassuringTest {
     void whatOnlyTextLogsShowIsRepeatedByEveryReport() throws IOException {
         Path original = Captures.unpacked(Path.of(ONLY_IN_TEXT_LOGS));
         Path copy = folder.resolve("copy");
-        String summary = Run.of("audit", "--format", "json", original).json().get(0).at("/diagnoses/0/summary").asText();
+        String summary = Run.of("audit", "--format", "json", original).json().get(0).at("/diagnoses/0/summary").asString();
 
         assertTrue(Run.redact(original, copy, "--without-text-logs").words().contains(summary));
         for (String command : List.of("audit", "plan", "voters", "incidents", "describe")) {
             assertTrue(Run.of(command, copy).words().contains(summary), command);
         }
-        assertTrue(Run.of("voters", "--changes", "--format", "json", copy).json().get(0).get("redactionNotice").asText()
+        assertTrue(Run.of("voters", "--changes", "--format", "json", copy).json().get(0).get("redactionNotice").asString()
             .contains(summary));
         for (String format : List.of("csv", "json", "sarif")) {
             Run audit = Run.of("audit", "--format", format, copy);

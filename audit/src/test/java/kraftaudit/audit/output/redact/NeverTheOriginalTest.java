@@ -46,7 +46,7 @@ class NeverTheOriginalTest {
         assertTrue(Run.of(command, copy).words().contains(RedactedCopy.NOTICE));
         Run json = Run.of(command, "--quiet", "--format", "json", copy);
         assertTrue(json.err().contains(RedactedCopy.NOTICE));
-        json.json().forEach(document -> assertTrue(document.path("redactionNotice").asText().contains("redacted copy")));
+        json.json().forEach(document -> assertTrue(document.path("redactionNotice").asString().contains("redacted copy")));
         assertFalse(Run.of(command, original).words().contains(RedactedCopy.NOTICE));
     }
 
@@ -62,7 +62,7 @@ class NeverTheOriginalTest {
     @Test
     void soDoSarifAndSvg() throws IOException {
         assertEquals(RedactedCopy.NOTICE, Run.of("audit", "--format", "sarif", copy).json().get(0)
-            .at("/runs/0/invocations/0/toolExecutionNotifications/0/message/text").asText());
+            .at("/runs/0/invocations/0/toolExecutionNotifications/0/message/text").asString());
         assertTrue(Run.of("timeline", "--format", "svg", copy).out().contains(">" + RedactedCopy.NOTICE + "</text>"));
     }
 
@@ -122,7 +122,7 @@ class NeverTheOriginalTest {
     @ValueSource(strings = {"audit", "check", "voters", "describe", "logs", "plan", "partitions", "compare", "incidents",
         "changes", "state", "timeline", "disk", "access", "settings", "collect", "quorum", "voter-changes", "outages"})
     void theSchemaHasTheNotice(String document) throws IOException {
-        assertEquals("string", Run.of("schema", document).json().get(0).at("/properties/redactionNotice/type").asText());
+        assertEquals("string", Run.of("schema", document).json().get(0).at("/properties/redactionNotice/type").asString());
     }
 
     @Test

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +33,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The copy has no secret, and nothing with which a guess could be tested. */
 class NoSecretRemainsTest {
@@ -147,8 +147,8 @@ class NoSecretRemainsTest {
         Run run = Run.redact(real.resolve("copies"), folder.resolve("copy"));
 
         JsonNode truth = new ObjectMapper().readTree(real.resolve("truth.json").toFile());
-        List<String> secrets = new ArrayList<>(List.of(truth.get("word").asText()));
-        truth.get("keys").forEach(key -> secrets.add(new String(HexFormat.of().parseHex(key.asText()),
+        List<String> secrets = new ArrayList<>(List.of(truth.get("word").asString()));
+        truth.get("keys").forEach(key -> secrets.add(new String(HexFormat.of().parseHex(key.asString()),
             StandardCharsets.ISO_8859_1)));
         String original = Run.contents(real.resolve("copies")).toString();
         String copy = Run.contents(folder.resolve("copy")).toString();
@@ -198,7 +198,7 @@ class NoSecretRemainsTest {
 
         JsonNode masked = new ObjectMapper().readTree(folder.resolve("copy/server.log").toFile());
         assertEquals(List.of("a\n(left out)\n(left out)", "kafka.server.KafkaConfig"),
-            List.of(masked.get("message").asText(), masked.get("logger").asText()));
+            List.of(masked.get("message").asString(), masked.get("logger").asString()));
         assertFalse(masked.has("secret"));
     }
 

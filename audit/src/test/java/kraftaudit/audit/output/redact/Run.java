@@ -2,8 +2,6 @@ package kraftaudit.audit.output.redact;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.InProcess;
 import kraftaudit.reader.capture.Decompressed;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A command, and what it printed. */
 record Run(int code, String out, String err) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** The copy of each packed capture gives the same typed values, and the same diagnoses. */
 @Slow
@@ -84,7 +84,7 @@ class SameAnswersTest {
         } else if (value.isObject()) {
             value.properties().forEach(field -> add(field.getKey(), field.getValue(), values));
         } else if (!MAY_DIFFER.contains(name)) {
-            values.add(name + "=" + (value.asText().split(" ").length > 4 ? "a sentence" : value.asText()));
+            values.add(name + "=" + (value.asString().split(" ").length > 4 ? "a sentence" : value.asString()));
         }
     }
 

@@ -3,7 +3,6 @@ package kraftaudit.audit.remedy.fix;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** Printed fixes that are pasted after the cluster has changed. */
 class OutdatedFixesTest {
@@ -25,7 +25,7 @@ class OutdatedFixesTest {
 
     private static String fix(Path capture, String part) throws IOException {
         return new ObjectMapper().readTree(Ran.run("partitions", "--format=json", capture.toString()).out())
-            .findValuesAsText("commands").stream().filter(block -> block.contains(part)).findFirst().orElseThrow();
+            .findValuesAsString("commands").stream().filter(block -> block.contains(part)).findFirst().orElseThrow();
     }
 
     private String paste(String commands, String old) throws IOException {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code pods.sh stop} with a stand-in for kubectl, which does not evaluate the templates. */
 @DisabledOnOs(OS.WINDOWS)
@@ -91,7 +91,7 @@ class PodsScriptTest {
     }
 
     private String inManifest(String field) throws Exception {
-        return new ObjectMapper().readTree(folder.resolve("pods/k-0.json").toFile()).findValue(field).asText();
+        return new ObjectMapper().readTree(folder.resolve("pods/k-0.json").toFile()).findValue(field).asString();
     }
 
     @Test
@@ -112,7 +112,7 @@ class PodsScriptTest {
     void aPodThatWasNotCreatedGetsItsManifestFromTheStatefulSet() throws Exception {
         assertEquals(0, stop("", "sh", "k-2 k-0").code());
         assertEquals(List.of("data-k-2"), new ObjectMapper().readTree(folder.resolve("pods/k-2.json").toFile())
-            .findValuesAsText("claimName"));
+            .findValuesAsString("claimName"));
         assertEquals(List.of(folder.toRealPath() + "/claim"), Files.readAllLines(folder.resolve("pods/k-2.paths")));
         refuses("", "k-0..3", "no volume claim data-k-3");
         refuses("PODS= WHEN_SCALED=Delete DATA=$PWD/claim/data", "k-0", "deletes its volumes");

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Captures of real Kafka in {@code src/test/members}. The truth.md of each says what was wrong, and what cured it. */
 class QuorumMembersTest {
@@ -55,18 +55,18 @@ class QuorumMembersTest {
         StringBuilder said = new StringBuilder();
         for (JsonNode step : answer.get("plan")) {
             String nodes = step.get("nodes").toString().replaceAll("\\D", "");
-            String action = step.get("action").asText();
-            said.append(step.get("text").asText());
+            String action = step.get("action").asString();
+            said.append(step.get("text").asString());
             Stream.of("SHUT_DOWN", "START", "RESTART", "HOLD").filter(action::startsWith)
                 .forEach(word -> changes.add(word + nodes));
-            if (step.get("text").asText().startsWith("Point the old names to the new hosts")) {
+            if (step.get("text").asString().startsWith("Point the old names to the new hosts")) {
                 changes.add("alias");
             }
-            step.get("commands").forEach(command -> CHANGE.matcher(command.asText()).results().forEach(found -> changes.add(found
+            step.get("commands").forEach(command -> CHANGE.matcher(command.asString()).results().forEach(found -> changes.add(found
                 .group().replaceAll("-controller( --controller-id )?|storage.sh |COPIES.*--voters |controller.quorum.| -Rp",
                 "").strip()
                 + nodes)));
-            assertFalse(step.get("text").asText().matches(".*kafka-[a-z-]+\\.sh (--|[a-z-]+`).*"), "a command inside a sentence");
+            assertFalse(step.get("text").asString().matches(".*kafka-[a-z-]+\\.sh (--|[a-z-]+`).*"), "a command inside a sentence");
             Pattern.compile("\\$\\{?([A-Z_]+)").matcher(step.get("commands").toString()).results()
                 .forEach(variable -> assertTrue(said.indexOf(" " + variable.group(1) + " to ") > 0, step::toString));
         }
@@ -135,10 +135,10 @@ class QuorumMembersTest {
         Ran ran = run("audit", capture + " --format=json");
         JsonNode first = ran.json().at("/diagnoses/0");
 
-        assertEquals(urgency, first.get("urgency").asText(), first::toString);
+        assertEquals(urgency, first.get("urgency").asString(), first::toString);
         assertTrue(first.toString().contains(cause), first::toString);
         assertEquals(changes, changes(ran.json()));
-        assertFalse(ran.json().get("diagnoses").findValuesAsText("summary").toString().contains("cannot reach"));
+        assertFalse(ran.json().get("diagnoses").findValuesAsString("summary").toString().contains("cannot reach"));
         assertEquals(1, ran.code());
     }
 
@@ -150,7 +150,7 @@ class QuorumMembersTest {
     void aFinishedChangeIsCalm(String name) throws Exception {
         JsonNode answer = run("audit", name + " --format=json").json();
 
-        assertTrue(answer.get("diagnoses").findValuesAsText("urgency").stream().allMatch("OVER"::equals), answer::toString);
+        assertTrue(answer.get("diagnoses").findValuesAsString("urgency").stream().allMatch("OVER"::equals), answer::toString);
         assertEquals("", changes(answer));
     }
 
@@ -425,7 +425,7 @@ class QuorumMembersTest {
         for (JsonNode step : run("recover", "registered-clone-without-majority --voters 1 --plan --format=json").json()
             .get("plan")) {
             if (step.get("nodes").toString().contains("2")) {
-                ofClone.add(step.get("action").asText());
+                ofClone.add(step.get("action").asString());
             }
         }
         assertEquals(List.of("HOLD", "SHUT_DOWN", "WRITE_SCRIPT"), ofClone.stream().sorted().toList());

@@ -260,7 +260,7 @@ class VoterPlansTest {
 
         Map<String, List<String>> byNode = new TreeMap<>();
         recover("--gone=1,2", "--format=json").json().get("plan").forEach(step -> step.get("nodes").forEach(node ->
-            byNode.computeIfAbsent(node.asText(), any -> new ArrayList<>()).add(step.get("action").asText())));
+            byNode.computeIfAbsent(node.asString(), any -> new ArrayList<>()).add(step.get("action").asString())));
 
         assertTrue(byNode.remove("0").containsAll(List.of("PLACE_RECOVERED_LOG", "START")));
         assertEquals(Map.of("1", List.of("HOLD"), "2", List.of("HOLD")), byNode);

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -41,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Crashes of real Kafka with faults beyond a short tail. The expected offsets come from what the clients were told and from
@@ -148,7 +148,7 @@ class DamageBeyondTheTailTest {
             "Make Kafka elect the most complete replica");
         JsonNode diagnosis = new ObjectMapper().readTree(Ran.run("plan", "--stopped", "--format=json", folder.toString()).out())
             .get("diagnoses").get(0);
-        has(diagnosis.get("summary").asText() + diagnosis.get("partitions"), "starting Kafka can destroy", "invoices-0");
+        has(diagnosis.get("summary").asString() + diagnosis.get("partitions"), "starting Kafka can destroy", "invoices-0");
     }
 
     @Test
@@ -402,10 +402,10 @@ class DamageBeyondTheTailTest {
     /** The diagnoses about messages, and the steps. */
     private static List<String> summaries(Path capture) throws IOException {
         JsonNode answer = new ObjectMapper().readTree(Ran.run("plan", "--stopped", "--format=json", capture.toString()).out());
-        List<String> lines = new ArrayList<>(answer.get("plan").findValuesAsText("text"));
+        List<String> lines = new ArrayList<>(answer.get("plan").findValuesAsString("text"));
         for (JsonNode diagnosis : answer.get("diagnoses")) {
             if (diagnosis.get("rules").toString().contains("\"N")) {
-                lines.add(diagnosis.get("summary").asText() + diagnosis.get("cause").asText() + diagnosis.get("partitions"));
+                lines.add(diagnosis.get("summary").asString() + diagnosis.get("cause").asString() + diagnosis.get("partitions"));
             }
         }
         // An archive names its files by their whole path on the node.

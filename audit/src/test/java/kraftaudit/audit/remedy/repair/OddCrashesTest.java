@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Files that look worse than they are. For real crashes, the expected values come from starting those clusters. */
 class OddCrashesTest {
@@ -59,7 +59,7 @@ class OddCrashesTest {
             new PrintWriter(new StringWriter()));
         Map<String, String> nodes = new HashMap<>();
         new ObjectMapper().readTree(out.toString()).get("plan")
-            .forEach(step -> nodes.put(step.get("action").asText(), step.get("nodes").toString()));
+            .forEach(step -> nodes.put(step.get("action").asString(), step.get("nodes").toString()));
         assertEquals(List.of("[13]", "[1]", "[11,12]"), List.of(nodes.get("HOLD"), nodes.get("START"), nodes.get("START_LAST")));
     }
 

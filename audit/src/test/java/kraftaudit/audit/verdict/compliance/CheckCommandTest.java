@@ -159,7 +159,7 @@ class CheckCommandTest {
     void eachDoesNotSkipALinkedCluster() throws Exception {
         healthy("a");
         Files.createSymbolicLink(folder.resolve("b"), Samples.folder("split-quorum").toAbsolutePath());
-        assertEquals("FAIL", check(folder, "--each --format json").json().get("verdict").asText());
+        assertEquals("FAIL", check(folder, "--each --format json").json().get("verdict").asString());
     }
 
     @Slow
@@ -222,7 +222,7 @@ class CheckCommandTest {
             day -> { });
         Ran unpacked = check(days, "--accept unwitnessed=generated --format json");
         Stream.of(days.toFile().listFiles()).forEach(day -> Quarter.pack(day.toPath()));
-        assertEquals("PASS", unpacked.json().get("verdict").asText());
+        assertEquals("PASS", unpacked.json().get("verdict").asString());
         assertEquals(unpacked.out(), check(days, "--accept unwitnessed=generated --format json").out()
             .replaceAll("[0-9-]+\\.tar\\.gz/", ""));
     }

@@ -32,8 +32,8 @@ class DailyArchivesTest {
     @Test
     void aDamagedCopyIsNoRepeatOfTheIntactOne() throws Exception {
         twoDays(true);
-        assertEquals("FAIL", Ran.run("check", "--format", "json", path("folders")).json().get("verdict").asText());
-        assertEquals("FAIL", Ran.run("check", "--format", "json", path("archives")).json().get("verdict").asText());
+        assertEquals("FAIL", Ran.run("check", "--format", "json", path("folders")).json().get("verdict").asString());
+        assertEquals("FAIL", Ran.run("check", "--format", "json", path("archives")).json().get("verdict").asString());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package kraftaudit.audit.verdict.compliance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +25,7 @@ import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.print.Times;
 import org.apache.commons.csv.CSVRecord;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tries the laws of the verdict that {@link HiddenFaultsTest} leaves, on one capture, with a random period, random options, a
@@ -108,15 +108,15 @@ final class VerdictLaws {
 
     /** The beginning of a period, the end of its first half, the beginning of its second half, and its end. */
     private List<String> points(JsonNode cluster) {
-        if (!cluster.get("from").isTextual() || !cluster.get("until").isTextual()) {
+        if (!cluster.get("from").isString() || !cluster.get("until").isString()) {
             return List.of();
         }
         if (random.nextInt(3) == 0) {
             long[] at = three(0, cluster.findValues("highWatermarkTo").stream().mapToLong(JsonNode::asLong).max().orElse(0));
             return LongStream.of(at[0], at[1], at[1], at[2]).mapToObj(offset -> Long.toString(Math.max(0, offset))).toList();
         }
-        long[] at = three(Instant.parse(cluster.get("from").asText()).toEpochMilli(),
-            Instant.parse(cluster.get("until").asText()).toEpochMilli());
+        long[] at = three(Instant.parse(cluster.get("from").asString()).toEpochMilli(),
+            Instant.parse(cluster.get("until").asString()).toEpochMilli());
         return LongStream.of(at[0], at[1], at[1] + 1, at[2] + 1).mapToObj(time -> Times.iso(time).orElseThrow()).toList();
     }
 
@@ -160,7 +160,7 @@ final class VerdictLaws {
         String csv = run("check", folder, period, "--format", "csv").out();
         Map<String, List<String>> views = new TreeMap<>();
         views.put("CSV", results(csv));
-        views.put("JSON", run("check", folder, period, "--format", "json").json().findValuesAsText("result"));
+        views.put("JSON", run("check", folder, period, "--format", "json").json().findValuesAsString("result"));
         views.put("text", Pattern.compile("(?m)^  (PASS|FAIL|INCOMPLETE|NOT APPLICABLE) ")
             .matcher(run("check", folder, period).out()).results().map(word -> word.group(1).replace(' ', '_')).toList());
         try (KraftAudit library = KraftAudit.read(folder)) {
@@ -189,7 +189,7 @@ final class VerdictLaws {
     private static boolean isHealthy(Path whole, JsonNode audit) throws Exception {
         boolean isCalm = audit.get("clusters").size() == 1;
         for (JsonNode finding : audit.get("findings")) {
-            isCalm &= finding.get("severity").asText().equals("NOTE") && !finding.toString().matches(".*\"F(05|06|14)\".*");
+            isCalm &= finding.get("severity").asString().equals("NOTE") && !finding.toString().matches(".*\"F(05|06|14)\".*");
         }
         return isCalm && outcomes(whole).allMatch(Set.of("COMMITTED", "ABORTED")::contains);
     }
@@ -273,7 +273,7 @@ final class VerdictLaws {
         }
         if (isReported) {
             boolean passes = passes(whole, Map.of())
-                || cluster.get("until").isTextual() && passes(whole, Map.of("--since", cluster.get("until").asText()));
+                || cluster.get("until").isString() && passes(whole, Map.of("--since", cluster.get("until").asString()));
             expect(Law.AGREES_WITH_AUDIT, !passes, () -> run("audit", whole, Map.of()).out());
         }
     }
@@ -284,17 +284,17 @@ final class VerdictLaws {
             return;
         }
         for (JsonNode cluster : ran.json().get("clusters")) {
-            boolean passed = cluster.get("verdict").asText().equals("PASS");
+            boolean passed = cluster.get("verdict").asString().equals("PASS");
             expect(Law.NEXT_STEP, passed == cluster.path("nextSteps").isEmpty(), ran::out);
             for (JsonNode step : cluster.path("nextSteps")) {
                 JsonNode words = step.get("options");
                 Map<String, String> options = new TreeMap<>(period);
                 for (int i = 0; i < words.size(); i += 2) {
-                    options.put(words.get(i).asText(), words.path(i + 1).asText().replace("=REASON", "=given up"));
+                    options.put(words.get(i).asString(), words.path(i + 1).asString().replace("=REASON", "=given up"));
                 }
                 if (!words.isEmpty()) {
                     Ran after = run("check", folder, options, "--format", "json");
-                    boolean isPeriod = Set.of("--since", "--until").contains(words.get(0).asText());
+                    boolean isPeriod = Set.of("--since", "--until").contains(words.get(0).asString());
                     expect(Law.NEXT_STEP, isPeriod ? after.code() == ExitCode.NOTHING : after.code() <= ExitCode.FINDINGS
                         && !after.json().findValues("options").contains(words),
                         () -> folder + " " + options + after.err() + after.out());

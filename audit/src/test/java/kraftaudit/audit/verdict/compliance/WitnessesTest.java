@@ -3,7 +3,6 @@ package kraftaudit.audit.verdict.compliance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** A PASS needs a witness for each election and each blackout. The written logs begin at 22:13:20, with a record a second. */
 class WitnessesTest {
@@ -41,10 +41,10 @@ class WitnessesTest {
     /** The ids of the moments that keep the copies from passing. */
     private static String unwitnessed(Path copies, String options) throws Exception {
         JsonNode check = new Views(List.of(copies)).json(("check " + options).strip());
-        String ids = Pattern.compile("(election|blackout)-at-\\d+").matcher(check.findValuesAsText("evidence").toString())
+        String ids = Pattern.compile("(election|blackout)-at-\\d+").matcher(check.findValuesAsString("evidence").toString())
             .results().map(MatchResult::group).collect(Collectors.joining(" "));
-        assertEquals(ids.isEmpty() ? "PASS" : "INCOMPLETE", check.path("verdict").asText(),
-            () -> check.findValuesAsText("summary").get(0));
+        assertEquals(ids.isEmpty() ? "PASS" : "INCOMPLETE", check.path("verdict").asString(),
+            () -> check.findValuesAsString("summary").get(0));
         return ids;
     }
 

@@ -3,7 +3,6 @@ package kraftaudit.audit.verdict.diagnosis;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.written.Captures;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code audit} on the captures of {@code src/test/causes}, and reads its diagnoses. */
 public final class Audits {
@@ -31,7 +31,7 @@ public final class Audits {
 
     /** Its urgency, the kind of its cause and the nodes of that. */
     private static String typed(JsonNode diagnosis) {
-        return diagnosis.get("urgency").asText() + " " + diagnosis.get("causeKind").asText() + " " + diagnosis.get("causeNodes");
+        return diagnosis.get("urgency").asString() + " " + diagnosis.get("causeKind").asString() + " " + diagnosis.get("causeNodes");
     }
 
     public static List<String> typedDiagnoses(JsonNode audit) {
@@ -39,7 +39,7 @@ public final class Audits {
     }
 
     public static String first(JsonNode audit, String field) {
-        return audit.get("diagnoses").get(0).get(field).asText();
+        return audit.get("diagnoses").get(0).get(field).asString();
     }
 
     /** @param inOrder the parts that a text must have, joined by {@code " > "} */

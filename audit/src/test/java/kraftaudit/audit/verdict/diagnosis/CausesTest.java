@@ -6,7 +6,6 @@ import static kraftaudit.audit.verdict.diagnosis.Audits.first;
 import static kraftaudit.audit.verdict.diagnosis.Audits.typedDiagnoses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The first diagnosis names the cause. Each archive in {@code src/test/causes} has a file that says what was done to it. */
 class CausesTest {
@@ -34,7 +34,7 @@ class CausesTest {
         JsonNode audit = audit(input("controller-freezes"));
         assertEquals(List.of("UNCERTAIN FROZEN [1,2,3]"), typedDiagnoses(audit));
         assertHas(first(audit, "summary"), "active controller froze 3 times, for 16 s");
-        assertHas(audit.at("/diagnoses/0/cause").asText(), "18:40:22", "18:40:46", "18:41:07");
+        assertHas(audit.at("/diagnoses/0/cause").asString(), "18:40:22", "18:40:46", "18:41:07");
         assertHas(audit.get("plan").toString(), "why Kafka froze");
     }
 
@@ -49,7 +49,7 @@ class CausesTest {
     @Test
     void aStartThatWaitsForNodesThatAreDownNeedsNoStepOfItsOwn() throws Exception {
         JsonNode audit = audit(input("one-node-came-back"));
-        assertEquals(List.of(), audit.get("plan").valueStream().filter(step -> step.get("action").asText().equals("CHECK"))
+        assertEquals(List.of(), audit.get("plan").valueStream().filter(step -> step.get("action").asString().equals("CHECK"))
             .filter(step -> step.get("nodes").toString().equals("[2]")).toList());
         assertEquals("DOWN KILLED [1,2,3]", typedDiagnoses(audit).get(0));
     }

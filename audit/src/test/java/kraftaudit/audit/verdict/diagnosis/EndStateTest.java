@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** An all-clear needs a sound end state. The inputs are those of {@link CausesTest}. */
 class EndStateTest {
@@ -57,14 +57,14 @@ class EndStateTest {
         JsonNode audit = audit(input(name));
         assertEquals(List.of("DOWN SLOW_NETWORK [1,2,3]"), typedDiagnoses(audit));
         assertHas(audit.get("plan").toString(), "controller.quorum.fetch.timeout.ms");
-        assertEquals(List.of("CHECK", "CHANGE_SETTING", "RESTART"), audit.get("plan").findValuesAsText("action"));
+        assertEquals(List.of("CHECK", "CHANGE_SETTING", "RESTART"), audit.get("plan").findValuesAsString("action"));
     }
 
     @Test
     void oneVoterWithASlowLinkIsBlamedAlone() throws Exception {
         JsonNode audit = audit(input("slow-voter-ends-every-term"));
         assertEquals("DOWN SLOW_NETWORK [1]", typedDiagnoses(audit).get(0));
-        assertFalse(audit.get("plan").findValuesAsText("action").contains("RESTART"), "the other voters need no change");
+        assertFalse(audit.get("plan").findValuesAsString("action").contains("RESTART"), "the other voters need no change");
     }
 
     @Test
@@ -114,7 +114,7 @@ class EndStateTest {
         String nodes = input("broker-cut-off");
         JsonNode audit = audit(nodes);
         assertEquals("DOWN CUT_OFF [11]", typedDiagnoses(audit).get(0));
-        assertFalse(audit.get("plan").findValuesAsText("action").contains("START"), audit::toString);
+        assertFalse(audit.get("plan").findValuesAsString("action").contains("START"), audit::toString);
         assertFalse(Ran.run("logs", nodes).flat().contains("is down"));
         assertHas(Ran.run("logs", nodes).flat(), "node 11 was cut off from the controllers");
         assertTrue(ofTextLogsAlone(nodes).startsWith("Node 11 is running, but its requests to the controllers fail."));

@@ -7,7 +7,6 @@ import static kraftaudit.audit.verdict.diagnosis.Audits.typedDiagnoses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.Set;
 import kraftaudit.audit.cli.Ran;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Causes that need the text logs or the settings. The inputs are those of {@link CausesTest}. */
 class LoggedCausesTest {
@@ -29,7 +29,7 @@ class LoggedCausesTest {
     }
 
     private static List<String> steps(JsonNode audit) {
-        return audit.get("plan").valueStream().map(step -> step.get("action").asText() + " " + step.get("nodes")).toList();
+        return audit.get("plan").valueStream().map(step -> step.get("action").asString() + " " + step.get("nodes")).toList();
     }
 
     private static List<String> ends(String name) throws Exception {
@@ -70,7 +70,7 @@ class LoggedCausesTest {
     void theRecordThatRemovedACredentialLeads() throws Exception {
         JsonNode audit = audit(input("interbroker-user-removed"));
         assertEquals(List.of("DOWN CREDENTIAL []"), typedDiagnoses(audit));
-        assertHas(audit.at("/diagnoses/0/cause").asText(), "removed at 2026-12-26 18:37:46Z (metadata offset 95)");
+        assertHas(audit.at("/diagnoses/0/cause").asString(), "removed at 2026-12-26 18:37:46Z (metadata offset 95)");
         assertEquals(1, audit.get("plan").size());
     }
 
@@ -97,7 +97,7 @@ class LoggedCausesTest {
     @Test
     void failuresFromBeforeTheClusterAreOver() throws Exception {
         JsonNode audit = audit(input("stale-failures-down"));
-        assertEquals(Set.of("OVER"), Set.copyOf(audit.get("diagnoses").findValuesAsText("urgency")));
+        assertEquals(Set.of("OVER"), Set.copyOf(audit.get("diagnoses").findValuesAsString("urgency")));
         assertEquals(List.of(), steps(audit));
     }
 

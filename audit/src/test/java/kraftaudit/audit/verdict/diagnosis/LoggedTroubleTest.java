@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** {@code audit} on captures with the text logs that real Kafka wrote. Their {@code truth.txt} says what was done to it. */
 class LoggedTroubleTest {
@@ -173,7 +173,7 @@ class LoggedTroubleTest {
     void aTruncationAndItsUncleanElectionAreOneLoss() throws Exception {
         JsonNode loss = Ran.run("audit", "--format", "json", LOGS.resolveSibling("packed/power-loss-after.tar.xz").toString(),
             LOGS.resolve("power-loss-after").toString()).json().at("/diagnoses/0");
-        assertEquals("LOST [\"H10\",\"H02\"]", loss.get("urgency").asText() + " " + loss.get("rules"));
+        assertEquals("LOST [\"H10\",\"H02\"]", loss.get("urgency").asString() + " " + loss.get("rules"));
         assertTrue(loss.get("partitions").toString().contains("clicks-0"), loss.toString());
     }
 

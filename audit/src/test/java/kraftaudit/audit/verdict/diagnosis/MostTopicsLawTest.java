@@ -3,7 +3,6 @@ package kraftaudit.audit.verdict.diagnosis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,6 +27,7 @@ import kraftaudit.written.Sampled;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * No plan of an audit ends with fewer topics than the copies could have saved, and each {@code recover} command in it runs as it
@@ -61,14 +61,14 @@ class MostTopicsLawTest {
         }
         for (JsonNode step : Audits.audit(copies.toString()).path("plan")) {
             for (JsonNode printed : step.path("commands")) {
-                String command = printed.asText();
+                String command = printed.asString();
                 if (command.contains("kraft-audit recover ")) {
                     Ran ran = Ran.run(Stream.of((command.replaceFirst(".*?kraft-audit ", "") + " --format json").split(" "))
                         .map(word -> word.equals("COPIES") ? copies.toString() : word).toArray(String[]::new));
                     assertEquals(0, ran.code(), command + ": " + ran.err());
-                    assertTrue(byCopy.get(ran.json().path("source").path("copy").asText()) >= most, command);
+                    assertTrue(byCopy.get(ran.json().path("source").path("copy").asString()) >= most, command);
                 } else if (command.contains(" format --config ")) {
-                    assertTrue(byClusterId.get(step.path("clusterId").asText()) >= most, command);
+                    assertTrue(byClusterId.get(step.path("clusterId").asString()) >= most, command);
                 }
             }
         }

@@ -50,8 +50,8 @@ class NodeFactsTest {
 
     private List<String> facts(String kind) throws Exception {
         return Audits.audit(folder.toString()).at("/answers/nodeFacts").valueStream()
-            .filter(fact -> fact.get("kind").asText().equals(kind))
-            .map(fact -> fact.get("nodes") + " " + fact.get("text").asText()).toList();
+            .filter(fact -> fact.get("kind").asString().equals(kind))
+            .map(fact -> fact.get("nodes") + " " + fact.get("text").asString()).toList();
     }
 
     @Slow

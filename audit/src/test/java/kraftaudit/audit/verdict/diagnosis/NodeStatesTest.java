@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** How every node is at the end. The file truth.md in each archive says what was done to the cluster. */
 class NodeStatesTest {
@@ -209,7 +209,7 @@ class NodeStatesTest {
         assertEquals(List.of("1 UP NO_LEADER", "2 DOWN AWAY"), states(audit(archive("two-voters"))));
         assertEquals(List.of("1 UP OTHER_DISK", "2 UP NO_LEADER", "3 NOT_SHOWN NOT_SHOWN"), states(newDisk));
         assertEquals("DOWN DISK_REPLACED [1]", first(newDisk));
-        assertEquals("DOWN", audit(archive("never-elected")).at("/diagnoses/0/urgency").asText());
+        assertEquals("DOWN", audit(archive("never-elected")).at("/diagnoses/0/urgency").asString());
     }
 
     @Test
@@ -225,7 +225,7 @@ class NodeStatesTest {
 
         assertEquals("CHECK []", plan(audit(capture)).get(0));
         assertFalse(plan(audit(capture, "--running")).contains("CHECK []"));
-        assertEquals("ACT_NOW", audit(capture, "--stopped").at("/diagnoses/0/urgency").asText());
+        assertEquals("ACT_NOW", audit(capture, "--stopped").at("/diagnoses/0/urgency").asString());
         assertEquals(2, Ran.run("audit", capture, "--running", "--stopped").code());
         assertEquals(2, Ran.run("audit", capture, "--running=1,2", "--stopped=2").code());
     }
@@ -246,7 +246,7 @@ class NodeStatesTest {
     /** On the real node, creating the user failed until the level was 3.5-IV2. */
     @Test
     void scramUserWaitsForAHigherMetadataVersion() throws Exception {
-        String step = audit(archive("scram-old-level")).at("/plan/0/text").asText();
+        String step = audit(archive("scram-old-level")).at("/plan/0/text").asString();
 
         assertTrue(step.matches("Raise metadata.version to 3.5-IV2 .*Create a user\\b.*"), step);
     }

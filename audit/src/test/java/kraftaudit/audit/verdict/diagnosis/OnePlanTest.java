@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +50,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What has to be true of the diagnoses and the plan of every capture. */
 class OnePlanTest {
@@ -77,14 +77,14 @@ class OnePlanTest {
             Path capture = Captures.folder(name);
             Optional<Screen> screen = stopped ? Screen.of(List.of(capture), List.of("--stopped")) : AuditedFixtures.of(capture);
             Triage triage = screen.orElseThrow().answers().triage();
-            assertEquals(summaries(triage.diagnoses()), report.path("diagnoses").findValuesAsText("summary"));
+            assertEquals(summaries(triage.diagnoses()), report.path("diagnoses").findValuesAsString("summary"));
             assertInOrder(triage.diagnoses(), screen.get().report());
             assertLeads(triage, audit);
         }
         if (!report.path("plan").isEmpty()) {
             String partitions = run(name, stopped, "partitions").flat();
             for (JsonNode step : report.path("plan")) {
-                String line = step.path("number").asInt() + ". " + step.path("text").asText();
+                String line = step.path("number").asInt() + ". " + step.path("text").asString();
                 assertEquals(audit.contains(line), partitions.contains(line), line + " in: " + partitions);
             }
         }
@@ -145,7 +145,7 @@ class OnePlanTest {
             Triage triage = Answers.of(report).triage();
             JsonNode json = assertDoesNotThrow(() -> new ObjectMapper().readTree(Json.write(Documents.audit(report, List.of()))));
             assertStepsCanBeFollowed(json.path("plan"));
-            assertEquals(summaries(triage.diagnoses()), json.path("diagnoses").findValuesAsText("summary"), truth::toString);
+            assertEquals(summaries(triage.diagnoses()), json.path("diagnoses").findValuesAsString("summary"), truth::toString);
             assertInOrder(triage.diagnoses(), report);
             assertEquals(triage.diagnoses().size() + 1, TriageTables.diagnosesCsv(triage, CsvForm.of(true)).split("\r\n").length);
             assertEveryIncidentHasItsRule(report);
@@ -195,9 +195,9 @@ class OnePlanTest {
         Set<String> held = new HashSet<>();
         Set<String> started = new HashSet<>();
         for (JsonNode step : plan) {
-            String action = step.path("action").asText();
+            String action = step.path("action").asString();
             for (JsonNode id : step.path("nodes")) {
-                String node = step.path("clusterId").asText() + " " + id;
+                String node = step.path("clusterId").asString() + " " + id;
                 switch (action) {
                     case "STOP", "HOLD" -> held.add(node);
                     case "START", "START_LAST" -> assertTrue(!held.contains(node) && started.add(node), plan.toString());
@@ -207,7 +207,7 @@ class OnePlanTest {
                     .contains(action);
                 assertFalse(needsItDown && started.contains(node), plan.toString());
             }
-            Matcher until = UNTIL.matcher(step.path("text").asText());
+            Matcher until = UNTIL.matcher(step.path("text").asString());
             assertTrue(!until.find() || Integer.parseInt(until.group(1)) > step.path("number").asInt(), plan.toString());
         }
     }

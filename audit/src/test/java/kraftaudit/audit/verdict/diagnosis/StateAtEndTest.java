@@ -5,7 +5,6 @@ import static kraftaudit.audit.verdict.diagnosis.Audits.audit;
 import static kraftaudit.audit.verdict.diagnosis.Audits.typedDiagnoses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** What is over and what lasts, in logs of a few lines. */
 class StateAtEndTest {
@@ -66,7 +66,7 @@ class StateAtEndTest {
 
     private List<String> loggedTrouble() throws Exception {
         return Ran.run("logs", "--format=json", folder.toString()).json().get("trouble").valueStream()
-            .map(one -> one.get("kind").asText() + " " + one.get("causeNodes") + " " + one.get("lasts")).toList();
+            .map(one -> one.get("kind").asString() + " " + one.get("causeNodes") + " " + one.get("lasts")).toList();
     }
 
     @ParameterizedTest
@@ -112,7 +112,7 @@ class StateAtEndTest {
     void aWildcardAddressIsOverOnceTheLastListOfVotersHasAnother(String expected, String records) throws Exception {
         JsonNode audit = auditOf(BORN + "voters 1@0.0.0.0:9093; noop 3; " + records);
         assertEquals(List.of(expected), audit.get("diagnoses").valueStream()
-            .filter(one -> one.get("rules").toString().contains("V12")).map(one -> one.get("urgency").asText()).toList());
+            .filter(one -> one.get("rules").toString().contains("V12")).map(one -> one.get("urgency").asString()).toList());
     }
 
     @Test

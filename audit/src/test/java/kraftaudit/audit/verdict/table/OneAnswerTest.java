@@ -3,7 +3,6 @@ package kraftaudit.audit.verdict.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** Every view gives the library's answer, for every high watermark of every branch. The window has a test of its own. */
 class OneAnswerTest {
@@ -126,8 +126,8 @@ class OneAnswerTest {
         Stream.of("rows", "otherBranches").flatMap(name -> document.get(name).valueStream())
             .filter(row -> !row.get("reached").isNull())
             .forEach(row -> put(json, texts(row.get("branch")), row.get("highWatermarkFrom").asLong(),
-                row.get("highWatermarkTo").asLong(), new Said(texts(row.get("committedVoters")), row.get("status").asText(""),
-                    row.get("reached").asText().equals("PROVEN"))));
+                row.get("highWatermarkTo").asLong(), new Said(texts(row.get("committedVoters")), row.get("status").asString(""),
+                    row.get("reached").asString().equals("PROVEN"))));
         assertEquals(expected, json);
     }
 
@@ -223,7 +223,7 @@ class OneAnswerTest {
     }
 
     private static String texts(JsonNode list) {
-        return joined(list.valueStream().map(JsonNode::asText));
+        return joined(list.valueStream().map(JsonNode::asString));
     }
 
     private static String joined(Stream<?> values) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The edges of the two questions. Times, high watermarks and voters are those of the live quorum, in each sample's about.md. */
 class WatermarkCasesTest {
@@ -130,7 +130,7 @@ class WatermarkCasesTest {
                 .collect(Collectors.joining(" "))).distinct().toList());
         assertEquals(expected, Ran.run("voters", "--format=json", sample).json().findValues("committedVoters").stream()
             .flatMap(JsonNode::valueStream).map(row -> Stream.of("highWatermarkFrom", "highWatermarkTo", "status", "votersOffset")
-                .map(field -> row.get(field).asText()).collect(Collectors.joining(" "))).toList());
+                .map(field -> row.get(field).asString()).collect(Collectors.joining(" "))).toList());
     }
 
     /** No checksum covers the epoch of a batch. The proven records of epoch 2 exclude one of epoch 1 above them. */
@@ -212,8 +212,8 @@ class WatermarkCasesTest {
         throws Exception {
         JsonNode answer = Ran.run("describe", "--format", "json", "--at", time, Samples.folder(sample).toString()).json()
             .at("/clusters/0/answers/0");
-        assertEquals(List.of(leader, highWatermark, committed, current), List.of(answer.get("leaderId").asText(),
-            answer.get("highWatermark").asText(), answer.get("committedVoters").size(), answer.get("currentVoters").size()));
+        assertEquals(List.of(leader, highWatermark, committed, current), List.of(answer.get("leaderId").asString(),
+            answer.get("highWatermark").asString(), answer.get("committedVoters").size(), answer.get("currentVoters").size()));
     }
 
     @ParameterizedTest

@@ -3,11 +3,6 @@ package kraftaudit.audit.views.audit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -42,6 +37,11 @@ import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
 
 /** Each CSV, read by a strict parser, has the same rows as the JSON of the same command. */
 class CsvAgainstJsonTest {
@@ -50,7 +50,7 @@ class CsvAgainstJsonTest {
     /** The rows as Jackson reads them. The strict parser of this test has to find the same. */
     private static List<List<String>> parse(String csv) throws Exception {
         List<List<String>> rows = new ArrayList<>();
-        try (MappingIterator<String[]> lines = new CsvMapper().enable(CsvParser.Feature.WRAP_AS_ARRAY).readerFor(String[].class)
+        try (MappingIterator<String[]> lines = new CsvMapper().readerFor(String[].class).with(CsvReadFeature.WRAP_AS_ARRAY)
             .readValues(csv)) {
             while (lines.hasNext()) {
                 rows.add(List.of(lines.next()));
@@ -104,11 +104,11 @@ class CsvAgainstJsonTest {
     }
 
     private static String text(JsonNode node) {
-        return node == null || node.isNull() || node.isMissingNode() ? "" : node.asText();
+        return node == null || node.isNull() || node.isMissingNode() ? "" : node.asString();
     }
 
     private static String joined(JsonNode array) {
-        return String.join(";", StreamSupport.stream(array.spliterator(), false).map(JsonNode::asText).toList());
+        return String.join(";", StreamSupport.stream(array.spliterator(), false).map(JsonNode::asString).toList());
     }
 
     @Sampled
@@ -197,7 +197,7 @@ class CsvAgainstJsonTest {
         for (JsonNode cluster : JSON.readTree(Json.write(TimelineDocuments.of(timelines))).get("clusters")) {
             for (JsonNode lane : cluster.get("lanes")) {
                 for (JsonNode item : lane.get("items")) {
-                    told.add(List.of(text(cluster.get("clusterId")), lane.get("copy").asText().isEmpty() ? text(item.get("copy"))
+                    told.add(List.of(text(cluster.get("clusterId")), lane.get("copy").asString().isEmpty() ? text(item.get("copy"))
                         : text(lane.get("copy")),
                         text(lane.get("lane")), text(item.get("kind")), text(item.get("offsetFrom")), text(item.get("offsetTo")),
                         text(item.get("timestampFrom")), text(item.get("timestampTo")), text(item.get("status")),

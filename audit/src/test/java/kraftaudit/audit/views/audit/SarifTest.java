@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,6 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** SARIF output fits the schema that OASIS published, and says the same as the report. */
 class SarifTest {
@@ -66,11 +66,11 @@ class SarifTest {
         assertEquals(Set.of(), faults(document));
         JsonNode run = document.get("runs").get(0);
         for (JsonNode artifact : run.get("artifacts")) {
-            Path file = folder.resolve(URI.create(artifact.get("location").get("uri").asText()).getPath());
+            Path file = folder.resolve(URI.create(artifact.get("location").get("uri").asString()).getPath());
             byte[] bytes = Files.readAllBytes(file);
             assertEquals(bytes.length, artifact.get("length").asLong());
             assertEquals(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes)),
-                artifact.get("hashes").get("sha-256").asText());
+                artifact.get("hashes").get("sha-256").asString());
         }
         List<Finding> findings = Stream.concat(report.clusters().stream().flatMap(c -> c.findings().stream()),
             report.sharedFindings().stream()).toList();
@@ -83,15 +83,15 @@ class SarifTest {
     }
 
     private static void assertTold(Finding finding, JsonNode result, JsonNode run) {
-        assertEquals(finding.ruleId(), result.get("ruleId").asText());
+        assertEquals(finding.ruleId(), result.get("ruleId").asString());
         assertEquals(finding.ruleId(), run.get("tool").get("driver").get("rules").get(result.get("ruleIndex").asInt()).get("id")
-            .asText());
+            .asString());
         assertEquals(finding.severity() == Severity.VIOLATION ? "error" : finding.severity() == Severity.IRREGULAR ? "warning"
             : "note",
-            result.get("level").asText());
+            result.get("level").asString());
         JsonNode physical = result.path("locations").path(0).path("physicalLocation");
         finding.where().place().filter(p -> !p.file().isEmpty()).ifPresent(place -> {
-            assertEquals(place.file(), URI.create(physical.get("artifactLocation").get("uri").asText()).getPath());
+            assertEquals(place.file(), URI.create(physical.get("artifactLocation").get("uri").asString()).getPath());
             JsonNode artifact = run.get("artifacts").path(physical.get("artifactLocation").path("index").asInt(-1));
             assertEquals(physical.get("artifactLocation").get("uri"), artifact.path("location").path("uri"));
             assertEquals(place.position(), physical.path("region").path("byteOffset").asLong());

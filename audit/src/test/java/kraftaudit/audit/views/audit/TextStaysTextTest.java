@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Seeded texts with quotes, substitutions and control characters go into every string of a capture. None may act. */
 final class TextStaysTextTest {
@@ -154,13 +154,13 @@ final class TextStaysTextTest {
         Map<String, String> variables = Map.of("KAFKA", folder.toString(), "CONFIG", config.toString(), "DATA", data.toString(),
             "OLD", folder + "/old", "RECOVERED", recovered.toString(), "BROKER", "none");
         String waiting = guide.get("steps").findParents("title").stream()
-            .filter(step -> step.get("title").asText().contains("Wait")).findFirst().orElseThrow().at("/parts/1/text").asText();
+            .filter(step -> step.get("title").asString().contains("Wait")).findFirst().orElseThrow().at("/parts/1/text").asString();
         for (JsonNode part : guide.get("steps").findParents("kind")) {
-            String text = part.get("text").asText();
-            if (part.get("kind").asText().equals("COMMANDS") && !text.equals(waiting)) {
+            String text = part.get("text").asString();
+            if (part.get("kind").asString().equals("COMMANDS") && !text.equals(waiting)) {
                 Shell ran = Shell.run("bash", folder, variables, text);
                 assertFalse(ran.printed().contains("syntax") || ran.printed().contains("unexpected"), ran.printed());
-            } else if (part.get("kind").asText().equals("SETTINGS")) {
+            } else if (part.get("kind").asString().equals("SETTINGS")) {
                 assertTrue(text.lines().allMatch(line -> line.matches("node.id=1|(controller\\.|listeners|advertised).*")), text);
             }
         }

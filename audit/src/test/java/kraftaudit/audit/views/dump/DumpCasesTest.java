@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Difficult input and how a dump shows it. LOG has 4,586 bytes and offsets 0 to 59, and its last epoch is 6. */
 class DumpCasesTest {
@@ -65,7 +65,7 @@ class DumpCasesTest {
         String where = draft ? "kip-1262-draft has ClusterIdRecord at 29, kip-1262 at 30"
             : "kip-1262 has ClusterIdRecord at 30, kip-1262-draft at 29";
         if (draft) {
-            assertEquals("UNDECODABLE", controller.get("undecoded").get("outcome").asText());
+            assertEquals("UNDECODABLE", controller.get("undecoded").get("outcome").asString());
             assertEquals("looks like UnregisterControllerRecord 3, which 4.4.0 writes under 29; " + where, note(controller));
             assertEquals("{\"clusterId\":\"" + id + "\"}", cluster.get("payload").toString());
             assertFalse(cluster.has("notes"));
@@ -73,13 +73,13 @@ class DumpCasesTest {
         } else {
             assertEquals("{\"controllerId\":3}", controller.get("payload").toString());
             assertFalse(controller.has("notes"));
-            assertEquals("UNDECODABLE", cluster.get("undecoded").get("outcome").asText());
+            assertEquals("UNDECODABLE", cluster.get("undecoded").get("outcome").asString());
             assertEquals("looks like a ClusterIdRecord " + id + "; " + where, note(cluster));
             assertEquals("{\"controllerId\":73491043}", both.get("payload").toString());
         }
         assertEquals("the bytes fit both ClusterIdRecord (redacted) and UnregisterControllerRecord 73491043, which 4.4.0 "
             + "writes under 29; " + where, note(both));
-        assertEquals(draft ? "CLUSTER_ID_RECORD" : "UNREGISTER_CONTROLLER_RECORD", both.get("type").asText());
+        assertEquals(draft ? "CLUSTER_ID_RECORD" : "UNREGISTER_CONTROLLER_RECORD", both.get("type").asString());
     }
 
     @Test
@@ -94,7 +94,7 @@ class DumpCasesTest {
 
     private static String note(JsonNode record) {
         assertEquals(1, record.get("notes").size(), record.toString());
-        return record.get("notes").get(0).asText();
+        return record.get("notes").get(0).asString();
     }
 
     @Test
@@ -103,7 +103,7 @@ class DumpCasesTest {
         assertTrue(Dumped.fine("--from", 60, file).lines()
             .contains("  60 @4647+34 CLUSTER_ID_RECORD v0 {\"clusterId\":\"-bC3vT0b1Rk2x9aZc7LmYw\"}"));
         JsonNode without = Dumped.json("--from", 60, "--profile", "kip-1262-draft", file).record(60);
-        assertEquals("UNKNOWN_TYPE", without.get("undecoded").get("outcome").asText());
+        assertEquals("UNKNOWN_TYPE", without.get("undecoded").get("outcome").asString());
         assertTrue(note(without).startsWith("looks like a ClusterIdRecord -bC3vT0b1Rk2x9aZc7LmYw; kip-1262-draft has"),
             without.toString());
     }
@@ -125,7 +125,7 @@ class DumpCasesTest {
         assertEquals("  65 @4768+14 unknown control type 99 v0, 3 bytes: 000000", lines.get(8));
         JsonNode unknown = Dumped.json("--from", 60, file).record(60);
         assertEquals(516, unknown.get("apiKey").asInt());
-        assertEquals("UNKNOWN(516)", unknown.get("type").asText());
+        assertEquals("UNKNOWN(516)", unknown.get("type").asString());
         assertTrue(unknown.get("payload").isNull());
         assertEquals("{\"outcome\":\"UNKNOWN_TYPE\",\"messageLength\":4,\"message\":\"(redacted)\"}",
             unknown.get("undecoded").toString());
@@ -170,8 +170,8 @@ class DumpCasesTest {
         Dumped dumped = Dumped.json("--from", 60,
             log(data(60, 6, DataValues.noOp(), hex("01140000dead"), DataValues.metadataVersion(22))));
         JsonNode left = dumped.record(61).get("undecoded");
-        assertEquals("UNDECODABLE", left.get("outcome").asText());
-        assertEquals("2 bytes left after NoOpRecord", left.get("found").asText());
+        assertEquals("UNDECODABLE", left.get("outcome").asString());
+        assertEquals("2 bytes left after NoOpRecord", left.get("found").asString());
         assertEquals(22, dumped.record(62).get("payload").get("featureLevel").asInt());
     }
 
@@ -184,7 +184,7 @@ class DumpCasesTest {
         assertFalse(dumped.record(33).get("payload").get("voters").get(0).has("voterDirectoryId"));
         assertEquals(1, dumped.record(60).get("version").asInt());
         assertEquals(WrittenVoter.directory(1, 1).toString(),
-            dumped.record(60).get("payload").get("grantingVoters").get(0).get("voterDirectoryId").asText());
+            dumped.record(60).get("payload").get("grantingVoters").get(0).get("voterDirectoryId").asString());
     }
 
     @Test
@@ -196,7 +196,7 @@ class DumpCasesTest {
             .get("payload").get("voters").get(0).get("endpoints");
         assertEquals("{\"name\":\"CONTROLLER\",\"host\":\"0:0:0:0:0:0:0:1\",\"port\":65535}", endpoints.get(0).toString());
         assertEquals("{\"name\":\"SASL_SSL\",\"host\":\"fe80::1%eth0\",\"port\":0}", endpoints.get(1).toString());
-        assertEquals("ctl_2.example.test", endpoints.get(2).get("host").asText());
+        assertEquals("ctl_2.example.test", endpoints.get(2).get("host").asString());
     }
 
     // ---- damage in its place ----
@@ -206,13 +206,13 @@ class DumpCasesTest {
         Dumped dumped = Dumped.json(segment(0, Damaging.set(Dumped.log(), 4007, 1)));
         List<JsonNode> all = dumped.all();
         JsonNode damage = dumped.only("damage");
-        assertEquals("CHECKSUM", damage.get("reason").asText());
+        assertEquals("CHECKSUM", damage.get("reason").asString());
         assertEquals(3938, damage.get("position").asLong());
         assertEquals(72, damage.get("length").asLong());
         assertEquals(51, damage.get("baseOffset").asLong());
         assertEquals(52, damage.get("endOffset").asLong());
         JsonNode next = all.get(all.indexOf(damage) + 1);
-        assertEquals("batch", next.get("kind").asText());
+        assertEquals("batch", next.get("kind").asString());
         assertTrue(next.get("resumes").asBoolean());
         assertEquals(52, next.get("baseOffset").asLong());
         assertFalse(dumped.offsets().contains(51L));
@@ -227,7 +227,7 @@ class DumpCasesTest {
     @CsvSource({"4515", "4530", "4556", "4585"})
     void tornLastBatch(int length) throws IOException {
         JsonNode damage = Dumped.json(segment(0, Damaging.cut(Dumped.log(), length))).only("damage");
-        assertEquals("TORN", damage.get("reason").asText());
+        assertEquals("TORN", damage.get("reason").asString());
         assertEquals(4514, damage.get("position").asLong());
         assertEquals(length - 4514, damage.get("length").asLong());
         assertEquals(59, damage.get("expectedOffset").asLong());
@@ -248,10 +248,10 @@ class DumpCasesTest {
     void absurdBatchLength(int batchLength) throws IOException {
         byte[] tail = Damaging.edit(new byte[112], bytes -> bytes.putLong(0, 60).putInt(8, batchLength));
         JsonNode damage = Dumped.json(log(tail)).only("damage");
-        assertEquals("FRAMING", damage.get("reason").asText());
+        assertEquals("FRAMING", damage.get("reason").asString());
         assertEquals(LENGTH, damage.get("position").asLong());
         assertEquals(112, damage.get("length").asLong());
-        assertEquals("batchLength", damage.get("field").asText());
+        assertEquals("batchLength", damage.get("field").asString());
     }
 
     @Test
@@ -259,7 +259,7 @@ class DumpCasesTest {
         byte[] lying = Damaging.checksummed(
             Damaging.edit(data(60, 6, DataValues.noOp()), bytes -> bytes.putInt(57, 3).putInt(23, 2)), 0);
         JsonNode damage = Dumped.json(log(lying)).only("damage");
-        assertEquals("UNDECODABLE", damage.get("reason").asText());
+        assertEquals("UNDECODABLE", damage.get("reason").asString());
         assertTrue(damage.get("crcPasses").asBoolean());
         assertEquals(63, damage.get("endOffset").asLong());
     }
@@ -295,7 +295,7 @@ class DumpCasesTest {
             List.of(new SimpleRecord(TIME, null, DataValues.noOp())))
             : Damaging.checksummed(Damaging.edit(data(60, 6, DataValues.noOp()), bytes -> bytes.putShort(21, (short) 5)), 0);
         Dumped dumped = Dumped.json(log(batch, data(61, 6, DataValues.noOp())));
-        assertEquals("UNSUPPORTED", dumped.only("damage").get("reason").asText());
+        assertEquals("UNSUPPORTED", dumped.only("damage").get("reason").asString());
         assertEquals(61, dumped.only("damage").get("endOffset").asLong());
         assertTrue(dumped.offsets().contains(61L));
     }
@@ -324,7 +324,7 @@ class DumpCasesTest {
     void tornCheckpoint(int length, long position, long torn) throws IOException {
         JsonNode damage = Dumped.json(checkpoint(Checkpoints.name(26, 1), Damaging.cut(checkpointBytes(), length)))
             .only("damage");
-        assertEquals("TORN", damage.get("reason").asText());
+        assertEquals("TORN", damage.get("reason").asString());
         assertEquals(position, damage.get("position").asLong());
         assertEquals(torn, damage.get("length").asLong());
     }

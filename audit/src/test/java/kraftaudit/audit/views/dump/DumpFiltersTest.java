@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What options leave out, and where locators lead. */
 class DumpFiltersTest {
@@ -71,7 +71,7 @@ class DumpFiltersTest {
     @Test
     void everyStartAgreesWithTheWholeDump() {
         List<JsonNode> whole = Dumped.json(SNAPSHOTS.resolve("__cluster_metadata-0")).all("record").stream()
-            .filter(record -> record.get("file").asText().endsWith(".log")).toList();
+            .filter(record -> record.get("file").asString().endsWith(".log")).toList();
         for (long from = 0; from < 652; from += 13) {
             long first = from;
             assertEquals(whole.stream().filter(r -> r.get("offset").asLong() >= first && r.get("offset").asLong() <= first + 20)
@@ -117,7 +117,7 @@ class DumpFiltersTest {
     @Test
     void rangesLeaveOutCheckpointsBesideALog() {
         assertTrue(Dumped.json("--from", 0, "--to", 3, SNAPSHOTS).all("record").stream()
-            .allMatch(r -> r.get("file").asText().endsWith(".log")));
+            .allMatch(r -> r.get("file").asString().endsWith(".log")));
         Path checkpoint = SNAPSHOTS.resolve("__cluster_metadata-0/00000000000000000026-0000000001.checkpoint");
         assertEquals(range(2, 5), Dumped.json("--from", 2, "--to", 5, checkpoint).offsets());
     }
@@ -144,7 +144,7 @@ class DumpFiltersTest {
     @Test
     void withoutNoOps() {
         Dumped dumped = Dumped.json("--no-noop", STATIC);
-        assertTrue(dumped.all("record").stream().noneMatch(r -> r.get("type").asText().equals("NO_OP_RECORD")));
+        assertTrue(dumped.all("record").stream().noneMatch(r -> r.get("type").asString().equals("NO_OP_RECORD")));
         long noOps = Dumped.json("--type", "NO_OP", STATIC).offsets().size();
         assertTrue(noOps > 30);
         assertEquals(60 - noOps, dumped.offsets().size());
@@ -186,7 +186,7 @@ class DumpFiltersTest {
     void locatorByOffset() {
         Dumped dumped = Dumped.json(Samples.folder("static-3.9"), "node2:offset=4");
         assertEquals(List.of(4L), dumped.offsets());
-        assertEquals("node2/__cluster_metadata-0/00000000000000000000.log", dumped.only("record").get("file").asText());
+        assertEquals("node2/__cluster_metadata-0/00000000000000000000.log", dumped.only("record").get("file").asString());
         assertEquals(2, dumped.only("batch").get("baseOffset").asLong());
     }
 
@@ -263,7 +263,7 @@ class DumpFiltersTest {
         Dumped dumped = Dumped.json(Samples.folder("made"), "node2:offset=8");
         assertEquals(List.of(8L), dumped.offsets());
         List<String> files = Dumped.json(Samples.folder("made"), "node1:offset=8").all("record").stream()
-            .map(r -> r.get("file").asText()).toList();
+            .map(r -> r.get("file").asString()).toList();
         assertTrue(files.size() > 5 && files.stream().allMatch(file -> file.contains("/node1/")), files.toString());
         assertEquals(1, Dumped.json(Samples.folder("made"), "node1@at-format/node1:offset=8").offsets().size());
     }
@@ -308,14 +308,14 @@ class DumpFiltersTest {
         assertEquals(1, clusters.size());
         Dumped all = Dumped.json("--status", path);
         for (JsonNode record : all.all("record")) {
-            boolean inLog = record.get("file").asText().endsWith(".log");
+            boolean inLog = record.get("file").asString().endsWith(".log");
             assertEquals(inLog, record.has("status"), record.toString());
             if (inLog) {
                 assertEquals(clusters.get(0).status(record.get("offset").asLong(), record.get("epoch").asInt()).name(),
-                    record.get("status").asText());
+                    record.get("status").asString());
             }
         }
-        List<JsonNode> proven = all.all("record").stream().filter(r -> r.path("status").asText().equals(Status.PROVEN.name()))
+        List<JsonNode> proven = all.all("record").stream().filter(r -> r.path("status").asString().equals(Status.PROVEN.name()))
             .toList();
         assertFalse(proven.isEmpty());
         // OneVerdictTest checks that it does not go beyond the high watermark.
@@ -328,7 +328,7 @@ class DumpFiltersTest {
     @Test
     void lostRecordsAreThere() {
         assertTrue(Dumped.json("--status", Samples.folder("lost-voter-change")).all("record").stream()
-            .anyMatch(r -> r.path("status").asText().equals("LOST")));
+            .anyMatch(r -> r.path("status").asString().equals("LOST")));
     }
 
     @Test

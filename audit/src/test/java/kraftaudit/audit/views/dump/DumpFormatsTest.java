@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -31,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Text, CSV and JSON lines say the same. Each is read by a parser that is not ours. */
 class DumpFormatsTest {
@@ -67,7 +67,7 @@ class DumpFormatsTest {
 
     private static String cell(JsonNode line, String name) {
         JsonNode value = line.path(name);
-        return value.isMissingNode() || value.isNull() ? "" : value.isContainerNode() ? value.toString() : value.asText();
+        return value.isMissingNode() || value.isNull() ? "" : value.isContainer() ? value.toString() : value.asString();
     }
 
     private void assertSameRows(Dumped json, Dumped csv, Dumped text) throws IOException {
@@ -79,7 +79,7 @@ class DumpFormatsTest {
         for (int i = 0; i < lines.size(); i++) {
             JsonNode line = lines.get(i);
             CSVRecord row = rows.get(i);
-            String kind = line.get("kind").asText();
+            String kind = line.get("kind").asString();
             assertEquals(cell(line, "file"), row.get("file"));
             assertEquals(cell(line, "length"), row.get("length"));
             assertEquals(kind.equals("record") ? cell(line, "type") : kind.toUpperCase(java.util.Locale.ROOT), row.get("type"));
@@ -142,10 +142,10 @@ class DumpFormatsTest {
             }
         }
         for (JsonNode line : Dumped.json(everything()).all()) {
-            ObjectNode without = line.deepCopy();
+            ObjectNode without = line.asObject().deepCopy();
             without.remove("kind");
             assertFalse(schema.validate(without).isEmpty());
-            ObjectNode more = line.deepCopy();
+            ObjectNode more = line.asObject().deepCopy();
             more.put("kind", "other");
             assertFalse(schema.validate(more).isEmpty());
         }
@@ -165,7 +165,7 @@ class DumpFormatsTest {
     void smallFilesGivenAlone() {
         Path node = Samples.folder("static-3.9").resolve("node2");
         JsonNode state = Dumped.json(node.resolve("__cluster_metadata-0/quorum-state")).only("file");
-        assertEquals("QUORUM_STATE", state.get("fileKind").asText());
+        assertEquals("QUORUM_STATE", state.get("fileKind").asString());
         assertEquals("{\"leaderId\":3,\"leaderEpoch\":7,\"votedId\":null,\"votedDirectoryId\":null,\"currentVoters\":[1,2,3],"
             + "\"data_version\":0}",
             state.get("content").toString());
@@ -183,7 +183,7 @@ class DumpFormatsTest {
         Path file = Files.writeString(folder.resolve("quorum-state"), "{\"leaderId\":\"1\u001b[2J\"}");
         JsonNode line = Dumped.json(file).only("file");
         assertEquals(1, line.get("oddities").size());
-        assertEquals("UNREADABLE", line.get("oddities").get(0).get("kind").asText());
+        assertEquals("UNREADABLE", line.get("oddities").get(0).get("kind").asString());
         String text = Dumped.fine(file).out();
         assertFalse(text.contains("\u001b"), text);
         assertTrue(text.contains("\n    unreadable"), text);
@@ -192,8 +192,8 @@ class DumpFormatsTest {
     @Test
     void filesThatAreNotReadHaveTheirLine() {
         List<JsonNode> files = Dumped.json(Samples.folder("static-3.9").resolve("node2")).all("file");
-        assertTrue(files.stream().anyMatch(f -> f.get("fileKind").asText().equals("OFFSET_INDEX")
-            && f.get("remark").asText().equals("not read: offset index: only shows how far the log went")), files.toString());
+        assertTrue(files.stream().anyMatch(f -> f.get("fileKind").asString().equals("OFFSET_INDEX")
+            && f.get("remark").asString().equals("not read: offset index: only shows how far the log went")), files.toString());
     }
 
     // ---- foreign text ----
@@ -211,10 +211,10 @@ class DumpFormatsTest {
                 || c >= 0x20 && c != 0x7f && !(c >= 0x80 && c <= 0x9f) && Character.getType(c) != Character.FORMAT
                 && Character.getType(c) != Character.LINE_SEPARATOR), format + ": " + out);
         }
-        assertEquals(name, Dumped.json(file).record(0).get("payload").get("name").asText());
+        assertEquals(name, Dumped.json(file).record(0).get("payload").get("name").asString());
         CSVRecord row = csv(Dumped.fine("--format", "csv", file)).stream().filter(r -> r.get("type").equals("TOPIC_RECORD"))
             .findFirst().orElseThrow();
-        assertEquals(name, JSON.readTree(row.get("payload")).get("name").asText());
+        assertEquals(name, JSON.readTree(row.get("payload")).get("name").asString());
         assertEquals(3, Dumped.fine(file).lines().size());
     }
 
@@ -224,8 +224,8 @@ class DumpFormatsTest {
             "0000000000000000000000000000000001", "00000000000000000000000000000001"));
         Path file = Files.write(folder.resolve(NodeFiles.segmentName(0)), Batches.data(0, 1, 1_700_000_000_000L, value));
         JsonNode record = Dumped.json(file).record(0);
-        assertEquals("\\xFFa\\xC0", record.get("payload").get("name").asText());
-        assertEquals("text that is not UTF-8: invalid bytes are shown as \\xNN", record.get("notes").get(0).asText());
+        assertEquals("\\xFFa\\xC0", record.get("payload").get("name").asString());
+        assertEquals("text that is not UTF-8: invalid bytes are shown as \\xNN", record.get("notes").get(0).asString());
         assertTrue(Dumped.fine(file).out().contains("{\"name\":\"\\\\xFFa\\\\xC0\","));
     }
 
@@ -237,7 +237,7 @@ class DumpFormatsTest {
         String name = "=cmd\u001b,\"x/__cluster_metadata-0/00000000000000000000.log";
         assertTrue(Dumped.fine(folder).out().contains("=cmd\\u001b,\"x/__cluster_metadata-0/00000000000000000000.log: segment, "
             + "4586 bytes\n"));
-        assertEquals(name, Dumped.json(folder).record(0).get("file").asText());
+        assertEquals(name, Dumped.json(folder).record(0).get("file").asString());
         // A table may end up on a terminal, which would obey the ESC.
         String shown = name.replace("\u001b", "\\u001b");
         assertEquals("'" + shown, csv(Dumped.fine("--format", "csv", folder)).get(1).get("file"));

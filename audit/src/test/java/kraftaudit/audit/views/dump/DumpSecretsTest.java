@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import org.apache.kafka.common.metadata.UserScramCredentialRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Possible passwords and keys stay out of every output, in any form, unless they are asked for. */
 class DumpSecretsTest {
@@ -76,11 +76,11 @@ class DumpSecretsTest {
     @Test
     void whatIsNoSecretIsShown() {
         Dumped dumped = Dumped.json("--hex", file);
-        assertEquals("604800000", dumped.record(2).get("payload").get("value").asText());
-        assertTrue(dumped.record(2).get("hex").asText().contains(HexFormat.of().formatHex(bytes("604800000"))));
-        assertEquals("(redacted)", dumped.record(1).get("payload").get("value").asText());
-        assertEquals("(redacted)", dumped.record(1).get("hex").asText());
-        assertEquals("(redacted)", dumped.record(0).get("hex").asText());
+        assertEquals("604800000", dumped.record(2).get("payload").get("value").asString());
+        assertTrue(dumped.record(2).get("hex").asString().contains(HexFormat.of().formatHex(bytes("604800000"))));
+        assertEquals("(redacted)", dumped.record(1).get("payload").get("value").asString());
+        assertEquals("(redacted)", dumped.record(1).get("hex").asString());
+        assertEquals("(redacted)", dumped.record(0).get("hex").asString());
     }
 
     /** A record that cannot be decoded may contain the same secrets as others, in another version or another frame. */
@@ -89,7 +89,7 @@ class DumpSecretsTest {
         Dumped dumped = Dumped.json(file);
         for (long offset : new long[] {3, 4, 5}) {
             JsonNode undecoded = dumped.record(offset).get("undecoded");
-            assertEquals("(redacted)", undecoded.get("message").asText(), undecoded.toString());
+            assertEquals("(redacted)", undecoded.get("message").asString(), undecoded.toString());
             assertTrue(undecoded.get("messageLength").asInt() > 40);
         }
     }
@@ -97,7 +97,7 @@ class DumpSecretsTest {
     @Test
     void damageMayHoldSecrets() {
         Dumped masked = Dumped.json("--hex", file);
-        assertEquals("(redacted)", masked.only("bytes").get("hex").asText());
+        assertEquals("(redacted)", masked.only("bytes").get("hex").asString());
         JsonNode damage = masked.only("damage");
         assertEquals(damage.get("length"), masked.only("bytes").get("length"));
     }
@@ -105,11 +105,11 @@ class DumpSecretsTest {
     @Test
     void shownWhenAskedFor() {
         Dumped dumped = Dumped.json("--hex", "--show-secrets", file);
-        assertEquals(SECRET, dumped.record(1).get("payload").get("value").asText());
-        assertEquals(Base64.getEncoder().encodeToString(bytes(SECRET)), dumped.record(0).get("payload").get("salt").asText());
-        assertTrue(dumped.record(5).get("undecoded").get("message").asText().contains(HexFormat.of().formatHex(bytes(SECRET))));
+        assertEquals(SECRET, dumped.record(1).get("payload").get("value").asString());
+        assertEquals(Base64.getEncoder().encodeToString(bytes(SECRET)), dumped.record(0).get("payload").get("salt").asString());
+        assertTrue(dumped.record(5).get("undecoded").get("message").asString().contains(HexFormat.of().formatHex(bytes(SECRET))));
         assertEquals(HexFormat.of().formatHex(Dumped.bytes(file)).substring(2 * dumped.only("damage").get("position").asInt(),
             2 * (dumped.only("damage").get("position").asInt() + dumped.only("damage").get("length").asInt())),
-            dumped.only("bytes").get("hex").asText());
+            dumped.only("bytes").get("hex").asString());
     }
 }

@@ -1,8 +1,5 @@
 package kraftaudit.audit.views.dump;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,6 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.written.Checkpoints;
 import org.apache.kafka.tools.DumpLogSegments;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code kafka-dump-log --cluster-metadata-decoder}, and how its output differs from our dump. */
 final class DumpTool {
@@ -91,7 +91,7 @@ final class DumpTool {
         Matcher control = CONTROL.matcher(printed);
         if (printed.startsWith("payload: {")) {
             JsonNode payload = JSON.readTree(printed.substring("payload: ".length()));
-            row.put("type", payload.get("type").asText()).put("version", payload.get("version").asLong())
+            row.put("type", payload.get("type").asString()).put("version", payload.get("version").asLong())
                 .set("payload", payload.get("data"));
         } else if (control.matches()) {
             JsonNode payload = JSON.readTree(control.group(2));
@@ -107,7 +107,7 @@ final class DumpTool {
         List<ObjectNode> rows = new ArrayList<>();
         for (JsonNode line : dumped.all("batch", "record")) {
             ObjectNode row = JSON.createObjectNode();
-            (line.get("kind").asText().equals("batch") ? BATCH_FIELDS : RECORD_FIELDS)
+            (line.get("kind").asString().equals("batch") ? BATCH_FIELDS : RECORD_FIELDS)
                 .forEach(name -> row.set(name, line.get(name)));
             rows.add(plain(row));
         }
@@ -161,9 +161,9 @@ final class DumpTool {
 
     /** Removes from both rows what the tool does not show, and returns what that is. */
     private static String withoutPayload(ObjectNode row, ObjectNode own) {
-        String printed = row.remove(PRINTED).asText();
+        String printed = row.remove(PRINTED).asString();
         Matcher type = CONTROL_TYPE.matcher(printed);
-        String known = own.path("type").asText() + " v" + own.path("version").asText();
+        String known = own.path("type").asString() + " v" + own.path("version").asString();
         own.remove(List.of("version", "payload"));
         if (type.matches() && !type.group(1).equals("UNKNOWN")) {
             row.put("type", type.group(1));
@@ -177,11 +177,11 @@ final class DumpTool {
     private static String withoutNewFields(ObjectNode row, ObjectNode own) {
         List<String> fields = new ArrayList<>();
         if (row.path("payload") instanceof ObjectNode theirs && own.path("payload") instanceof ObjectNode ours) {
-            ours.fieldNames().forEachRemaining(fields::add);
-            theirs.fieldNames().forEachRemaining(fields::remove);
+            fields.addAll(ours.propertyNames());
+            fields.removeAll(theirs.propertyNames());
             ours.remove(fields);
         }
-        return fields.isEmpty() ? "" : "leaves out " + String.join(", ", fields) + " of " + own.path("type").asText() + " v"
-            + own.path("version").asText();
+        return fields.isEmpty() ? "" : "leaves out " + String.join(", ", fields) + " of " + own.path("type").asString() + " v"
+            + own.path("version").asString();
     }
 }

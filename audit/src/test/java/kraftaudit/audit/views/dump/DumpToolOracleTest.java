@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code kafka-dump-log --cluster-metadata-decoder} of Kafka 4.4.0 prints the same as we do for the same files, batch by
@@ -97,6 +97,6 @@ class DumpToolOracleTest {
         Path file = Files.write(folder.resolve(NodeFiles.segmentName(0)), log);
         assertTrue(String.join("\n", DumpTool.print(file)).contains("\u202e"));
         assertFalse(Dumped.fine(file).out().contains("\u202e"));
-        assertEquals("a\u202eb", Dumped.json(file).record(0).get("payload").get("name").asText());
+        assertEquals("a\u202eb", Dumped.json(file).record(0).get("payload").get("name").asString());
     }
 }

@@ -2,8 +2,6 @@ package kraftaudit.audit.views.dump;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.written.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs dumps in this process and reads their JSON lines. */
 record Dumped(int code, String out, String err) {
@@ -52,15 +52,11 @@ record Dumped(int code, String out, String err) {
     /** The JSON lines of these kinds, or all of them. */
     List<JsonNode> all(String... kinds) {
         List<JsonNode> nodes = new ArrayList<>();
-        try {
-            for (String line : lines()) {
-                JsonNode node = JSON.readTree(line);
-                if (kinds.length == 0 || List.of(kinds).contains(node.get("kind").asText())) {
-                    nodes.add(node);
-                }
+        for (String line : lines()) {
+            JsonNode node = JSON.readTree(line);
+            if (kinds.length == 0 || List.of(kinds).contains(node.get("kind").asString())) {
+                nodes.add(node);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return nodes;
     }

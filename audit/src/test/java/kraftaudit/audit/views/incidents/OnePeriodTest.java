@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Every command and format reports the same faults for a period and a filter, agrees on which are over, and exits alike. The
@@ -128,9 +128,9 @@ class OnePeriodTest {
     private void compareWhatIsOver(List<Fault> faults, JsonNode audit) {
         List<JsonNode> all = audit.get("diagnoses").valueStream().toList();
         for (Fault fault : faults.stream().filter(Fault::lasts).toList()) {
-            List<JsonNode> own = all.stream().filter(one -> time(one.get("time").asText(""), -1) == fault.began())
-                .filter(one -> one.get("rules").path(0).asText().matches(RULES_OF_FAULTS)).toList();
-            assertTrue((own.isEmpty() ? all : own).stream().anyMatch(one -> !one.get("urgency").asText().equals("OVER")),
+            List<JsonNode> own = all.stream().filter(one -> time(one.get("time").asString(""), -1) == fault.began())
+                .filter(one -> one.get("rules").path(0).asString().matches(RULES_OF_FAULTS)).toList();
+            assertTrue((own.isEmpty() ? all : own).stream().anyMatch(one -> !one.get("urgency").asString().equals("OVER")),
                 () -> capture + ": only incidents says that this is not over: " + fault.summary());
         }
     }
@@ -149,7 +149,7 @@ class OnePeriodTest {
         assertTrue(unfiltered.containsAll(faults), options);
         assertEquals(faults.stream().map(Fault::summary).toList(), json.json().get("clusters").valueStream()
             .flatMap(cluster -> Stream.of("incidents", "unrecorded").flatMap(list -> cluster.get(list).valueStream()))
-            .map(fault -> fault.get("summary").asText()).toList());
+            .map(fault -> fault.get("summary").asString()).toList());
         List<Fault> unplanned = faults.stream().filter(fault -> !fault.planned()).toList();
         unplanned.forEach(fault -> Audits.assertHas(text.flat(), fault.summary().substring(1)));
         assertEquals(Collections.nCopies(3, unplanned.isEmpty() ? 0 : 1), List.of(csv.code(), json.code(), text.code()), options);
@@ -201,7 +201,7 @@ class OnePeriodTest {
         JsonNode audit = run("audit --format json --until 20").json();
 
         assertEquals(List.of(), Audits.typedDiagnoses(audit));
-        assertEquals(List.of("CHECK"), audit.get("plan").findValuesAsText("action"));
+        assertEquals(List.of("CHECK"), audit.get("plan").findValuesAsString("action"));
     }
 
     @Slow

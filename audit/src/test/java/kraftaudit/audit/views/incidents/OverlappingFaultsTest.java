@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** No fault hides another. The file truth.md in each archive says what was done to the cluster. */
 class OverlappingFaultsTest {
@@ -25,7 +25,7 @@ class OverlappingFaultsTest {
     }
 
     private static List<String> steps(JsonNode audit) {
-        return audit.get("plan").valueStream().map(step -> step.get("action").asText() + " " + step.get("nodes")).toList();
+        return audit.get("plan").valueStream().map(step -> step.get("action").asString() + " " + step.get("nodes")).toList();
     }
 
     @Test
@@ -54,8 +54,8 @@ class OverlappingFaultsTest {
             .at("/clusters/0/unrecorded");
 
         assertEquals(List.of("FROZEN [1] 2026-12-28T20:22:51 true", "NOT_SHOWN [] 2026-12-28T20:22:54 true"), faults.valueStream()
-            .map(fault -> fault.get("causeKind").asText() + " " + fault.get("causeNodes") + " "
-                + fault.get("began").asText().split("\\.")[0] + " " + fault.get("lasts")).toList());
+            .map(fault -> fault.get("causeKind").asString() + " " + fault.get("causeNodes") + " "
+                + fault.get("began").asString().split("\\.")[0] + " " + fault.get("lasts")).toList());
     }
 
     /** The last record that the node fetched is from 20:25:32Z, a moment before it went away. */
@@ -118,7 +118,7 @@ class OverlappingFaultsTest {
     @Slow
     @Test
     void aSeriesOfKillsIsNotOneLongOutage() throws Exception {
-        assertHas(audit(input("kills-and-unclean-election")).at("/diagnoses/1/cause").asText(), "n5/logs/server.log:2234",
+        assertHas(audit(input("kills-and-unclean-election")).at("/diagnoses/1/cause").asString(), "n5/logs/server.log:2234",
             "There were several outages. The incident ended at 2026-12-28 20:54:51Z, 44 s after");
         assertHas(Ran.run("incidents", input("kills-and-unclean-election")).flat(), "(on and off)", "at least 1 min 50 s",
             "Ended 20:54:51Z");

@@ -1,15 +1,15 @@
 package kraftaudit.audit.views.logs;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** What log systems, terminals and mail programs make of a log. A seed chooses names, columns, widths and the order. */
 public enum LogSystem {
@@ -42,7 +42,7 @@ public enum LogSystem {
             case DAY_FIRST -> log.replaceAll("(?m)^\\[(....)-(..)-(..) ", "[$3.$2.$1 ");
             case CARRIAGE_RETURNS -> log.replace('\n', '\r');
             case ZEROS_FIRST -> "\0".repeat(random.nextInt(400_000)) + log;
-            case LOGFMT -> each(ordered, text -> "ts=2026-12-25T21:25:18.125Z host=k1 " + field + "=" + new TextNode(text)
+            case LOGFMT -> each(ordered, text -> "ts=2026-12-25T21:25:18.125Z host=k1 " + field + "=" + new StringNode(text)
                 + " a=b");
             case JSON_ROWS -> rows(ordered);
             case HTML -> "<html><style>td {}</style><table>" + each(ordered, text -> "<tr><td><span>"

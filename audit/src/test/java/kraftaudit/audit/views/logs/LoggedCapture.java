@@ -1,7 +1,5 @@
 package kraftaudit.audit.views.logs;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,6 +11,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.cli.InProcess;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A capture whose text logs a test can change. */
 record LoggedCapture(Path folder) {

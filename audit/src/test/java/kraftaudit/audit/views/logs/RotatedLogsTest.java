@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** A log without a start gives the answers of a whole one, for the time that it covers. */
 @Slow
@@ -43,10 +43,10 @@ class RotatedLogsTest {
         JsonNode changes = whole.changes();
         assertFalse(changes.isEmpty());
         for (int i = 0; i < changes.size(); i++) {
-            if (!changes.get(i).path("timestamp").isTextual()) {
+            if (!changes.get(i).path("timestamp").isString()) {
                 continue;
             }
-            Instant cut = Instant.parse(changes.get(i).get("timestamp").asText()).minusMillis(200);
+            Instant cut = Instant.parse(changes.get(i).get("timestamp").asString()).minusMillis(200);
             LoggedCapture rotated = whole.with(folder.resolve("cut" + i), text -> shifted(since(cut, text), zone));
 
             if (name.endsWith("two-lost-changes") && cut.isAfter(LAST_ACTIVATION)) {
@@ -66,7 +66,7 @@ class RotatedLogsTest {
             JsonNode actual = rotated.get(rotated.size() - back);
             List.of("timestamp", "offset", "epoch", "outcome", "votersAfter")
                 .forEach(field -> assertEquals(expected.get(field), actual.get(field)));
-            assertTrue(actual.get("effectiveUntil").asText().compareTo(expected.get("effectiveUntil").asText()) >= 0);
+            assertTrue(actual.get("effectiveUntil").asString().compareTo(expected.get("effectiveUntil").asString()) >= 0);
         }
     }
 
@@ -78,8 +78,8 @@ class RotatedLogsTest {
         assertTrue(inIndia.run("logs", "--node", "1").contains("UTC+05:30 (from the times in the metadata log)"));
         assertEquals(4, inIndia.changes().size());
         assertEquals(since(Instant.EPOCH, ROTATED.changes()), since(Instant.EPOCH, inIndia.changes()));
-        assertEquals("2027-01-04T01:26:52.720Z", inIndia.changes().get(0).get("effectiveFrom").asText());
-        assertEquals("2027-01-04T01:27:10.440Z", inIndia.changes().get(1).get("effectiveUntil").asText());
+        assertEquals("2027-01-04T01:26:52.720Z", inIndia.changes().get(0).get("effectiveFrom").asString());
+        assertEquals("2027-01-04T01:27:10.440Z", inIndia.changes().get(1).get("effectiveUntil").asString());
     }
 
     @Test
@@ -116,7 +116,7 @@ class RotatedLogsTest {
     private static List<String> since(Instant cut, JsonNode changes) {
         List<String> answers = new ArrayList<>();
         for (JsonNode change : changes) {
-            if (change.path("timestamp").isTextual() && Instant.parse(change.get("timestamp").asText()).isAfter(cut)) {
+            if (change.path("timestamp").isString() && Instant.parse(change.get("timestamp").asString()).isAfter(cut)) {
                 answers.add(List.of("timestamp", "offset", "epoch", "outcome", "votersAfter", "effectiveUntil").stream()
                     .map(change::path).toList().toString());
             }

@@ -1,12 +1,12 @@
 package kraftaudit.audit.views.logs;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** What other programs make of Kafka's output, after their documented formats. Each keeps the number of lines but CRI_PARTS. */
 public enum Wrapper {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A broker of Kafka 3.6.2 took one log directory offline, and created its replicas again in the other. */
 @DisabledOnOs(OS.WINDOWS)
@@ -53,10 +53,10 @@ class OfflineDirectoryTest {
     @Test
     void aRunningBrokerIsNotRepairedBeforeItWasCopiedAgain() throws Exception {
         JsonNode audit = audit("--stopped=1");
-        assertHas(audit.get("diagnoses").findValuesAsText("summary").toString(), "Broker 12 has an offline log directory",
+        assertHas(audit.get("diagnoses").findValuesAsString("summary").toString(), "Broker 12 has an offline log directory",
             "orders-2 from offset 256");
         assertHas(audit.get("plan").toString(), "shut down this broker", "new copies with --stopped=12");
-        assertFalse(audit.get("plan").findValuesAsText("action").contains("REPAIR_FILES"));
+        assertFalse(audit.get("plan").findValuesAsString("action").contains("REPAIR_FILES"));
     }
 
     @Test
@@ -145,7 +145,7 @@ class OfflineDirectoryTest {
     private String follow(JsonNode plan) throws Exception {
         StringBuilder said = new StringBuilder();
         for (JsonNode step : plan) {
-            String command = step.get("commands").path(0).asText();
+            String command = step.get("commands").path(0).asString();
             if (command.contains("/fix.sh ") && step.get("nodes").valueStream().anyMatch(node -> node.asInt() == 12)) {
                 Map<String, String> variables = Map.of("OLD", folder + "/old", "JAVA_HOME", System.getProperty("java.home"));
                 said.append(Shell.run("sh", folder, variables, command.replaceFirst(".*/fix.sh", "sh fix/fix.sh")).printed());

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Whole log directories that real Kafka wrote, against what its clients and its next start then showed. */
 class PartitionsTest {
@@ -61,10 +61,10 @@ class PartitionsTest {
     void theBoundsEncloseWhatProducersLost() throws IOException {
         JsonNode truth = truth("unclean-2-elected").path("lost");
         List<JsonNode> cut = rows(Captures.folder("unclean-2-elected")).stream()
-            .filter(row -> row.path("atNextStart").asText().equals("TRUNCATED")).toList();
+            .filter(row -> row.path("atNextStart").asString().equals("TRUNCATED")).toList();
         assertEquals(8, cut.size());
         for (JsonNode row : cut) {
-            JsonNode lost = truth.get(row.path("partition").asText());
+            JsonNode lost = truth.get(row.path("partition").asString());
             long count = lost.path("count").asLong();
             assertTrue(row.path("lostAtLeast").asLong() <= count && count <= row.path("lostAtMost").asLong(), row::toString);
             if (count > 0) {
@@ -79,7 +79,7 @@ class PartitionsTest {
         JsonNode truth = truth("unclean-1-offline").path("partitions");
         int best = 0;
         for (JsonNode row : rows(Captures.folder("unclean-1-offline"))) {
-            JsonNode real = truth.path(row.path("partition").asText()).path("replicas").get(row.path("broker").asText());
+            JsonNode real = truth.path(row.path("partition").asString()).path("replicas").get(row.path("broker").asString());
             if (real != null) {
                 assertEquals(real.path("end").asLong(), row.path("logEnd").asLong(), row::toString);
                 assertEquals(real.path("lastEpoch").asInt(), row.path("lastEpoch").asInt(), row::toString);
@@ -95,7 +95,7 @@ class PartitionsTest {
             + "healthy-7=STRAY, marked-0=DELETED EMPTY, no-epochs-0=KEPT, no-id-0=STRAY EMPTY, other-dir-0=KEPT, "
             + "reassigned-0=STRAY, recreated-0=FETCHED STRAY, renamed-0=UNUSED EMPTY, was-stray-0=STRAY EMPTY}",
             rows(Captures.folder("folders-4.4.0")).stream().filter(row -> row.path("broker").asInt() == 2)
-                .collect(Collectors.toMap(row -> row.path("partition").asText(), row -> row.path("atNextStart").asText(),
+                .collect(Collectors.toMap(row -> row.path("partition").asString(), row -> row.path("atNextStart").asString(),
                     (one, other) -> one + " " + other, TreeMap::new)).toString());
     }
 
@@ -154,7 +154,7 @@ class PartitionsTest {
     @Test
     void anOlderCopyStillHasTheMessagesAndPredictsNothing() throws IOException {
         Path[] both = {Captures.folder("unclean-3-truncated"), Captures.folder("unclean-2-elected")};
-        assertEquals(List.of(), ask(both).path("problems").findValuesAsText("message"));
+        assertEquals(List.of(), ask(both).path("problems").findValuesAsString("message"));
         says("You can still save a copy from unclean-2-elected/node13/data", "incidents", both);
     }
 
@@ -165,7 +165,7 @@ class PartitionsTest {
         Files.createDirectory(capture.resolve("node11/data/new-0"));
         NodeDirectory.read(capture.resolve("node12/data2/clicks-0")).write(capture.resolve("node12/data1/clicks-0"));
         Files.write(capture.resolve("node11/data/idle-0/" + NodeFiles.segmentName(0)), new byte[30], StandardOpenOption.APPEND);
-        assertEquals(List.of(), ask(capture).path("problems").findValuesAsText("message"));
+        assertEquals(List.of(), ask(capture).path("problems").findValuesAsString("message"));
     }
 
     @Test
@@ -181,7 +181,7 @@ class PartitionsTest {
 
     @Test
     void aDiskThatWasNotCopiedRaisesNoAlarm() throws IOException {
-        assertEquals(List.of(), ask(Captures.folder("removed-configs-after/node1/d1")).findValuesAsText("message"));
+        assertEquals(List.of(), ask(Captures.folder("removed-configs-after/node1/d1")).findValuesAsString("message"));
     }
 
     @Test
@@ -189,7 +189,7 @@ class PartitionsTest {
         Path capture = copy("removed-configs-after");
         String name = "orders-0 '$(touch x)'.bak";
         NodeDirectory.read(capture.resolve("node1/d1/orders-0")).write(capture.resolve("node1/d1/" + name));
-        String commands = ask(capture).at("/problems/0/fix/0/commands").asText();
+        String commands = ask(capture).at("/problems/0/fix/0/commands").asString();
         List<Integer> codes = new ArrayList<>();
         for (String disk : List.of("d2", "d1", "d1")) {
             ProcessBuilder shell = new ProcessBuilder("sh", "-c", commands);

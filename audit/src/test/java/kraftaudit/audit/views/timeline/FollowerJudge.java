@@ -1,6 +1,5 @@
 package kraftaudit.audit.views.timeline;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.print.English;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares who is said to have missed a leader's records with what the live leaders reported. The argument is a folder of
@@ -88,9 +88,9 @@ public final class FollowerJudge {
     /** That of the lost change which was asked for at a time. */
     private static Optional<String> summaryAt(JsonNode diagnoses, long asked) {
         for (JsonNode diagnosis : diagnoses) {
-            if (diagnosis.at("/rules/0").asText().equals("V10")
-                && Math.abs(Instant.parse(diagnosis.get("time").asText()).toEpochMilli() - asked) < LaneJudge.TOLERANCE_MS) {
-                return Optional.of(diagnosis.get("summary").asText());
+            if (diagnosis.at("/rules/0").asString().equals("V10")
+                && Math.abs(Instant.parse(diagnosis.get("time").asString()).toEpochMilli() - asked) < LaneJudge.TOLERANCE_MS) {
+                return Optional.of(diagnosis.get("summary").asString());
             }
         }
         return Optional.empty();

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The four formats of a timeline say the same, each in its own syntax. */
 class TimelineOutputsTest {
@@ -45,10 +45,10 @@ class TimelineOutputsTest {
         JsonNode cluster = json.get("clusters").get(0);
         for (JsonNode lane : cluster.get("lanes")) {
             for (JsonNode item : lane.get("items")) {
-                String copy = lane.get("copy").asText().isEmpty() ? item.get("copy").asText() : lane.get("copy").asText();
-                fromJson.add(List.of(cluster.get("clusterId").asText(), copy, lane.get("lane").asText(),
-                    item.get("kind").asText(), text(item, "offsetFrom"), text(item, "offsetTo"), text(item, "timestampFrom"),
-                    text(item, "timestampTo"), text(item, "status"), item.get("label").asText()));
+                String copy = lane.get("copy").asString().isEmpty() ? item.get("copy").asString() : lane.get("copy").asString();
+                fromJson.add(List.of(cluster.get("clusterId").asString(), copy, lane.get("lane").asString(),
+                    item.get("kind").asString(), text(item, "offsetFrom"), text(item, "offsetTo"), text(item, "timestampFrom"),
+                    text(item, "timestampTo"), text(item, "status"), item.get("label").asString()));
             }
         }
         List<List<String>> fromCsv = parse(TimelineCsv.render(List.of(timeline), new CsvForm(true, false)));
@@ -59,7 +59,7 @@ class TimelineOutputsTest {
     }
 
     private static String text(JsonNode item, String field) {
-        return item.get(field).isNull() ? "" : item.get(field).asText();
+        return item.get(field).isNull() ? "" : item.get(field).asString();
     }
 
     /** A parser for RFC 4180, written from the grammar. */

@@ -266,7 +266,7 @@ class VoterChangesTest {
     @Test
     void theReleaseOfConfluentServerNeedsNoRecord() throws Exception {
         assertEquals("NOT_NEEDED", Ran.run("audit", "--format=json", "src/test/packed/confluent-feature-name.tar.xz").json()
-            .at("/answers/clusters/0/kip1262/state").asText());
+            .at("/answers/clusters/0/kip1262/state").asString());
     }
 
     @Slow

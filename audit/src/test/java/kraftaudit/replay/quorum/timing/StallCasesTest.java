@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Voter changes that stalled on real Kafka. The expected values are from each capture's truth.md and truth.csv. */
 class StallCasesTest {
@@ -72,8 +72,8 @@ class StallCasesTest {
     @Test
     void aRemovedLeaderThatCannotCommitIsRestartedBeforeItIsAdded() throws Exception {
         JsonNode audit = run("last-voter-stalls/during", "audit", "--running", "--format=json").json();
-        assertTrue(audit.at("/diagnoses/0/summary").asText().startsWith("The quorum cannot commit anything"));
-        List<String> steps = audit.get("plan").valueStream().map(step -> step.get("text").asText()).toList();
+        assertTrue(audit.at("/diagnoses/0/summary").asString().startsWith("The quorum cannot commit anything"));
+        List<String> steps = audit.get("plan").valueStream().map(step -> step.get("text").asString()).toList();
         int restart = steps.indexOf("Restart controller 2.");
         assertTrue(restart > 0 && steps.subList(restart, steps.size()).toString().contains("Add it to the voters"),
             steps::toString);
@@ -147,7 +147,7 @@ class StallCasesTest {
         "stall-taken-for-shutdown/copies, 39, 1"})
     void aStallIsAnIncidentWithItsLength(String capture, long seconds, int awaited) throws Exception {
         JsonNode stall = run(capture, "incidents", "--format=json").json().at("/clusters/0/stalls/0");
-        Duration length = Duration.between(Instant.parse(stall.get("from").asText()), Instant.parse(stall.get("until").asText()));
+        Duration length = Duration.between(Instant.parse(stall.get("from").asString()), Instant.parse(stall.get("until").asString()));
         assertTrue(length.toSeconds() <= seconds && length.toSeconds() >= seconds - 2, length::toString);
         assertEquals("[" + awaited + "]", stall.get("waitsFor").toString());
         assertTrue(run(capture, "audit", "--format=json").json().get("diagnoses").toString().contains("removal of controller"));
@@ -157,7 +157,7 @@ class StallCasesTest {
     @Test
     void aStallIsNoSlowController() throws Exception {
         JsonNode first = run("stall-is-no-incident/copies", "audit", "--format=json").json().at("/diagnoses/0");
-        assertEquals("OVER", first.get("urgency").asText());
+        assertEquals("OVER", first.get("urgency").asString());
     }
 
     /** The broker ran throughout, and logged a failed heartbeat every four seconds. */

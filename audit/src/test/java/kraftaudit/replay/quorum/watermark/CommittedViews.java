@@ -1,6 +1,5 @@
 package kraftaudit.replay.quorum.watermark;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.CliAccess;
 import kraftaudit.audit.cli.Ran;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the views that call a record committed although the lower bound of the high watermark has not passed it. The commands and
@@ -67,7 +67,7 @@ final class CommittedViews {
             case "csv" -> timeline.csv().stream().filter(row -> row.get("kind").equals("PROVEN"))
                 .mapToLong(row -> Long.parseLong(row.get("offset_to")));
             case "json" -> timeline.json().findParents("offsetTo").stream()
-                .filter(item -> item.path("kind").asText().equals("PROVEN")).mapToLong(item -> item.get("offsetTo").asLong());
+                .filter(item -> item.path("kind").asString().equals("PROVEN")).mapToLong(item -> item.get("offsetTo").asLong());
             case "text" -> marked(timeline);
             // The picture has the same items, and its captions are among the words.
             case "svg" -> LongStream.empty();

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Captures of real Kafka with unusual settings, layouts or copies. The expected values are from each truth.md or about.md. */
 class HighWatermarkCasesTest {
@@ -30,7 +30,7 @@ class HighWatermarkCasesTest {
         JsonNode present = quorum(capture("no-noops-false-stall/input"));
 
         assertEquals("[[1,2,3],[1,2]]", present.get("candidates").toString());
-        assertEquals("UNDECIDED", present.get("change").asText());
+        assertEquals("UNDECIDED", present.get("change").asString());
     }
 
     /** With a fetch timeout of 60 s, the high watermark stayed at 29 until 12:48:12.773. */
@@ -43,7 +43,7 @@ class HighWatermarkCasesTest {
         assertEquals("[1,2,3]", then.at("/candidates/0").toString());
         assertTrue(then.get("highWatermarkAtLeast").asLong() <= 29 && then.get("highWatermarkAtMost").asLong() >= 29);
         assertEquals("INCOMPLETE", Ran.run("check", "--format=json", "--until=2027-01-04T12:47:50Z", "--expect-voters=1,2",
-            copies).json().findValue("verdict").asText());
+            copies).json().findValue("verdict").asString());
     }
 
     /** With a fetch timeout of 20 s, the leader called the missing voter only every 10 s. */
@@ -51,7 +51,7 @@ class HighWatermarkCasesTest {
     void rareCallsToAMissingVoterShowAStall() throws Exception {
         String copies = capture("long-timeout-stall-unseen/input");
 
-        assertEquals("STALLED", quorum(copies).get("change").asText());
+        assertEquals("STALLED", quorum(copies).get("change").asString());
         assertEquals(List.of("STALLED_VOTER_CHANGE"), Ran.run("incidents", "--kind=STALLED_VOTER_CHANGE", "--format=csv", copies)
             .csv().stream().map(row -> row.get("kind")).toList());
         assertTrue(Ran.run("audit", copies).flat().contains("Controller 3 still leads"));
@@ -109,7 +109,7 @@ class HighWatermarkCasesTest {
     void oneCopySaysAsOfWhenItsAnswerHolds() throws Exception {
         String copy = capture("stale-copy-alone/copies");
 
-        assertTrue(quorum(copy).get("asOf").asText().startsWith("2026-12-01T10:00:16"));
+        assertTrue(quorum(copy).get("asOf").asString().startsWith("2026-12-01T10:00:16"));
         for (String command : List.of("voters", "describe", "timeline")) {
             assertTrue(Ran.run(command, copy).lines().get(0).contains("as of 2026-12-01 10:00:16Z, because no majority"));
         }
@@ -126,7 +126,7 @@ class HighWatermarkCasesTest {
         // The sample has ten records a second, and a last fetch can bring those of two seconds.
         assertTrue(55 <= atLeast && atLeast <= 77, answer::toString);
         assertEquals(78, answer.at("/quorum/highWatermarkAtMost").asLong());
-        assertEquals("ACKNOWLEDGEMENTS", answer.at("/quorum/highWatermarkBasis").asText());
+        assertEquals("ACKNOWLEDGEMENTS", answer.at("/quorum/highWatermarkBasis").asString());
         assertEquals(List.of(atLeast, 13L), List.of(answer.get("highWatermark").asLong(), answer.get("exposedEnd").asLong()));
     }
 
@@ -175,7 +175,7 @@ class HighWatermarkCasesTest {
         String sample = WrittenCopies.write(folder,
             "static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; mv 21; voters 1 2; noop 50", "123").toString();
 
-        assertEquals("COMMITTED", quorum(sample).get("certainty").asText());
+        assertEquals("COMMITTED", quorum(sample).get("certainty").asString());
         for (String command : List.of("audit", "voters", "check")) {
             assertTrue(Ran.run(command, sample).flat().contains("in one last fetch"), command);
         }

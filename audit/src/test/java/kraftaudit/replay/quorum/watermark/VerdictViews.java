@@ -1,6 +1,5 @@
 package kraftaudit.replay.quorum.watermark;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.Cause;
 import org.apache.commons.csv.CSVRecord;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares what every command, format and the library say about the voter changes of one capture. It uses only released outputs,
@@ -93,7 +93,7 @@ final class VerdictViews {
         boolean isCommitted = change.outcome() == Reconfiguration.Outcome.COMMITTED;
         String about = "the change at " + offset + " is " + change.outcome() + ", but ";
         JsonNode entry = entryOf(change, listed);
-        expect(entry.get("outcome").asText().equals(change.outcome().name()), about + "voters --changes has " + entry);
+        expect(entry.get("outcome").asString().equals(change.outcome().name()), about + "voters --changes has " + entry);
         expect(isCommitted != entry.get("effectiveFrom").isNull(), about + "its interval is " + entry.get("effectiveFrom"));
 
         if (!isCommitted) {
@@ -104,7 +104,7 @@ final class VerdictViews {
         expect(row.orElse(isCommitted) == isCommitted, about + "the row above it differs");
         for (CSVRecord history : run("check", "--history", "--format=csv").csv()) {
             if (history.get("high_watermark_from").equals(Long.toString(offset + 1)) && row.isPresent()
-                && history.get("generation").equals(entry.get("generation").asText())) {
+                && history.get("generation").equals(entry.get("generation").asString())) {
                 expect(history.get("outcome").equals(change.outcome().name()),
                     about + "quorum-history.csv has " + history.toMap());
             }
@@ -129,7 +129,7 @@ final class VerdictViews {
         }
         boolean isCommitted = word.get().equals("committed");
         String about = "at high watermark " + highWatermark + ", the table says " + word.get() + ", but ";
-        String certainty = run("describe", "--format=json", at).json().at("/clusters/0/answers/0/quorum/certainty").asText();
+        String certainty = run("describe", "--format=json", at).json().at("/clusters/0/answers/0/quorum/certainty").asString();
         expect(COMMITTED.contains(certainty) == isCommitted, about + "describe says " + certainty);
         String headline = run("voters", at).flat();
         expect(!PROVEN_AT.matcher(headline).lookingAt() || certainty.equals("PROVEN"),
@@ -150,13 +150,13 @@ final class VerdictViews {
         String about = "the last change is " + last.outcome() + ", and describe has " + present + ", but ";
         List<Integer> known = ids(present.get("candidates").get(0));
         boolean isCommitted = last.outcome() == Reconfiguration.Outcome.COMMITTED;
-        boolean isDefinite = present.get("candidates").size() == 1 && !present.get("change").asText().equals("STALLED");
+        boolean isDefinite = present.get("candidates").size() == 1 && !present.get("change").asString().equals("STALLED");
         expect((isDefinite && known.equals(last.after())) == isCommitted, about + "those do not fit");
         expect(Inside.answers(library).clusters().get(0).committedVoters().ids().equals(known), about
             + "the first screen differs");
 
         JsonNode entry = entryOf(last, listed);
-        boolean isStalled = present.get("change").asText().equals("STALLED");
+        boolean isStalled = present.get("change").asString().equals("STALLED");
         expect(!isStalled || entry.get("stalled").asBoolean(), about + "voters --changes has no stall");
         boolean hasLaterLeader = cluster.main().orElseThrow().held().lastEpoch().orElseThrow() > last.epoch().orElseThrow();
         boolean leaderSteppedDown = cluster.resignations().stream()
