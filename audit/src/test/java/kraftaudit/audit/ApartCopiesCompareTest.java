@@ -17,7 +17,7 @@ import kraftaudit.audit.views.compare.CompareTest;
 import kraftaudit.audit.views.compare.CompareText;
 import kraftaudit.audit.views.compare.Comparison;
 import kraftaudit.audit.views.timeline.Kind;
-import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.TimelineBuilder;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.Status;
@@ -68,11 +68,11 @@ class ApartCopiesCompareTest {
         String text = text(comparison);
         assertFalse(text.contains("Recovering from it discards") || text.contains("branches"), text);
         assertTrue(text.contains("only the cluster id ties node1, node3 to each other"), text);
-        assertTrue(Timeline.of(Analyses.of(history).quorum(), List.of()).lanes().stream()
+        assertTrue(TimelineBuilder.ofLog(Analyses.of(history).quorum(), List.of()).lanes().stream()
             .filter(lane -> lane.name().equals("log") && lane.copy().equals("node3"))
             .flatMap(lane -> lane.items().stream()).filter(item -> item.status().equals(Optional.of(Status.PROVEN)))
             .allMatch(item -> item.offsetTo() <= 3));
-        assertTrue(Timeline.of(Analyses.of(history).quorum(), List.of()).lanes().stream().flatMap(lane -> lane.items().stream())
+        assertTrue(TimelineBuilder.ofLog(Analyses.of(history).quorum(), List.of()).lanes().stream().flatMap(lane -> lane.items().stream())
             .filter(item -> item.kind() == Kind.EPOCH && item.offsetFrom() == 0)
             .allMatch(item -> item.status().equals(Optional.of(Status.UNPROVEN))));
     }

@@ -5,88 +5,83 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import kraftaudit.audit.views.timeline.Palette;
-import kraftaudit.gui.explore.Scope;
-import kraftaudit.gui.model.ClusterViewModel;
 
 /** The actions that have a key. The keyboard, the tool bar, the menus and the help sheet all read this table. */
 enum Action {
-    NEARER(Page.LOOK, "zoom in at the pointer", lanes(g -> g.zoom(1 / Gestures.ZOOM)), "W"),
-    FARTHER(Page.LOOK, "zoom out", lanes(g -> g.zoom(Gestures.ZOOM)), "S"),
-    LEFT(Page.LOOK, "move left", lanes(g -> g.pan(-0.1)), "A"),
-    RIGHT(Page.LOOK, "move right", lanes(g -> g.pan(0.1)), "D"),
-    EVERYTHING(Page.LOOK, "show everything", model(ClusterViewModel::fit), "0", "Home"),
-    SELECTION(Page.LOOK, "zoom to the measured range or the selection", lanes(Gestures::fill), "Z"),
-    AXIS(Page.LOOK, "switch between time and high watermarks", model(ClusterViewModel::otherAxis), "T"),
-    ENLARGE(Page.LOOK, "make the tables larger or smaller", view(CaptureView::enlargeTables), "B"),
-    BACK(Page.LOOK, "go back to the previous view", model(ClusterViewModel::back), "Alt+Left", "Backspace"),
-    FORWARD(Page.LOOK, "go forward to the next view", model(ClusterViewModel::forward), "Alt+Right"),
-    PAGE_UP(Page.LOOK, "scroll the lanes up", view(v -> v.timeline().scrollPage(-1)), "Page Up"),
-    PAGE_DOWN(Page.LOOK, "scroll the lanes down", view(v -> v.timeline().scrollPage(1)), "Page Down"),
+    NEARER(Page.LOOK, "zoom in at the pointer", "W"),
+    FARTHER(Page.LOOK, "zoom out", "S"),
+    LEFT(Page.LOOK, "move left", "A"),
+    RIGHT(Page.LOOK, "move right", "D"),
+    EVERYTHING(Page.LOOK, "show everything", "0", "Home"),
+    SELECTION(Page.LOOK, "zoom to the measured range or the selection", "Z"),
+    AXIS(Page.LOOK, "switch between time and high watermarks", "T"),
+    ENLARGE(Page.LOOK, "make the tables larger or smaller", "B"),
+    BACK(Page.LOOK, "go back to the previous view", "Alt+Left", "Backspace"),
+    FORWARD(Page.LOOK, "go forward to the next view", "Alt+Right"),
+    PAGE_UP(Page.LOOK, "scroll the lanes up", "Page Up"),
+    PAGE_DOWN(Page.LOOK, "scroll the lanes down", "Page Down"),
 
-    SEARCH(Page.FIND, "search for a topic, a time or any words", w -> w.tools().search(), "/", "G", "Ctrl+F"),
-    PLAN(Page.FIND, "read the whole plan", view(CaptureView::plan), "Shift+P"),
-    PERIOD(Page.LOOK, "choose the period", MainWindow::choosePeriod, "Q"),
-    VERDICT(Page.LOOK, "show the controls, and export the report", MainWindow::showVerdict, "Shift+Q"),
-    WHOLE_CLUSTER(Page.FIND, "show the whole cluster again", view(v -> v.exploration().narrow(Scope.ALL)), "X"),
-    EARLIER_LOGS(Page.FIND, "open a log from before a restore by itself", w -> w.tab().ifPresent(CaptureTab::offerLogs), "U"),
-    NEXT_CHANGE(Page.FIND, "next voter change", view(v -> v.voterSteps().step(true)), "J"),
-    PREVIOUS_CHANGE(Page.FIND, "previous voter change", view(v -> v.voterSteps().step(false)), "Shift+J"),
-    NEXT_EVENT(Page.FIND, "next event", model(m -> m.showNeighbour(true, false)), "E"),
-    PREVIOUS_EVENT(Page.FIND, "previous event", model(m -> m.showNeighbour(false, false)), "Shift+E"),
-    NEXT_FINDING(Page.FIND, "next finding", model(m -> m.showNeighbour(true, true)), "F"),
-    PREVIOUS_FINDING(Page.FIND, "previous finding", model(m -> m.showNeighbour(false, true)), "Shift+F"),
-    NEXT_RECORD(Page.FIND, "next record", model(m -> m.step(1)), "Right"),
-    PREVIOUS_RECORD(Page.FIND, "previous record", model(m -> m.step(-1)), "Left"),
-    TEN_ON(Page.FIND, "ten records on", model(m -> m.step(10)), "Shift+Right"),
-    TEN_BACK(Page.FIND, "ten records back", model(m -> m.step(-10)), "Shift+Left"),
-    SELECT(Page.FIND, "select the item at the cursor in this lane", lanes(Gestures::selectInCurrentRow), "Enter"),
-    VOTERS(Page.FIND, "list the committed voters", view(v -> v.open(Drawer.Section.VOTERS)), "V"),
-    LINES(Page.FIND, "read the text logs at the cursor", view(v -> v.open(Drawer.Section.LINES)), "O"),
-    PARTITIONS(Page.FIND, "list the affected partitions", view(v -> v.open(Drawer.Section.PARTITIONS)), "1"),
-    CHANGES(Page.FIND, "list the changes", view(v -> v.open(Drawer.Section.CHANGES)), "2"),
-    LOG_EVENTS(Page.FIND, "list the events of the text logs", view(v -> v.open(Drawer.Section.LOGS)), "3"),
-    COPIES(Page.FIND, "rank the copies", view(v -> v.open(Drawer.Section.COPIES)), "4"),
-    ACCESS(Page.FIND, "show who has access", view(v -> v.open(Drawer.Section.ACCESS)), "5"),
-    STATE(Page.FIND, "show the state at the cursor", view(v -> v.open(Drawer.Section.STATE)), "6"),
-    RECORD(Page.FIND, "show the record and its bytes", view(v -> v.drawer().toggle(Drawer.Section.RECORD)), "R"),
-    METADATA(Page.FIND, "show topics, configs and ACLs", view(v -> v.drawer().toggle(Drawer.Section.METADATA)), "M"),
-    WHY(Page.FIND, "show the proofs", view(v -> v.drawer().toggle(Drawer.Section.WHY)), "Y"),
-    PIN(Page.FIND, "pin this moment to compare with it", model(ClusterViewModel::pinHere), "P"),
-    NOTE(Page.FIND, "write a note here", view(view -> view.actions().note()), "N"),
-    DESCRIBE(Page.FIND, "show what describe prints for this moment", view(view -> view.actions().describe()), "I"),
-    RECOVER(Page.FIND, "plan a recovery of the quorum", view(view -> view.actions().recover()), "Ctrl+B"),
+    SEARCH(Page.FIND, "search for a topic, a time or any words", "/", "G", "Ctrl+F"),
+    PLAN(Page.FIND, "read the whole plan", "Shift+P"),
+    PERIOD(Page.LOOK, "choose the period", "Q"),
+    VERDICT(Page.LOOK, "show the controls, and export the report", "Shift+Q"),
+    WHOLE_CLUSTER(Page.FIND, "show the whole cluster again", "X"),
+    EARLIER_LOGS(Page.FIND, "open a log from before a restore by itself", "U"),
+    NEXT_CHANGE(Page.FIND, "next voter change", "J"),
+    PREVIOUS_CHANGE(Page.FIND, "previous voter change", "Shift+J"),
+    NEXT_EVENT(Page.FIND, "next event", "E"),
+    PREVIOUS_EVENT(Page.FIND, "previous event", "Shift+E"),
+    NEXT_FINDING(Page.FIND, "next finding", "F"),
+    PREVIOUS_FINDING(Page.FIND, "previous finding", "Shift+F"),
+    NEXT_RECORD(Page.FIND, "next record", "Right"),
+    PREVIOUS_RECORD(Page.FIND, "previous record", "Left"),
+    TEN_ON(Page.FIND, "ten records on", "Shift+Right"),
+    TEN_BACK(Page.FIND, "ten records back", "Shift+Left"),
+    SELECT(Page.FIND, "select the item at the cursor in this lane", "Enter"),
+    VOTERS(Page.FIND, "list the committed voters", "V"),
+    LINES(Page.FIND, "read the text logs at the cursor", "O"),
+    PARTITIONS(Page.FIND, "list the affected partitions", "1"),
+    CHANGES(Page.FIND, "list the changes", "2"),
+    LOG_EVENTS(Page.FIND, "list the events of the text logs", "3"),
+    COPIES(Page.FIND, "rank the copies", "4"),
+    ACCESS(Page.FIND, "show who has access", "5"),
+    STATE(Page.FIND, "show the state at the cursor", "6"),
+    RECORD(Page.FIND, "show the record and its bytes", "R"),
+    METADATA(Page.FIND, "show topics, configs and ACLs", "M"),
+    WHY(Page.FIND, "show the proofs", "Y"),
+    PIN(Page.FIND, "pin this moment to compare with it", "P"),
+    NOTE(Page.FIND, "write a note here", "N"),
+    DESCRIBE(Page.FIND, "show what describe prints for this moment", "I"),
+    RECOVER(Page.FIND, "plan a recovery of the quorum", "Ctrl+B"),
 
-    PREVIOUS_LANE(Page.LANES, "lane above", lanes(g -> g.currentRow(-1)), "Up"),
-    NEXT_LANE(Page.LANES, "lane below", lanes(g -> g.currentRow(1)), "Down"),
-    FOLD(Page.LANES, "fold or unfold the lane", lanes(Gestures::foldCurrent), "Space"),
-    LANE_UP(Page.LANES, "move the lane up", lanes(g -> g.move(-1)), "Ctrl+Up"),
-    LANE_DOWN(Page.LANES, "move the lane down", lanes(g -> g.move(1)), "Ctrl+Down"),
-    PIN_LANE(Page.LANES, "keep the lane at the top", lanes(Gestures::pinCurrent), "K"),
-    HIDE_LANE(Page.LANES, "hide the lane", lanes(Gestures::hideCurrent), "H"),
-    ALL_LANES(Page.LANES, "show all lanes in their usual order", lanes(Gestures::showAll), "L"),
+    PREVIOUS_LANE(Page.LANES, "lane above", "Up"),
+    NEXT_LANE(Page.LANES, "lane below", "Down"),
+    FOLD(Page.LANES, "fold or unfold the lane", "Space"),
+    LANE_UP(Page.LANES, "move the lane up", "Ctrl+Up"),
+    LANE_DOWN(Page.LANES, "move the lane down", "Ctrl+Down"),
+    PIN_LANE(Page.LANES, "keep the lane at the top", "K"),
+    HIDE_LANE(Page.LANES, "hide the lane", "H"),
+    ALL_LANES(Page.LANES, "show all lanes in their usual order", "L"),
 
-    COPY_PLACE(Page.REST, "copy the locator for the command line", view(v -> v.details().copyLocator()), "C"),
-    COPY_TEXT(Page.REST, "copy as text", view(v -> v.details().copyText()), "Ctrl+C"),
-    COPY_JSON(Page.REST, "copy as JSON", view(v -> v.details().copyJson()), "Ctrl+Shift+C"),
-    OPEN_FOLDER(Page.REST, "open a folder", MainWindow::openFolder, "Ctrl+O"),
-    OPEN_FILES(Page.REST, "open files", MainWindow::openFiles, "Ctrl+Shift+O"),
-    OPEN_SESSION(Page.REST, "open a session", MainWindow::openSession, "Ctrl+Alt+O"),
-    RELOAD(Page.REST, "load the capture again", MainWindow::reload, "Ctrl+R", "F5"),
-    SAVE(Page.REST, "save the session", MainWindow::saveSession, "Ctrl+S"),
-    EXPORT(Page.REST, "export", w -> w.tools().showExports(), "Ctrl+E"),
-    LARGER(Page.REST, "larger text", w -> w.textScale(w.remembered().textScale() * 1.1), "Ctrl+Plus"),
-    SMALLER(Page.REST, "smaller text", w -> w.textScale(w.remembered().textScale() / 1.1), "Ctrl+Minus"),
-    USUAL_SIZE(Page.REST, "reset the text size", w -> w.textScale(1), "Ctrl+0"),
-    THEME(Page.REST, "switch between light and dark",
-        w -> w.theme(w.palette() == Palette.DARK ? Palette.LIGHT : Palette.DARK), "Ctrl+L"),
-    CLOSE_TAB(Page.REST, "close the tab", MainWindow::closeTab, "Ctrl+W"),
-    NEXT_TAB(Page.REST, "next tab", w -> w.nextTab(1), "Ctrl+Tab"),
-    PREVIOUS_TAB(Page.REST, "previous tab", w -> w.nextTab(-1), "Ctrl+Shift+Tab"),
-    NEXT_PANE(Page.REST, "next pane", view(v -> v.focusNextPane(1)), "F6"),
-    PREVIOUS_PANE(Page.REST, "previous pane", view(v -> v.focusNextPane(-1)), "Shift+F6"),
-    HELP(Page.REST, "show all keys and symbols", MainWindow::showHelp, "?", "F1");
+    COPY_PLACE(Page.REST, "copy the locator for the command line", "C"),
+    COPY_TEXT(Page.REST, "copy as text", "Ctrl+C"),
+    COPY_JSON(Page.REST, "copy as JSON", "Ctrl+Shift+C"),
+    OPEN_FOLDER(Page.REST, "open a folder", "Ctrl+O"),
+    OPEN_FILES(Page.REST, "open files", "Ctrl+Shift+O"),
+    OPEN_SESSION(Page.REST, "open a session", "Ctrl+Alt+O"),
+    RELOAD(Page.REST, "load the capture again", "Ctrl+R", "F5"),
+    SAVE(Page.REST, "save the session", "Ctrl+S"),
+    EXPORT(Page.REST, "export", "Ctrl+E"),
+    LARGER(Page.REST, "larger text", "Ctrl+Plus"),
+    SMALLER(Page.REST, "smaller text", "Ctrl+Minus"),
+    USUAL_SIZE(Page.REST, "reset the text size", "Ctrl+0"),
+    THEME(Page.REST, "switch between light and dark", "Ctrl+L"),
+    CLOSE_TAB(Page.REST, "close the tab", "Ctrl+W"),
+    NEXT_TAB(Page.REST, "next tab", "Ctrl+Tab"),
+    PREVIOUS_TAB(Page.REST, "previous tab", "Ctrl+Shift+Tab"),
+    NEXT_PANE(Page.REST, "next pane", "F6"),
+    PREVIOUS_PANE(Page.REST, "previous pane", "Shift+F6"),
+    HELP(Page.REST, "show all keys and symbols", "?", "F1");
 
     /** A section of the help sheet. */
     enum Page {
@@ -117,35 +112,17 @@ enum Action {
 
     private final Page page;
     private final String words;
-    private final Consumer<MainWindow> work;
     private final List<String> keys;
 
-    Action(Page page, String words, Consumer<MainWindow> work, String... keys) {
+    Action(Page page, String words, String... keys) {
         this.page = page;
         this.words = words;
-        this.work = work;
         this.keys = List.of(keys);
-    }
-
-    private static Consumer<MainWindow> view(Consumer<CaptureView> work) {
-        return window -> window.view().ifPresent(work);
-    }
-
-    private static Consumer<MainWindow> model(Consumer<ClusterViewModel> work) {
-        return view(v -> work.accept(v.model()));
-    }
-
-    private static Consumer<MainWindow> lanes(Consumer<Gestures> work) {
-        return view(v -> work.accept(v.gestures()));
     }
 
     /** The action for a key such as {@code Ctrl+Shift+O}. */
     static Optional<Action> of(String key) {
         return Optional.ofNullable(BY_KEY.get(key));
-    }
-
-    void run(MainWindow window) {
-        work.accept(window);
     }
 
     Page page() {

@@ -40,7 +40,7 @@ import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.model.Session;
 
 /** The tab of one capture. It shows the progress of loading, then one of the clusters or why loading failed. */
-final class CaptureTab extends Tab {
+final class CaptureTab extends Tab implements SheetHost.Tab {
     private final Consumer<Action> run;
     private final BorderPane content = new BorderPane();
     private final ReadOnlyObjectWrapper<Optional<CaptureView>> view = new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -76,7 +76,8 @@ final class CaptureTab extends Tab {
         return CanvasPen.printable(last == null ? path.toString() : last.toString());
     }
 
-    List<Path> paths() {
+    @Override
+    public List<Path> paths() {
         return paths;
     }
 
@@ -141,7 +142,8 @@ final class CaptureTab extends Tab {
         load(Optional.empty(), kept.or(() -> session));
     }
 
-    WindowServices services() {
+    @Override
+    public WindowServices services() {
         return services;
     }
 
@@ -152,7 +154,8 @@ final class CaptureTab extends Tab {
     }
 
     /** Audits other files, or reads them in another way. The period and the statements stay. */
-    void reload(List<Path> others, WindowServices reading, Runnable then) {
+    @Override
+    public void reload(List<Path> others, WindowServices reading, Runnable then) {
         paths = List.copyOf(others);
         services = reading;
         whenShown = then;

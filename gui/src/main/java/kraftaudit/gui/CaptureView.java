@@ -57,7 +57,7 @@ import kraftaudit.replay.cluster.LogLine;
 import org.kordamp.ikonli.feather.Feather;
 
 /** The view of one cluster: the diagnoses and the details on the left, the timeline and the tables on the right. */
-final class CaptureView extends BorderPane implements Links {
+final class CaptureView extends BorderPane implements Links, SheetHost.View, Exported {
     /** The part of the right side that the timeline takes: usually, and while the tables are large. */
     private static final double TIMELINE = 0.68;
     private static final double SMALL_TIMELINE = 0.2;
@@ -245,12 +245,14 @@ final class CaptureView extends BorderPane implements Links {
         return report;
     }
 
-    WindowServices services() {
+    @Override
+    public WindowServices services() {
         return services;
     }
 
     /** The first line of the banner. */
-    String headline() {
+    @Override
+    public String headline() {
         return headline;
     }
 
@@ -258,7 +260,8 @@ final class CaptureView extends BorderPane implements Links {
         return model;
     }
 
-    Exploration exploration() {
+    @Override
+    public Exploration exploration() {
         return exploration;
     }
 
@@ -288,11 +291,13 @@ final class CaptureView extends BorderPane implements Links {
         return voterSteps;
     }
 
-    Legend legend() {
+    @Override
+    public Legend legend() {
         return legend;
     }
 
-    TimelinePane timeline() {
+    @Override
+    public TimelinePane timeline() {
         return timeline;
     }
 

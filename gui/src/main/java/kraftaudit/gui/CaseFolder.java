@@ -90,7 +90,7 @@ final class CaseFolder extends Reading<String> {
         List<String> commandLine = new ArrayList<>(List.of("gui"));
         commandLine.addAll(ChosenPeriod.of(shown.period(), ZoneOffset.UTC).options());
         if (!shown.request().expectedVoters().isEmpty()) {
-            commandLine.addAll(List.of("--expect-voters", ComplianceSheet.text(shown.request().expectedVoters())));
+            commandLine.addAll(List.of("--expect-voters", voterList(shown.request().expectedVoters())));
         }
         new TreeMap<>(shown.request().accepted())
             .forEach((id, reason) -> commandLine.addAll(List.of("--accept", id + "=" + reason)));
@@ -128,5 +128,10 @@ final class CaseFolder extends Reading<String> {
         stopIfCancelled();
         writing.commit();
         isCommitted = true;
+    }
+
+    /** As the option {@code --expect-voters} takes them. */
+    static String voterList(List<Integer> voters) {
+        return voters.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

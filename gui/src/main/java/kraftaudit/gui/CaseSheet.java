@@ -21,12 +21,12 @@ import kraftaudit.gui.model.Remembered;
 
 /** Asks for the name and the place of a case folder, shows the progress of writing it, and then what was written. */
 final class CaseSheet {
-    private final MainWindow window;
-    private final CaptureTab tab;
+    private final SheetHost.Window window;
+    private final SheetHost.Tab tab;
     private final Verdicts verdicts;
     private final Sheets sheets;
 
-    CaseSheet(MainWindow window, CaptureTab tab, CaptureView view) {
+    CaseSheet(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View view) {
         this.window = window;
         this.tab = tab;
         verdicts = view.exploration().verdicts();

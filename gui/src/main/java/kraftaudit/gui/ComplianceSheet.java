@@ -28,7 +28,7 @@ final class ComplianceSheet {
     private final Label problem = Controls.label("", "check-fail");
     private final StepButtons steps;
 
-    ComplianceSheet(MainWindow window, CaptureTab tab, CaptureView view) {
+    ComplianceSheet(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View view) {
         exploration = view.exploration();
         sheets = window.sheets();
         export = () -> window.exportCase(CaseFolder.Content.CHECK);
@@ -43,13 +43,9 @@ final class ComplianceSheet {
         return "check-" + result.name().toLowerCase(Locale.ROOT);
     }
 
-    static String text(List<Integer> voters) {
-        return voters.stream().map(String::valueOf).collect(Collectors.joining(","));
-    }
-
     void show() {
         PeriodVerdict verdict = exploration.verdicts().shown().get();
-        TextField voters = new TextField(text(verdict.request().expectedVoters()));
+        TextField voters = new TextField(CaseFolder.voterList(verdict.request().expectedVoters()));
         voters.setPromptText("such as 1,2,3");
         voters.setPrefColumnCount(8);
         problem.setText("");

@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -12,6 +13,9 @@ import org.kordamp.ikonli.feather.Feather;
 
 /** Makes the controls that many panes have. */
 final class Controls {
+    /** Set on the window while the keyboard is in use: only then a frame shows which pane has the focus. */
+    static final PseudoClass KEYS = PseudoClass.getPseudoClass("keys");
+
     private Controls() {
     }
 

@@ -58,7 +58,7 @@ enum Export {
     }
 
     /** The bytes of the file. */
-    byte[] of(CaptureView view, Palette palette) {
+    byte[] of(Exported view, Palette palette) {
         TimelinePane pane = view.timeline();
         ClusterViewModel model = pane.model();
         boolean isRedacted = view.services().isOfRedactedCopy();
@@ -74,10 +74,10 @@ enum Export {
     }
 
     /** The lanes between the headline and the legend, so that the picture can be read without the window. */
-    private static Image titled(CaptureView view, Palette palette) {
+    private static Image titled(Exported view, Palette palette) {
         Image lanes = view.timeline().image();
         double scale = lanes.getWidth() / view.legend().getWidth();
-        String id = view.model().whole().clusterId();
+        String id = view.timeline().model().whole().clusterId();
         Text title = new Text("Timeline of cluster " + (id.isEmpty() ? "without a known id" : CanvasPen.printable(id)));
         title.setFont(Font.font(16 * scale));
         title.setFill(Color.web(palette.text()));

@@ -14,13 +14,13 @@ import org.kordamp.ikonli.feather.Feather;
 
 /** Lists the files and folders of a tab. The user adds some or leaves some out, and the tab is then audited again. */
 final class FilesSheet {
-    private final MainWindow window;
-    private final CaptureTab tab;
+    private final SheetHost.Window window;
+    private final SheetHost.Tab tab;
     private final Runnable loaded;
     private final List<Path> paths;
 
     /** @param loaded runs once the tab shows the new files */
-    FilesSheet(MainWindow window, CaptureTab tab, Runnable loaded) {
+    FilesSheet(SheetHost.Window window, SheetHost.Tab tab, Runnable loaded) {
         this.window = window;
         this.tab = tab;
         this.loaded = loaded;

@@ -11,7 +11,7 @@ record Keyboard(MainWindow window) {
     void press(KeyEvent e) {
         Optional<Action> action = window.sheets().isShown() ? Optional.empty() : Action.of(name(e)).filter(a -> isMeant(e));
         action.ifPresent(a -> {
-            a.run(window);
+            Actions.run(a, window);
             e.consume();
         });
     }

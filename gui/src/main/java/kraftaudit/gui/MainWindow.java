@@ -50,9 +50,7 @@ import kraftaudit.reader.archive.ArchiveLimits;
 import kraftaudit.reader.threads.SecondThread;
 
 /** The content of the window: the tool bar, a tab for each capture, the status line, and sheets on top. */
-final class MainWindow extends StackPane {
-    /** Set on the window while the keyboard is in use: only then a frame shows which pane has the focus. */
-    static final PseudoClass KEYS = PseudoClass.getPseudoClass("keys");
+final class MainWindow extends StackPane implements SheetHost.Window {
 
     /** Set on the tabs while there is only one. The title of the window names it, which saves a line. */
     private static final PseudoClass SINGLE = PseudoClass.getPseudoClass("single");
@@ -108,8 +106,8 @@ final class MainWindow extends StackPane {
             }
         });
         setOnDragDropped(this::dropped);
-        addEventFilter(KeyEvent.KEY_PRESSED, e -> pseudoClassStateChanged(KEYS, true));
-        addEventFilter(MouseEvent.MOUSE_PRESSED, e -> pseudoClassStateChanged(KEYS, false));
+        addEventFilter(KeyEvent.KEY_PRESSED, e -> pseudoClassStateChanged(Controls.KEYS, true));
+        addEventFilter(MouseEvent.MOUSE_PRESSED, e -> pseudoClassStateChanged(Controls.KEYS, false));
         addEventFilter(KeyEvent.KEY_PRESSED, new Keyboard(this)::press);
         applyTheme();
         applyTextScale();
@@ -135,7 +133,7 @@ final class MainWindow extends StackPane {
     }
 
     CaptureTab open(List<Path> paths, Optional<Locator> at, Optional<Session> session, ComplianceRequest verdict) {
-        CaptureTab tab = new CaptureTab(paths, services.asking(verdict), action -> action.run(this));
+        CaptureTab tab = new CaptureTab(paths, services.asking(verdict), action -> Actions.run(action, this));
         tab.theme(palette);
         tab.textScale(remembered.textScale());
         tab.view().addListener((of, old, now) -> tools.follow(view()));
@@ -166,7 +164,8 @@ final class MainWindow extends StackPane {
         chooseFolder(folder -> open(List.of(folder), Optional.empty(), Optional.empty()));
     }
 
-    void chooseFolder(Consumer<Path> chosen) {
+    @Override
+    public void chooseFolder(Consumer<Path> chosen) {
         if (System.getProperty("os.name").equals("Linux")) {
             new FolderSheet(sheets, chosen).show(lastFolder().map(File::toPath).orElse(Path.of("")));
             return;
@@ -183,7 +182,8 @@ final class MainWindow extends StackPane {
     }
 
     /** Empty if the user cancels. */
-    List<Path> chooseFiles() {
+    @Override
+    public List<Path> chooseFiles() {
         FileChooser chooser = new FileChooser();
         chooser.setTitle("Open segments, checkpoints, text logs or archives");
         lastFolder().ifPresent(chooser::setInitialDirectory);
@@ -231,11 +231,13 @@ final class MainWindow extends StackPane {
         return tab().flatMap(t -> t.view().get());
     }
 
-    Remembered remembered() {
+    @Override
+    public Remembered remembered() {
         return remembered;
     }
 
-    void remember(Remembered now) {
+    @Override
+    public void remember(Remembered now) {
         remembered = now;
         remembered.write(memory);
         tools.recent(now.recent());
@@ -262,7 +264,8 @@ final class MainWindow extends StackPane {
         return tab().flatMap(tab -> view().map(view -> new CaseSheet(this, tab, view)));
     }
 
-    void exportCase(CaseFolder.Content content) {
+    @Override
+    public void exportCase(CaseFolder.Content content) {
         caseSheet().ifPresent(sheet -> sheet.show(content));
     }
 
@@ -270,7 +273,8 @@ final class MainWindow extends StackPane {
         view().ifPresent(view -> new PeriodSheet(view.exploration(), sheets, sheets::close).show());
     }
 
-    void showVerdict() {
+    @Override
+    public void showVerdict() {
         tab().ifPresent(tab -> view().ifPresent(view -> new ComplianceSheet(this, tab, view).show()));
     }
 
@@ -311,7 +315,8 @@ final class MainWindow extends StackPane {
     }
 
     /** Shows a problem on a sheet; what is open stays open. */
-    void tell(Problem problem) {
+    @Override
+    public void tell(Problem problem) {
         Button close = Controls.button("Close", sheets::close);
         close.setDefaultButton(true);
         close.setCancelButton(true);
@@ -366,7 +371,8 @@ final class MainWindow extends StackPane {
         Help.show(sheets, palette);
     }
 
-    Sheets sheets() {
+    @Override
+    public Sheets sheets() {
         return sheets;
     }
 

@@ -26,7 +26,7 @@ import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.replay.lineage.Break;
 
 /** The buttons that carry out the next steps of a verdict. Afterwards, the new verdict is shown. */
-record StepButtons(MainWindow window, CaptureTab tab, CaptureView view, Label problem) {
+record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View view, Label problem) {
     private static final String REASON = "Your reason, such as a ticket";
 
     /** One row for a step. */

@@ -239,7 +239,7 @@ final class TimelinePane extends Region {
         GraphicsContext gc = canvas.getGraphicsContext2D();
         draw(canvas, pen, textScale, picture());
         // A drawing that was asked for can run after another capture has replaced this pane.
-        if (isFocused() && getScene() != null && getScene().getRoot().getPseudoClassStates().contains(MainWindow.KEYS)) {
+        if (isFocused() && getScene() != null && getScene().getRoot().getPseudoClassStates().contains(Controls.KEYS)) {
             // As in window.css for the other panes: it has to be visible from a metre away.
             gc.setStroke(Color.web(palette == Palette.DARK ? "#1f6feb" : "#0969da"));
             gc.setLineWidth(3);

@@ -101,11 +101,11 @@ final class ToolBarPane extends StackPane {
     }
 
     private Button button(Action action, Feather icon) {
-        return Controls.flat(icon, action.title(), () -> action.run(window));
+        return Controls.flat(icon, action.title(), () -> Actions.run(action, window));
     }
 
     private MenuItem item(Action action, String id) {
-        return item(action.title(), id, () -> action.run(window));
+        return item(action.title(), id, () -> Actions.run(action, window));
     }
 
     private static MenuItem item(String text, String id, Runnable action) {
@@ -209,7 +209,7 @@ final class ToolBarPane extends StackPane {
         }
         filter.getItems().addAll(new SeparatorMenuItem(), item("Show everything", "no-filter", () -> {
             model.filter().set(Filter.ALL);
-            Action.WHOLE_CLUSTER.run(window);
+            Actions.run(Action.WHOLE_CLUSTER, window);
             filterMenu();
         }));
     }

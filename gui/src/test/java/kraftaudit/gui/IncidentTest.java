@@ -154,7 +154,7 @@ class IncidentTest {
     @Test
     void aRecoveryIsPlannedFromWhatIsSelected() {
         opened.open("lost-voter-change");
-        opened.run(() -> Action.RECOVER.run(opened.window()));
+        opened.run(() -> Actions.run(Action.RECOVER, opened.window()));
         opened.until(() -> Opened.words(opened.window().lookup("#plan")).contains("How to bring back the quorum"));
         String plan = opened.words("plan");
         assertFalse(plan.contains("# How") || plan.contains("\n## ") || plan.contains("|---"), "rendered: " + plan);
@@ -166,7 +166,7 @@ class IncidentTest {
             .filter(lane -> lane.group() == Group.COPIES && lane.copy().equals("node2"))
             .flatMap(lane -> lane.items().stream()).findFirst().orElseThrow();
         opened.run(() -> opened.model().show(bar));
-        opened.run(() -> Action.RECOVER.run(opened.window()));
+        opened.run(() -> Actions.run(Action.RECOVER, opened.window()));
         assertTrue(opened.words("recover").startsWith("Bring the quorum back from node2"), opened.words("recover"));
     }
 

@@ -20,7 +20,7 @@ import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Layout;
-import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.TimelineBuilder;
 import kraftaudit.audit.views.timeline.Viewport;
 import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
@@ -238,7 +238,7 @@ class LanesTest extends LostVoterChange {
     void equalBarsAreMarkedOnTheLaneThatWasClicked() {
         // The lanes that the window leaves out have equal bars for the voters of one set.
         opened.open("dynamic-3.9");
-        ClusterViewModel all = new ClusterViewModel(model().report(), Timeline.of(model().report()));
+        ClusterViewModel all = new ClusterViewModel(model().report(), TimelineBuilder.ofLog(model().report()));
         Lane second = all.whole().lanes().stream().filter(lane -> lane.name().startsWith("voter 2 ")).findFirst().orElseThrow();
         all.show(second.items().stream().filter(item -> item.kind() == Kind.COMMITTED).findFirst().orElseThrow());
         assertEquals(Optional.of(second), all.lane(all.selected().get().orElseThrow()));

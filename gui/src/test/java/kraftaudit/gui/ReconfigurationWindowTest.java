@@ -120,7 +120,7 @@ class ReconfigurationWindowTest {
     void anEarlierLogHasNoSteps() {
         CaptureView present = opened.open("../audit/src/test/histories/collected-restore-passes.tar.xz").view();
         opened.shows("summary", "Keep the earlier copies");
-        opened.run(() -> Action.EARLIER_LOGS.run(opened.window()));
+        opened.run(() -> Actions.run(Action.EARLIER_LOGS, opened.window()));
         ComboBox<?> clusters = (ComboBox<?>) opened.node("clusters");
         opened.run(() -> clusters.getSelectionModel().select(1));
         opened.until(() -> opened.window().view().filter(view -> view != present).isPresent());

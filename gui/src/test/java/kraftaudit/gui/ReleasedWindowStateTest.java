@@ -16,7 +16,7 @@ import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Layout;
-import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.TimelineBuilder;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.gui.model.Session.Question;
@@ -71,7 +71,7 @@ class ReleasedWindowStateTest {
     /** The rows that the window shows before it restores a session, and not afterwards. */
     private static Set<String> hiddenBy(Session session) throws NothingFound {
         ClusterReport report = Rules.check(capture()).clusters().get(0);
-        ClusterViewModel model = new ClusterViewModel(report, Timeline.of(report));
+        ClusterViewModel model = new ClusterViewModel(report, TimelineBuilder.ofLog(report));
         model.restore(new Session(session.paths(), 0, session.axis(), 0, 0, session.cursor(), session.pin(), Optional.empty(),
             new Layout.Choice(List.of(), List.of(), Set.of(), Set.of()), session.filter(), List.of(), "", Reading.NONE,
             Question.NONE));

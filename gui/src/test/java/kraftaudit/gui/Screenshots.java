@@ -99,7 +99,7 @@ public final class Screenshots {
 
     private static void enter(String input, MainWindow window) {
         CaptureView view = window.view().orElseThrow();
-        Action.of(input).ifPresentOrElse(action -> action.run(window),
+        Action.of(input).ifPresentOrElse(action -> Actions.run(action, window),
             () -> Hit.of(view.exploration().explorer(), view.model().viewport().get(), input, () -> false).get(0)
                 .show().accept(view));
     }

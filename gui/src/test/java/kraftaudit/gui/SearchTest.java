@@ -11,6 +11,7 @@ import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.TimelineBuilder;
 import kraftaudit.gui.model.Search;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +29,7 @@ class SearchTest {
     }
 
     private static Timeline timeline(String sample) throws Exception {
-        return Timeline.of(Rules.check(CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults())).clusters()
+        return TimelineBuilder.ofLog(Rules.check(CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults())).clusters()
             .get(0));
     }
 

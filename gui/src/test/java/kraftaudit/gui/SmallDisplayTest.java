@@ -60,7 +60,7 @@ class SmallDisplayTest {
         assertTrue(opened.get(opened.view().timeline()::plotWidth) > 0.45 * WIDTH);
         assertTrue(opened.get(() -> opened.view().findings().getWidth()) > 0.25 * WIDTH);
 
-        opened.run(() -> Action.PLAN.run(opened.window()));
+        opened.run(() -> Actions.run(Action.PLAN, opened.window()));
         ScrollPane plan = (ScrollPane) opened.node("plan-page");
         opened.until(() -> plan.getViewportBounds().getHeight()
             >= Math.min(600, plan.getContent().getLayoutBounds().getHeight()));

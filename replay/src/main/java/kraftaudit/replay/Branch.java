@@ -117,7 +117,7 @@ public final class Branch {
         if (span.source() != VoterSource.STATIC) {
             return span;
         }
-        Optional<VoterSet> voters = Optional.of(staticVoters.ids()).filter(ids -> !ids.isEmpty()).map(VoterSpans::fixedSet);
+        Optional<VoterSet> voters = Optional.of(staticVoters.ids()).filter(ids -> !ids.isEmpty()).map(StaticVoters::fixedSet);
         return new VoterSpan(span.from(), span.to(), span.source(), span.status(), span.proofs(), voters, span.record(),
             span.kraftVersion(), span.copies(), staticVoters.source());
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.event.Event;
@@ -75,10 +76,9 @@ final class BranchFinder {
         return copy.held().endOffset() < longest.held().startOffset() && CollectedNotes.isExcerpt(longest.id().label());
     }
 
-    /** The branches that a history was made from, in their original order. */
-    static List<BranchRecords> of(CaptureHistory history) {
-        return history.branches().stream().flatMap(branch -> branch.parts().stream())
-            .sorted(Comparator.comparing(branch -> branch.on().get(0), LONGEST_FIRST)).toList();
+    /** The branches that were found for some copies, in their original order. */
+    static List<BranchRecords> inOrder(Stream<BranchRecords> branches) {
+        return branches.sorted(Comparator.comparing(branch -> branch.on().get(0), LONGEST_FIRST)).toList();
     }
 
     /** The records of several stretches of one history, given newest first. */

@@ -39,10 +39,9 @@ record BranchRecords(HeldOffsets held, List<CopyHistory> on, LogState state, Lis
         return next == contradictions.size() || contradictions.get(next) > shownAt;
     }
 
-    /** Whether a proof is about other records than those that this branch has at the same offsets and epochs. */
-    boolean isForeign(Proof proof) {
-        return !forks.isEmpty() && proof.evidence().stream()
-            .anyMatch(evidence -> forks.getOrDefault(evidence.copy(), Long.MAX_VALUE) < proof.endOffset());
+    /** Whether a copy has other records below an offset than this branch has at the same offsets and epochs. */
+    boolean differsBelow(String copy, long endOffset) {
+        return forks.getOrDefault(copy, Long.MAX_VALUE) < endOffset;
     }
 
     /** Whether the whole log of a copy is on this branch. */

@@ -69,7 +69,7 @@ final class ProofReach {
         long heldEnd = heldOn(branch, proof);
         long offset = proof.endOffset() - 1;
         HeldOffsets held = branch.held();
-        if (branch.isForeign(proof) || held.isEmpty() || offset < held.startOffset() || offset >= held.endOffset()
+        if (isForeign(proof, branch) || held.isEmpty() || offset < held.startOffset() || offset >= held.endOffset()
             || held.epochAt(offset).isPresent()) {
             return heldEnd;
         }
@@ -90,7 +90,7 @@ final class ProofReach {
         if (held.isEmpty() || held.startOffset() > offset) {
             return ownCopy(branch, proof) ? proof.endOffset() : 0;
         }
-        if (proof.epoch().isEmpty() || branch.isForeign(proof)) {
+        if (proof.epoch().isEmpty() || isForeign(proof, branch)) {
             return 0;
         }
         // The checkpoint was written after the log was copied, so no log has the rest of the branch.
@@ -196,5 +196,10 @@ final class ProofReach {
             }
         }
         return false;
+    }
+
+    /** Whether a proof is about other records than those that a branch has at the same offsets and epochs. */
+    private static boolean isForeign(Proof proof, BranchRecords branch) {
+        return proof.evidence().stream().anyMatch(evidence -> branch.differsBelow(evidence.copy(), proof.endOffset()));
     }
 }

@@ -143,7 +143,7 @@ final class Quorum {
     }
 
     VoterSet fixedSet() {
-        return VoterSpans.fixedSet(staticVoters.ids());
+        return StaticVoters.fixedSet(staticVoters.ids());
     }
 
     /** The voter set that a node uses if its log ends at an offset; empty if unknown. */

@@ -88,8 +88,9 @@ public final class Replay {
 
     /** Replays the copies of one cluster with other options. Reuses everything that does not depend on them. */
     public static CaptureHistory again(CaptureHistory history, ReplayOptions options) {
+        List<BranchRecords> parts = BranchFinder.inOrder(history.branches().stream().flatMap(branch -> branch.parts().stream()));
         CaptureHistory replayed = BranchBuilder.history(history.clusterIds(), history.copies(), history.others(),
-            history.tiedByIdOnly(), options, BranchFinder.of(history), List.of());
+            history.tiedByIdOnly(), options, parts, List.of());
         Optional<String> inUse = history.main().filter(main -> history.conflict())
             .flatMap(main -> main.copies().stream().findFirst())
             .filter(copy -> !replayed.conflict() || !replayed.main().orElseThrow().copies().contains(copy));

@@ -2,6 +2,10 @@ package kraftaudit.replay;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.reader.event.VersionRange;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.StaticList;
 
 /**
@@ -33,5 +37,10 @@ public record StaticVoters(List<Integer> ids, String source, boolean agree, Opti
         public Claim {
             ids = List.copyOf(ids);
         }
+    }
+
+    /** Static voters as a set: only their ids are known. */
+    static VoterSet fixedSet(List<Integer> ids) {
+        return new VoterSet(ids.stream().map(id -> new Voter(id, DirectoryId.ZERO, List.of(), new VersionRange(0, 0))).toList());
     }
 }

@@ -7,9 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
-import kraftaudit.reader.event.VersionRange;
-import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
@@ -37,7 +34,7 @@ final class VoterSpans {
         this.branch = branch;
         voters = branch.state().voters();
         kraftVersions = branch.state().kraftVersion();
-        staticLists = StaticVoterFinder.history(history, branch);
+        staticLists = StaticListHistory.of(history, branch);
     }
 
     /**
@@ -119,7 +116,7 @@ final class VoterSpans {
 
     private VoterSpan ofStaticQuorum(long offset, long to) {
         StaticVoters.Claim list = staticLists.floorEntry(offset).getValue();
-        Optional<VoterSet> set = list.ids().isEmpty() ? Optional.empty() : Optional.of(fixedSet(list.ids()));
+        Optional<VoterSet> set = list.ids().isEmpty() ? Optional.empty() : Optional.of(StaticVoters.fixedSet(list.ids()));
         return withoutRecord(offset, to, VoterSource.STATIC, set, list.source());
     }
 
@@ -158,10 +155,5 @@ final class VoterSpans {
         boolean hasBytes = step.cause().place().length() > 0;
         return hasBytes ? "the record at " + step.offset() + " cannot be decoded"
             : "no copy has an intact record at offset " + step.offset();
-    }
-
-    /** Static voters as a set: only their ids are known. */
-    static VoterSet fixedSet(List<Integer> ids) {
-        return new VoterSet(ids.stream().map(id -> new Voter(id, DirectoryId.ZERO, List.of(), new VersionRange(0, 0))).toList());
     }
 }

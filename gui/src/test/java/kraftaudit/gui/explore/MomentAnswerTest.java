@@ -12,6 +12,7 @@ import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.TimelineBuilder;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,7 @@ class MomentAnswerTest {
         Path capture = folder.resolve("capture");
         Samples.copy(Samples.folder("lost-voter-change"), capture);
         ClusterReport report = Rules.check(CaptureLoader.load(List.of(capture), Pipe.Settings.defaults())).clusters().get(0);
-        Timeline timeline = Timeline.of(report);
+        Timeline timeline = TimelineBuilder.ofLog(report);
         try (Stream<Path> files = Files.walk(capture)) {
             for (Path segment : files.filter(file -> file.toString().endsWith(".log")).toList()) {
                 Files.delete(segment);

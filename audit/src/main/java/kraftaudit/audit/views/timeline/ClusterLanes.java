@@ -52,7 +52,7 @@ public final class ClusterLanes {
         try {
             return TimelineBuilder.ofAudit(capture, cluster);
         } catch (IOException gone) {
-            Timeline timeline = Timeline.of(cluster);
+            Timeline timeline = TimelineBuilder.ofLog(cluster);
             return timeline.with(lane("not examined", timeline.clock(),
                 List.of(new Item(Kind.UNKNOWN, timeline.offsetFrom(),
                 timeline.offsetTo(), -1, -1, Optional.empty(), "a file could not be read again: " + gone.getMessage(),

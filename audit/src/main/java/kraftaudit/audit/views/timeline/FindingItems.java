@@ -1,6 +1,5 @@
 package kraftaudit.audit.views.timeline;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +22,6 @@ import kraftaudit.replay.copy.CopyHistory;
 
 /** Turns findings into items. */
 public final class FindingItems {
-    private static final long NEAR = Duration.ofMinutes(10).toMillis();
-
     private FindingItems() {
     }
 
@@ -47,21 +44,6 @@ public final class FindingItems {
         return new Item(Kind.ofSeverity(finding.severity().word()), from, from < 0 ? -1 : from + 1, time,
             time, finding.is(RuleId.V10) ? Optional.of(Status.LOST) : Optional.empty(),
             finding.ruleId() + " " + message, locator).with(new Fact.Found(finding.ruleId(), message));
-    }
-
-    /**
-     * A finding in a text log has a time but no offset. It goes between the records of that time, unless it is so far from the
-     * log that it would squeeze the axis.
-     */
-    static Item placed(Item finding, Clock clock) {
-        long time = finding.timestampFrom();
-        boolean near = !clock.isEmpty() && time >= clock.first() - NEAR && time <= clock.last() + NEAR;
-        if (finding.isPlaced() || !finding.locator().isEmpty() || !near) {
-            return finding;
-        }
-        long next = (long) clock.offsetAt(time) + (time < clock.first() ? 0 : 1);
-        return new Item(finding.kind(), next, next, time, time, finding.status(), finding.label(), finding.locator())
-            .with(finding.fact());
     }
 
     /** No copy holds a truncated change, so its finding has no place. The list of changes has its offset. */

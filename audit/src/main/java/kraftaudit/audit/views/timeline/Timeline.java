@@ -1,5 +1,6 @@
 package kraftaudit.audit.views.timeline;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -7,10 +8,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.period.Period;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
-import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /**
  * The history of one cluster as lanes of items over log offsets. Immutable.
@@ -28,25 +27,13 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
     /** How the detail of a row begins that is about another branch. */
     public static final String ONLY_ON = "only on ";
 
+    private static final long NEAR = Duration.ofMinutes(10).toMillis();
+
     public Timeline {
         lanes = List.copyOf(lanes);
         if (offsetTo <= offsetFrom) {
             throw new IllegalArgumentException("timeline from " + offsetFrom + " to " + offsetTo);
         }
-    }
-
-    /** The timeline of a cluster with its findings. */
-    public static Timeline of(ClusterReport report) {
-        return of(report.analysis().quorum(), FindingItems.of(report));
-    }
-
-    /**
-     * The timeline of a cluster.
-     *
-     * @param findings as items of kind VIOLATION, IRREGULAR or NOTE
-     */
-    public static Timeline of(QuorumEvidence quorum, List<Item> findings) {
-        return TimelineBuilder.ofLog(quorum, findings);
     }
 
     /** A timeline of these lanes. */
@@ -77,7 +64,7 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
     Timeline with(Lane more) {
         List<Lane> all = new ArrayList<>(lanes);
         all.replaceAll(lane -> lane.subject().is(Subject.Type.FINDINGS) && lane.clock() == clock
-            ? lane.mapped(finding -> FindingItems.placed(finding, clock)) : lane);
+            ? lane.mapped(finding -> placed(finding, clock)) : lane);
         all.add(more);
         all.sort(Comparator.comparing(Lane::group));
         return of(clusterId, all, clock);
@@ -168,5 +155,20 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
     /** Words that distinguish a lane of another branch from the same lane of the main branch; empty for the main branch. */
     static String ofBranch(Branch branch) {
         return branch.isMain() ? "" : ONLY_ON + English.and(branch.copies());
+    }
+
+    /**
+     * A finding in a text log has a time but no offset. It goes between the records of that time, unless it is so far from the
+     * log that it would squeeze the axis.
+     */
+    static Item placed(Item finding, Clock clock) {
+        long time = finding.timestampFrom();
+        boolean near = !clock.isEmpty() && time >= clock.first() - NEAR && time <= clock.last() + NEAR;
+        if (finding.isPlaced() || !finding.locator().isEmpty() || !near) {
+            return finding;
+        }
+        long next = (long) clock.offsetAt(time) + (time < clock.first() ? 0 : 1);
+        return new Item(finding.kind(), next, next, time, time, finding.status(), finding.label(), finding.locator())
+            .with(finding.fact());
     }
 }

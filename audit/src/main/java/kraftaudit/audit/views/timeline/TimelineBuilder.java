@@ -18,7 +18,7 @@ import kraftaudit.replay.LogClock;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /** Builds every lane of a timeline once, on the finest clock that is known. */
-final class TimelineBuilder {
+public final class TimelineBuilder {
     private final QuorumEvidence quorum;
     private final CaptureHistory history;
     private final Clocks clocks;
@@ -29,8 +29,13 @@ final class TimelineBuilder {
         this.clocks = clocks;
     }
 
-    /** What the replay of the metadata log shows by itself. */
-    static Timeline ofLog(QuorumEvidence quorum, List<Item> findings) {
+    /** What the replay of the metadata log shows by itself, with the findings of a cluster. */
+    public static Timeline ofLog(ClusterReport report) {
+        return ofLog(report.analysis().quorum(), FindingItems.of(report));
+    }
+
+    /** @param findings as items of kind VIOLATION, IRREGULAR or NOTE */
+    public static Timeline ofLog(QuorumEvidence quorum, List<Item> findings) {
         TimelineBuilder builder = new TimelineBuilder(quorum, new Clocks(quorum.cluster(), List.of()));
         List<Lane> ofLog = builder.logLanes(() -> LogChart.of(quorum, builder.clocks));
         return builder.timeline(joined(builder.findings(findings), ofLog));
@@ -44,7 +49,7 @@ final class TimelineBuilder {
     static Timeline ofAudit(CaptureInput capture, ClusterReport report) throws IOException {
         CaptureHistory history = report.cluster();
         if (history.main().isEmpty()) {
-            return Timeline.of(report);
+            return ofLog(report);
         }
         Analysis analysis = capture.analysis(history).orThrow();
         return new TimelineBuilder(report.analysis().quorum(), new Clocks(history, analysis.journal().times()))
@@ -77,7 +82,7 @@ final class TimelineBuilder {
     }
 
     private Item placedByTime(Item finding) {
-        return clockOf(finding) == clocks.main() ? FindingItems.placed(finding, clocks.main()) : finding;
+        return clockOf(finding) == clocks.main() ? Timeline.placed(finding, clocks.main()) : finding;
     }
 
     /** One lane for each branch that has findings. */

@@ -32,6 +32,7 @@ import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.TimelineBuilder;
 import kraftaudit.audit.views.voters.VotersCsv;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -97,7 +98,7 @@ class OneAnswerTest {
             assertTablesAgree(path, spans);
             assertLibraryAgrees(audit, cluster, spans);
             List<CSVRecord> listed = Ran.onLoaded("voters", "--format", "csv", path.toString()).csv();
-            Timeline timeline = Timeline.of(Analyses.of(cluster).quorum(), List.of());
+            Timeline timeline = TimelineBuilder.ofLog(Analyses.of(cluster).quorum(), List.of());
             CaptureInput input = CaptureLoader.load(List.of(path), Pipe.Settings.defaults());
             for (QuorumSpan span : spans) {
                 for (long h = span.first(); h <= span.last(); h++) {

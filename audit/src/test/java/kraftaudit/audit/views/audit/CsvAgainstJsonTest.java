@@ -28,6 +28,7 @@ import kraftaudit.audit.views.describe.DescribeCsv;
 import kraftaudit.audit.views.describe.DescribeDocuments;
 import kraftaudit.audit.views.describe.Described;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.TimelineBuilder;
 import kraftaudit.audit.views.timeline.TimelineCsv;
 import kraftaudit.audit.views.timeline.TimelineDocuments;
 import kraftaudit.audit.views.voters.VotersCsv;
@@ -192,7 +193,7 @@ class CsvAgainstJsonTest {
         List<Timeline> timelines = Rules.check(CaptureLoader.load(List.of(Samples.all().resolve(sample)),
             Pipe.Settings.defaults()))
             .clusters().stream()
-            .map(Timeline::of).toList();
+            .map(TimelineBuilder::ofLog).toList();
         List<List<String>> told = new ArrayList<>(List.of(TimelineCsv.TABLE.header()));
         for (JsonNode cluster : JSON.readTree(Json.write(TimelineDocuments.of(timelines))).get("clusters")) {
             for (JsonNode lane : cluster.get("lanes")) {

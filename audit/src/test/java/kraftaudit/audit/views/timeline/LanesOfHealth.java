@@ -9,7 +9,7 @@ public final class LanesOfHealth {
     }
 
     public static Timeline of(Analysis analysis) {
-        Timeline timeline = Timeline.of(analysis.quorum(), List.of());
+        Timeline timeline = TimelineBuilder.ofLog(analysis.quorum(), List.of());
         if (analysis.cluster().main().isEmpty()) {
             return timeline;
         }

@@ -162,7 +162,7 @@ class LogChartTest {
     @Test
     void theEndOfTheLogHasOneLowerBound() throws Exception {
         Path sample = Samples.all().resolve("made/later-batch");
-        for (Timeline timeline : List.of(timeline(sample), Timeline.of(report))) {
+        for (Timeline timeline : List.of(timeline(sample), TimelineBuilder.ofLog(report))) {
             assertEquals(15, chart(timeline).committedEnd());
             assertEquals(15, chart(timeline).highWatermark(Axis.TIME, timeline.timeTo()).atLeast());
         }

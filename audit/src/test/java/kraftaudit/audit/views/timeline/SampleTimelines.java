@@ -24,12 +24,12 @@ final class SampleTimelines {
     }
 
     static Timeline of(String sample, String... copies) {
-        return Timeline.of(report(sample, copies).clusters().get(0));
+        return TimelineBuilder.ofLog(report(sample, copies).clusters().get(0));
     }
 
     /** A timeline without findings, because the words of the rules may change. */
     static Timeline withoutFindings(String sample) {
-        return Timeline.of(report(sample).clusters().get(0).analysis().quorum(), List.of());
+        return TimelineBuilder.ofLog(report(sample).clusters().get(0).analysis().quorum(), List.of());
     }
 
     static AuditReport report(String sample, String... copies) {

@@ -1,0 +1,12 @@
+package kraftaudit.gui;
+
+/** The parts of a view that an {@link Export} reads. */
+interface Exported {
+    TimelinePane timeline();
+
+    Legend legend();
+
+    String headline();
+
+    WindowServices services();
+}
