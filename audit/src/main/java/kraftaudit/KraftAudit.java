@@ -74,6 +74,7 @@ import kraftaudit.replay.state.StateFold;
 public final class KraftAudit implements AutoCloseable {
     private final Archives archives;
     private final CaptureInput capture;
+    private volatile boolean closed;
 
     private KraftAudit(Archives archives, CaptureInput capture) {
         this.archives = archives;
@@ -121,12 +122,12 @@ public final class KraftAudit implements AutoCloseable {
 
     /** What the text logs in the capture say about each node's processes and their trouble. */
     public TextLogs textLogs() {
-        return capture.textLogs();
+        return capture().textLogs();
     }
 
     /** The clusters that were found. */
     public List<CaptureHistory> clusters() {
-        return capture.clusters();
+        return capture().clusters();
     }
 
     /**
@@ -186,7 +187,7 @@ public final class KraftAudit implements AutoCloseable {
      * @throws IOException if a file can no longer be read
      */
     public List<QuorumAt> quorumAt(CaptureHistory cluster, Instant time) throws IOException {
-        Analysis present = capture.analysis(cluster);
+        Analysis present = capture().analysis(cluster);
         Analysis then = Generations.analysisOf(present.lineage().inUseAt(time.toEpochMilli()), present);
         return QuorumHistory.of(then.quorum()).atTime(time.toEpochMilli()).stream().map(QuorumAnswers::released)
             .toList();
@@ -194,7 +195,7 @@ public final class KraftAudit implements AutoCloseable {
 
     /** Every change of the voters with its outcome, the oldest first. Truncated and aborted ones show only in text logs. */
     public List<Reconfiguration> voterChanges(CaptureHistory cluster) {
-        return Reconfigurations.of(capture.analysis(cluster)).all();
+        return Reconfigurations.of(capture().analysis(cluster)).all();
     }
 
     /**
@@ -217,7 +218,7 @@ public final class KraftAudit implements AutoCloseable {
                 throw new IllegalArgumentException("the period ends before it begins");
             }
         }
-        AuditReport report = ComplianceCheck.applyRules(capture);
+        AuditReport report = ComplianceCheck.applyRules(capture());
         List<Checked> all = Checked.all(report, ComplianceCheck.all(report, request));
         Optional<String> unknown = Checked.unknownId(request, all);
         if (unknown.isPresent()) {
@@ -227,7 +228,7 @@ public final class KraftAudit implements AutoCloseable {
     }
 
     private QuorumTable table(CaptureHistory cluster) throws IOException {
-        return QuorumTable.of(report(capture, cluster));
+        return QuorumTable.of(report(capture(), cluster));
     }
 
     private static ClusterReport report(CaptureInput input, CaptureHistory cluster) {
@@ -237,7 +238,7 @@ public final class KraftAudit implements AutoCloseable {
 
     /** Applies every rule. Each call does all the work again, so keep the result. */
     AuditReport audit() {
-        return Rules.check(capture);
+        return Rules.check(capture());
     }
 
     /** What people want to know first, as the command line prints it. */
@@ -258,8 +259,8 @@ public final class KraftAudit implements AutoCloseable {
      */
     public ClusterState state(CaptureHistory cluster, Moment at) throws IOException {
         Branch main = cluster.main().orElseThrow(() -> new IllegalArgumentException("no copy of this cluster holds a log"));
-        try (StateFold fold = capture.analysis(cluster).replay(main, true)) {
-            long high = at.time(cluster).isPresent() ? KnownMoment.committed(capture.analysis(cluster), at).highWatermark()
+        try (StateFold fold = capture().analysis(cluster).replay(main, true)) {
+            long high = at.time(cluster).isPresent() ? KnownMoment.committed(capture().analysis(cluster), at).highWatermark()
                 : Long.MAX_VALUE;
             fold.advance(Math.min(high, at.highWatermark(cluster)), Change.Listener.NONE);
             return fold.state();
@@ -275,7 +276,7 @@ public final class KraftAudit implements AutoCloseable {
      */
     public void changes(CaptureHistory cluster, Moment since, Moment until, Consumer<LoggedChange> listener) throws IOException {
         long end = until.equals(Moment.END) ? Moment.end(cluster) : until.highWatermark(cluster);
-        new ClusterChanges(capture, cluster, Wanted.ALL, Period.ofOffsets(since.firstOffset(cluster), end)).each(listener);
+        new ClusterChanges(capture(), cluster, Wanted.ALL, Period.ofOffsets(since.firstOffset(cluster), end)).each(listener);
     }
 
     /**
@@ -284,7 +285,7 @@ public final class KraftAudit implements AutoCloseable {
      * @throws IOException if a file can no longer be read
      */
     public List<Incident> incidents(CaptureHistory cluster) throws IOException {
-        return capture.analysis(cluster).orThrow().incidents();
+        return capture().analysis(cluster).orThrow().incidents();
     }
 
     /**
@@ -294,13 +295,13 @@ public final class KraftAudit implements AutoCloseable {
      * @throws IOException if a file can no longer be read
      */
     public List<AccessSpan> access(CaptureHistory cluster, AccessQuery query, Authorizer settings, Moment at) throws IOException {
-        return ClusterAccess.at(capture.analysis(cluster), query, settings, at).spans();
+        return ClusterAccess.at(capture().analysis(cluster), query, settings, at).spans();
     }
 
     /** Like {@link #access(CaptureHistory, AccessQuery, Authorizer, Moment)}, from when until when in a period. */
     public List<AccessSpan> access(CaptureHistory cluster, AccessQuery query, Authorizer settings, Moment since, Moment until)
         throws IOException {
-        return ClusterAccess.during(capture.analysis(cluster), query, settings,
+        return ClusterAccess.during(capture().analysis(cluster), query, settings,
             Period.between(Optional.of(since), Optional.of(until), cluster)).spans();
     }
 
@@ -310,22 +311,33 @@ public final class KraftAudit implements AutoCloseable {
      * @throws IOException if a file can no longer be read
      */
     public List<DiskUsage> disk(CaptureHistory cluster) throws IOException {
-        return Usage.of(capture.analysis(cluster).orThrow(), OptionalLong.empty());
+        return Usage.of(capture().analysis(cluster).orThrow(), OptionalLong.empty());
     }
 
     /** Like {@link #disk(CaptureHistory)}, for a start at another time. */
     public List<DiskUsage> disk(CaptureHistory cluster, Instant start) throws IOException {
-        return Usage.of(capture.analysis(cluster).orThrow(), OptionalLong.of(start.toEpochMilli()));
+        return Usage.of(capture().analysis(cluster).orThrow(), OptionalLong.of(start.toEpochMilli()));
     }
 
     /** How much of a cluster's history the copies show. */
     public Coverage coverage(CaptureHistory cluster) {
-        return capture.analysis(cluster).coverage();
+        return capture().analysis(cluster).coverage();
     }
 
-    /** Deletes the files that were unpacked from archives. */
+    private CaptureInput capture() {
+        if (closed) {
+            throw new IllegalStateException("the capture is closed");
+        }
+        return capture;
+    }
+
+    /**
+     * Frees its files at once, and deletes those that were unpacked from archives. The answers that it has given stay valid. A
+     * further question throws an {@link IllegalStateException}.
+     */
     @Override
     public void close() {
+        closed = true;
         archives.close();
     }
 }

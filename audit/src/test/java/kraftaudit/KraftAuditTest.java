@@ -2,6 +2,8 @@ package kraftaudit;
 
 import static kraftaudit.audit.views.timeline.Kind.VIOLATION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -24,16 +26,37 @@ import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.TimelineBuilder;
 import kraftaudit.audit.views.timeline.TimelineText;
+import kraftaudit.reader.batch.Batches;
+import kraftaudit.reader.batch.Scan;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kraft-audit as another program uses it: an example for each question. */
 class KraftAuditTest {
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void closingFreesTheFilesAtOnce(@TempDir Path folder) throws Exception {
+        Path archive = Files.copy(Samples.all().resolve("aged-static.tar.xz"), folder.resolve("own.tar.xz"));
+        KraftAudit capture = KraftAudit.read(archive);
+        CaptureHistory cluster = capture.clusters().getFirst();
+        Scan segment = cluster.copies().getFirst().scan().segments().getFirst();
+        Batches inUse = Batches.open(segment.file());
+        assertTrue(Files.readString(Path.of("/proc/self/maps")).contains(segment.file().path().toString()));
+
+        capture.close();
+        assertFalse(Files.readString(Path.of("/proc/self/maps")).contains(segment.file().path().toString()));
+        assertThrows(IllegalStateException.class, inUse::nextBatch);
+        assertEquals("the capture is closed",
+            assertThrows(IllegalStateException.class, () -> capture.committedVoters(cluster)).getMessage());
+    }
+
     /** The expected voters are what the live quorum said, according to each sample's about.md. */
     @Test
     void whoTheCommittedVotersWere() throws Exception {

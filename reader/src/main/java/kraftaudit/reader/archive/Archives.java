@@ -20,6 +20,7 @@ import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileState;
 import kraftaudit.reader.capture.Unpacker;
+import kraftaudit.reader.stored.Mappings;
 import kraftaudit.reader.text.Sniffer;
 
 /**
@@ -36,6 +37,7 @@ public final class Archives implements AutoCloseable {
     /** By the folder of each unpacked archive. */
     private final Map<Path, Nesting> nestings = new ConcurrentHashMap<>();
     private final UnpackedNames names = new UnpackedNames();
+    private final Mappings mappings = new Mappings();
     private int count;
     private Optional<SharedFiles> shared = Optional.empty();
     /** The PATH that stands for an archive on standard input. */
@@ -97,7 +99,7 @@ public final class Archives implements AutoCloseable {
         List<Path> series = ArchiveSeries.find(paths);
         if (series.size() > 1 && shared.isEmpty()) {
             emptyFolder();
-            shared = Optional.of(new SharedFiles(folder.orElseThrow().folder()));
+            shared = Optional.of(new SharedFiles(folder.orElseThrow().folder(), mappings));
         }
         if (!series.isEmpty()) {
             ArchiveSeries.unpack(series, threads, this::once);
@@ -121,6 +123,11 @@ public final class Archives implements AutoCloseable {
             } catch (ArchiveRefused refused) {
                 throw new IOException(refused.getMessage(), refused);
             }
+        }
+
+        @Override
+        public Mappings mappings() {
+            return mappings;
         }
 
         @Override
@@ -254,9 +261,11 @@ public final class Archives implements AutoCloseable {
         return folder.get().folder().make(() -> Files.createDirectory(next));
     }
 
-    /** Deletes the temporary folder with everything that was unpacked. */
+    /** Frees the files of the run, and deletes the temporary folder with everything that was unpacked. */
     @Override
     public void close() {
+        // Windows cannot delete a file that is mapped into memory.
+        mappings.close();
         shared.ifPresent(SharedFiles::close);
         folder.ifPresent(UnpackingFolder::close);
     }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.stored.Mappings;
 import kraftaudit.reader.stored.StoredFiles;
 
 /** Unpacks the large files of metadata logs into a {@link SharedStore}, and leaves only placeholders at their paths. */
@@ -26,9 +27,9 @@ final class SharedFiles {
     private final SharedStore store;
     private final Set<Path> stored = ConcurrentHashMap.newKeySet();
 
-    SharedFiles(TemporaryFolder temporary) {
+    SharedFiles(TemporaryFolder temporary, Mappings mappings) {
         this.temporary = temporary;
-        store = new SharedStore(temporary);
+        store = new SharedStore(temporary, mappings);
     }
 
     static boolean takes(Path file, long length) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import kraftaudit.reader.ArchiveRefused;
+import kraftaudit.reader.stored.Mappings;
 import kraftaudit.reader.stored.StoredFiles;
 
 /**
@@ -28,6 +29,7 @@ final class SharedStore {
     private static final int LEAST_SAVING = 12;
 
     private final TemporaryFolder temporary;
+    private final Mappings mappings;
     private final AtomicInteger files = new AtomicInteger();
     /** The longest version so far of each segment, by its first bytes. */
     private final Map<ByteBuffer, Segment> segments = new HashMap<>();
@@ -63,7 +65,8 @@ final class SharedStore {
         }
     }
 
-    SharedStore(TemporaryFolder temporary) {
+    SharedStore(TemporaryFolder temporary, Mappings mappings) {
+        this.mappings = mappings;
         this.temporary = temporary;
     }
 
@@ -124,9 +127,9 @@ final class SharedStore {
         return file;
     }
 
-    private static ByteBuffer map(Path file, long length) throws IOException {
+    private ByteBuffer map(Path file, long length) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
-            return channel.map(FileChannel.MapMode.READ_ONLY, 0, length);
+            return mappings.map(file, channel, length);
         }
     }
 }

@@ -5,13 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A folder that is deleted on {@link #close} and when Java exits, even after Ctrl-C.
@@ -21,9 +18,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class TemporaryFolder implements AutoCloseable {
     private static final int MOST_NAMES = 1000;
-    private static final int MOST_RETRIES = 6;
-    /** How long the first retry waits for the thread that unmaps files. Each further one waits twice as long. */
-    private static final Duration UNMAPPING_TIME = Duration.ofMillis(20);
 
     private final Thread atExit = new Thread(this::delete, "kraft-audit-temporary");
     private Optional<Path> path = Optional.empty();
@@ -113,22 +107,8 @@ public final class TemporaryFolder implements AutoCloseable {
         path.ifPresent(TemporaryFolder::deleteTree);
     }
 
-    /**
-     * Deletes whatever can be deleted. Failures are ignored, as there is nobody to report them to.
-     *
-     * <p>Windows cannot delete a file that is mapped into memory, and Java unmaps a file only when it collects the buffer. So
-     * if anything is left, this asks for a garbage collection and tries again.
-     */
+    /** Deletes whatever can be deleted. Failures are ignored, as there is nobody to report them to. */
     public static void deleteTree(Path root) {
-        deleteOnce(root);
-        for (int retry = 0; retry < MOST_RETRIES && Files.exists(root, LinkOption.NOFOLLOW_LINKS); retry++) {
-            System.gc();
-            LockSupport.parkNanos(UNMAPPING_TIME.toNanos() << retry);
-            deleteOnce(root);
-        }
-    }
-
-    private static void deleteOnce(Path root) {
         try {
             Files.walkFileTree(root, new SimpleFileVisitor<>() {
                 @Override

@@ -162,7 +162,7 @@ public final class Batches {
         }
         int mapped = (int) Math.min(length, Integer.MAX_VALUE);
         return mapped == 0 ? ByteBuffer.allocateDirect(0).asReadOnlyBuffer()
-            : Mappings.of(file, channel, mapped);
+            : file.mappings().map(file.path(), channel, mapped);
     }
 
     /**

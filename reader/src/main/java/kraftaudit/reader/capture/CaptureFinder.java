@@ -149,8 +149,7 @@ public final class CaptureFinder {
             return file.as(FileKind.UNREADABLE, file.note());
         }
         return !file.kind().used() || !file.note().isEmpty() ? file
-            : new CapturedFile(file.path(), file.name(), file.kind(), file.length(),
-            "not used: neither in a log directory nor beside a segment or checkpoint");
+            : file.as(file.kind(), "not used: neither in a log directory nor beside a segment or checkpoint");
     }
 
     static final Comparator<CapturedFile> BY_NAME = Comparator.comparing(CapturedFile::name, FolderListing.NAME_ORDER);

@@ -2,6 +2,7 @@ package kraftaudit.reader.capture;
 
 import java.nio.file.Path;
 import java.util.OptionalLong;
+import kraftaudit.reader.stored.Mappings;
 
 /**
  * A file seen in a capture, or a folder that was not entered.
@@ -11,12 +12,19 @@ import java.util.OptionalLong;
  * @param kind   what it is
  * @param length length in bytes when it was found, 0 for folders
  * @param note   why it is not used, or what is odd about its name; empty if the kind says it all
+ * @param mappings those of the capture that it is part of. Two files are equal whichever capture has opened them
  */
-public record CapturedFile(Path path, String name, FileKind kind, long length, String note) {
+@SuppressWarnings("exports")
+public record CapturedFile(Path path, String name, FileKind kind, long length, String note, Mappings mappings) {
     static final String EMPTY_FOLDER = "empty folder";
     static final String READ_ARCHIVE = "archive: unpacked and read";
     static final String USELESS_ARCHIVE = "archive that adds no log directory";
     static final String UNFINISHED = "unfinished output of kraft-audit: not entered";
+
+    /** A file that belongs to no capture, or is never mapped into memory. */
+    public CapturedFile(Path path, String name, FileKind kind, long length, String note) {
+        this(path, name, kind, length, note, Mappings.UNOWNED);
+    }
 
     /** Whether it is a folder without any file in it, at any depth. */
     public boolean isEmptyFolder() {
@@ -45,12 +53,18 @@ public record CapturedFile(Path path, String name, FileKind kind, long length, S
     }
 
     CapturedFile as(FileKind otherKind, String why) {
-        return new CapturedFile(path, name, otherKind, length, why);
+        return new CapturedFile(path, name, otherKind, length, why, mappings);
     }
 
     /** The offset in a name such as {@code 00000000000000000469.index}; empty if it has none. */
     public OptionalLong offset() {
         return FileNames.offset(ownName());
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof CapturedFile file && path.equals(file.path) && name.equals(file.name) && kind == file.kind
+            && length == file.length && note.equals(file.note);
     }
 
     @Override

@@ -38,7 +38,7 @@ record GivenPath(Path real, Path as, String own, String name, boolean folder, lo
     }
 
     CapturedFile file(FileKind kind, String note) {
-        return new CapturedFile(real, name, kind, length, note);
+        return new CapturedFile(real, name, kind, length, note, unpacker.mappings());
     }
 
     private static GivenPath look(CaptureFinder.Given given, String name) {

@@ -34,7 +34,7 @@ final class Misplaced {
             }
             String where = OF_LOG.contains(file.kind()) ? "outside " : "inside ";
             boolean spare = OF_LOG.contains(file.kind()) || inPlace.contains(file.kind());
-            return new CapturedFile(file.path(), file.name(), spare ? FileKind.ALMOST : file.kind(), file.length(),
+            return file.as(spare ? FileKind.ALMOST : file.kind(),
                 where + FileNames.METADATA_FOLDER + ", where Kafka does not look for it");
         }).toList();
     }

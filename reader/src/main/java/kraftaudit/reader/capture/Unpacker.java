@@ -3,6 +3,7 @@ package kraftaudit.reader.capture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import kraftaudit.reader.stored.Mappings;
 
 /** Opens the archives that the finder comes across. The reader itself knows no archive format. */
 public interface Unpacker {
@@ -17,6 +18,12 @@ public interface Unpacker {
      * @throws IOException if the file may hold a copy and cannot be unpacked; the message says why
      */
     Optional<Path> open(Path file, String name) throws IOException;
+
+    /** Where the files below the PATH are mapped into memory, so that closing the capture frees them. */
+    @SuppressWarnings("exports")
+    default Mappings mappings() {
+        return Mappings.UNOWNED;
+    }
 
     /** What an archive had in this place, if that entry was not unpacked. An empty folder marks the place. */
     default Optional<Omitted> omitted(Path path) {
