@@ -1,3 +1,4 @@
+// Also compiled for Java 17, as part of a plan's fix.jar. Use no newer feature or API here.
 package kraftaudit.reader.node;
 
 import java.util.Locale;
