@@ -76,6 +76,7 @@ class AbsencesTest {
         "closed", "INFO [RaftManager id=#] Cancelled in-flight API_VERSIONS request with correlation id 7 due to node 1 being "
             + "disconnected (elapsed time since creation: 5ms, elapsed time since send: 5ms, throttle time: 0ms, "
             + "request timeout: 2000ms)",
+        "client", "INFO [RaftManager id=#] Node -1 disconnected.",
         "idle", "INFO [BrokerServer id=#] Something",
         "tookOver", "INFO [Broker id=#] Leader a-0 with topic id Some(wchElXSmQ3SLDxWhbfoWPw) starts at leader epoch 1 from "
             + "offset 76 with partition epoch 1, high watermark 75, ISR [12], adding replicas [] and removing replicas [] . "
@@ -88,6 +89,8 @@ class AbsencesTest {
         "inSync", "INFO [Partition a-0 broker=#] ISR updated to 11,12  and version updated to 8");
     private static final Map<String, String> LINES = Stream.of(CALLS, STARTS_AND_STOPS, ERRORS_AND_REMEDIES, LEADERS)
         .flatMap(lines -> lines.entrySet().stream()).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    /** A line of each logger that a start has. Without them, a log level could have removed the lines that are missing. */
+    private static final String WHOLE_START = "11 1 client; 11 1 release; 11 1 ready; ";
 
     private static String loaded(String folder, int end) {
         return "INFO Completed load of Log(dir=/data/" + folder + ", topicId=wchElXSmQ3SLDxWhbfoWPw, topic=a, partition=0, "
@@ -100,12 +103,13 @@ class AbsencesTest {
 
     private static TextLogs logs(String lines) {
         Map<String, String> texts = new TreeMap<>();
-        for (String line : ("11 1 ready; " + lines).split("; *")) {
+        for (String line : (WHOLE_START + lines).split("; *")) {
             String[] words = line.split(" ");
             texts.putIfAbsent(words[0], "[" + STAMP.format(Instant.ofEpochMilli(ZERO)) + "] INFO Kafka startTimeMs: " + ZERO
                 + " (a.B)\n");
             texts.merge(words[0], "[" + STAMP.format(Instant.ofEpochMilli(at(Integer.parseInt(words[1])))) + "] "
-                + LINES.get(words[2]).replace("#", words[0]) + " (a.B)\n", String::concat);
+                + LINES.get(words[2]).replace("#", words[0])
+                + (words[2].equals("client") ? " (org.apache.kafka.clients.NetworkClient)\n" : " (a.B)\n"), String::concat);
         }
         return NodeLogs.of(texts.entrySet().stream().map(text -> LogScanner.scan(text.getKey() + "/server.log",
             new ByteArrayInputStream(text.getValue().getBytes(StandardCharsets.UTF_8)), 1)).toList(), LogZones.NONE,
