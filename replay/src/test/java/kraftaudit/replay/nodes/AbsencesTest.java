@@ -50,6 +50,7 @@ class AbsencesTest {
         "busy", "ERROR [EventPerformanceMonitor id=#] Exceptionally slow controller event processBrokerHeartbeat took 9000 ms.",
         "third", "INFO [RaftManager id=#] Disconnecting from node 2 due to request timeout.");
     private static final Map<String, String> STARTS_AND_STOPS = Map.of(
+        "client", "INFO [RaftManager id=#] Node -1 disconnected.",
         "release", "INFO Kafka version: 4.4.0",
         "signal", "INFO Terminating process due to signal SIGTERM",
         "stopped", "INFO App info kafka.server for # unregistered",
@@ -76,7 +77,6 @@ class AbsencesTest {
         "closed", "INFO [RaftManager id=#] Cancelled in-flight API_VERSIONS request with correlation id 7 due to node 1 being "
             + "disconnected (elapsed time since creation: 5ms, elapsed time since send: 5ms, throttle time: 0ms, "
             + "request timeout: 2000ms)",
-        "client", "INFO [RaftManager id=#] Node -1 disconnected.",
         "idle", "INFO [BrokerServer id=#] Something",
         "tookOver", "INFO [Broker id=#] Leader a-0 with topic id Some(wchElXSmQ3SLDxWhbfoWPw) starts at leader epoch 1 from "
             + "offset 76 with partition epoch 1, high watermark 75, ISR [12], adding replicas [] and removing replicas [] . "

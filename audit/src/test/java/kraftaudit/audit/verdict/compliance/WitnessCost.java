@@ -19,9 +19,6 @@ import kraftaudit.written.Samples;
  * Counts the healthy sets of copies among the packed captures that are INCOMPLETE only because a witness is missing. A set counts
  * as healthy if all its files pass with {@code --accept unwitnessed}. It is then checked without that statement, as it is and
  * without its text logs.
- *
- * <p>Result: 97 of 364 sets need that statement, 82 of them for a blackout. Of the 247 sets with text logs, 43 need it with these
- * logs and 64 without them, and another 22 lack other evidence without them. Many of these captures were made to show an outage.
  */
 public final class WitnessCost {
     private static final ComplianceRequest STATED = ComplianceRequest.DEFAULT.withAccepted(Map.of(Witnesses.ALL, "healthy"));
