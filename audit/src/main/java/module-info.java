@@ -65,6 +65,9 @@ open module kraftaudit.audit {
     exports kraftaudit.audit.views.partitions to kraftaudit.gui;
     exports kraftaudit.audit.views.status to kraftaudit.gui;
     exports kraftaudit.audit.views.timeline to kraftaudit.gui;
+    exports kraftaudit.audit.views.timeline.drawing to kraftaudit.gui;
+    exports kraftaudit.audit.views.timeline.exports to kraftaudit.gui;
+    exports kraftaudit.audit.views.timeline.lanes to kraftaudit.gui;
     exports kraftaudit.audit.views.voters to kraftaudit.gui;
 
     uses kraftaudit.audit.cli.Window;

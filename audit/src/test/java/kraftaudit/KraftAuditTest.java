@@ -24,8 +24,8 @@ import kraftaudit.audit.verdict.answers.Answer;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Item;
-import kraftaudit.audit.views.timeline.TimelineBuilder;
-import kraftaudit.audit.views.timeline.TimelineText;
+import kraftaudit.audit.views.timeline.exports.TimelineText;
+import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.replay.CaptureHistory;
@@ -128,7 +128,8 @@ class KraftAuditTest {
                 Inside.answers(audit).clusters().get(0).overview().facts().stream().map(Answer::question).limit(3).toList());
             Item own = new Item(VIOLATION, 5, 6, -1, -1, Optional.empty(), "X01 Mine", Locator.offset("node1", 5));
             QuorumEvidence quorum = Inside.report(audit).clusters().get(0).analysis().quorum();
-            String text = TimelineText.render(List.of(TimelineBuilder.ofLog(quorum, List.of(own))), List.of(), Axis.OFFSET, Style.PLAIN);
+            String text = TimelineText.render(List.of(TimelineBuilder.ofLog(quorum, List.of(own))), List.of(), Axis.OFFSET,
+                Style.PLAIN);
             assertTrue(text.contains("Violation: X01 Mine. [at node1:offset=5]"), text);
         }
     }

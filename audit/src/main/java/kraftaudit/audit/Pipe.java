@@ -2,8 +2,8 @@ package kraftaudit.audit;
 
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.replay.ReplayOptions;
-import kraftaudit.replay.cluster.LogZones;
+import kraftaudit.replay.branch.ReplayOptions;
+import kraftaudit.replay.textlog.LogZones;
 
 /** Holds the settings with which a capture is read. */
 public final class Pipe {

@@ -17,10 +17,10 @@ import kraftaudit.audit.views.compare.CompareTest;
 import kraftaudit.audit.views.compare.CompareText;
 import kraftaudit.audit.views.compare.Comparison;
 import kraftaudit.audit.views.timeline.Kind;
-import kraftaudit.audit.views.timeline.TimelineBuilder;
+import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.WrittenLog;
@@ -72,7 +72,8 @@ class ApartCopiesCompareTest {
             .filter(lane -> lane.name().equals("log") && lane.copy().equals("node3"))
             .flatMap(lane -> lane.items().stream()).filter(item -> item.status().equals(Optional.of(Status.PROVEN)))
             .allMatch(item -> item.offsetTo() <= 3));
-        assertTrue(TimelineBuilder.ofLog(Analyses.of(history).quorum(), List.of()).lanes().stream().flatMap(lane -> lane.items().stream())
+        assertTrue(TimelineBuilder.ofLog(Analyses.of(history).quorum(), List.of()).lanes().stream().flatMap(lane -> lane.items()
+            .stream())
             .filter(item -> item.kind() == Kind.EPOCH && item.offsetFrom() == 0)
             .allMatch(item -> item.status().equals(Optional.of(Status.UNPROVEN))));
     }

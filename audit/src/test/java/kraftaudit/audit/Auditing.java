@@ -12,7 +12,7 @@ import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.written.Batches;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;

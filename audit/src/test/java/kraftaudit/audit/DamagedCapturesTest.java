@@ -18,7 +18,7 @@ import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.fuzz.SmallCapture;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.Slow;

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
 

@@ -7,7 +7,7 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.simulation.SimulatedCapture;
 import kraftaudit.written.Sweep;
 

@@ -26,7 +26,7 @@ import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.simulation.SimulatedCapture;

@@ -19,13 +19,13 @@ import kraftaudit.audit.views.logs.LogsDocument;
 import kraftaudit.audit.views.logs.LogsText;
 import kraftaudit.audit.views.logs.Wrapper;
 import kraftaudit.reader.text.Sniffer;
-import kraftaudit.replay.cluster.LogZones;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.lives.LogScanner;
-import kraftaudit.replay.lives.NodeFolders;
-import kraftaudit.replay.lives.NodeLogs;
-import kraftaudit.replay.lives.RecordedTimes;
+import kraftaudit.replay.textlog.LogZones;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.lives.LogScanner;
+import kraftaudit.replay.textlog.lives.NodeFolders;
+import kraftaudit.replay.textlog.lives.NodeLogs;
+import kraftaudit.replay.textlog.lives.RecordedTimes;
 
 /** What a fuzzer calls for text logs. Any bytes must give an answer in every format, without a control character in its text. */
 public final class TextLogsFuzz {

@@ -67,7 +67,8 @@ final class WeekJudge {
             for (JsonNode note : notes) {
                 ClusterState state = states.at(note.get("endOffset").asLong()).orElseThrow();
                 assertEquals(note.get("partitions").asInt(), state.count(Kind.PARTITION));
-                assertEquals(note.get("offlineNames").valueStream().map(JsonNode::asString).toList(), state.entities(Kind.PARTITION)
+                assertEquals(note.get("offlineNames").valueStream().map(JsonNode::asString).toList(),
+                    state.entities(Kind.PARTITION)
                     .filter(partition -> partition.partitionState().leader() == PartitionState.NO_LEADER).map(Entity::name)
                     .sorted().toList());
             }

@@ -1,9 +1,12 @@
 package kraftaudit.gui;
 
 import java.util.function.Consumer;
-import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.audit.views.timeline.drawing.Palette;
 import kraftaudit.gui.explore.Scope;
+import kraftaudit.gui.lanes.Gestures;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.gui.widgets.Action;
+import kraftaudit.gui.widgets.Drawer;
 
 /** What each {@link Action} does in a window. */
 final class Actions {

@@ -34,10 +34,18 @@ import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.answers.PartitionLeaders;
 import kraftaudit.audit.verdict.compliance.LostChanges;
-import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.audit.views.timeline.drawing.Palette;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.model.Session;
+import kraftaudit.gui.panes.TextLogsView;
+import kraftaudit.gui.selection.Verdicts;
+import kraftaudit.gui.sheets.SheetHost;
+import kraftaudit.gui.widgets.Action;
+import kraftaudit.gui.widgets.CanvasPen;
+import kraftaudit.gui.widgets.Controls;
+import kraftaudit.gui.widgets.Problem;
+import kraftaudit.gui.widgets.WindowServices;
 
 /** The tab of one capture. It shows the progress of loading, then one of the clusters or why loading failed. */
 final class CaptureTab extends Tab implements SheetHost.Tab {

@@ -16,10 +16,12 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.print.Zone;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.audit.views.timeline.drawing.Viewport;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.model.Search;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.gui.selection.Focus;
+import kraftaudit.gui.widgets.Drawer;
+import kraftaudit.replay.textlog.LogLine;
 
 /**
  * A result of the search field.

@@ -5,6 +5,9 @@ import javafx.scene.Node;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import kraftaudit.gui.lanes.TimelinePane;
+import kraftaudit.gui.widgets.Action;
+import kraftaudit.gui.widgets.RowTable;
 
 /** Runs the {@link Action} of a key. Letters work unless text is being typed, arrow keys only in the timeline. */
 record Keyboard(MainWindow window) {

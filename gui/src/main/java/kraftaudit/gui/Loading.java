@@ -19,6 +19,9 @@ import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.compliance.ComplianceCheck;
 import kraftaudit.audit.verdict.compliance.LostChanges;
 import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.widgets.Problem;
+import kraftaudit.gui.widgets.Reading;
+import kraftaudit.gui.widgets.WindowServices;
 import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.archive.Archives;
@@ -60,7 +63,7 @@ final class Loading extends Reading<Loading.Loaded> {
     }
 
     @Override
-    synchronized void giveUp() {
+    public synchronized void giveUp() {
         cancel(false);
         if (ended) {
             archives.close();

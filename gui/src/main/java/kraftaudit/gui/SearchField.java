@@ -17,8 +17,9 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
 import javafx.stage.Popup;
-import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.audit.views.timeline.drawing.Viewport;
 import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.widgets.CanvasPen;
 
 /** The search field, with a list of results below it. Enter opens the selected result. */
 final class SearchField extends TextField {

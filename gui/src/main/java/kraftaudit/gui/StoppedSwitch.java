@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.Tooltip;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.gui.widgets.Controls;
+import kraftaudit.gui.widgets.WindowServices;
+import kraftaudit.replay.branch.ReplayOptions;
 
 /** Says whether the nodes were running or stopped when they were copied, as the two flags do. It holds for one tab. */
 final class StoppedSwitch extends MenuButton {

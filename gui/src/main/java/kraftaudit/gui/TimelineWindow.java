@@ -20,6 +20,7 @@ import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.gui.launch.KraftAuditWindow;
 import kraftaudit.gui.model.Remembered;
 import kraftaudit.gui.model.Session;
+import kraftaudit.gui.widgets.Problem;
 
 /** Opens the window for the command {@code gui}. */
 public final class TimelineWindow implements Window {

@@ -38,8 +38,12 @@ import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.widgets.CanvasPen;
+import kraftaudit.gui.widgets.Controls;
+import kraftaudit.gui.widgets.FactGrid;
+import kraftaudit.gui.widgets.Paragraphs;
 import kraftaudit.reader.collect.RedactedCopy;
-import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.plan.members.Quorum;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
 

@@ -8,6 +8,11 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.verdict.compliance.Decision;
+import kraftaudit.gui.selection.Verdicts;
+import kraftaudit.gui.sheets.ComplianceSheet;
+import kraftaudit.gui.widgets.Action;
+import kraftaudit.gui.widgets.Controls;
+import kraftaudit.gui.widgets.Icons;
 import org.kordamp.ikonli.feather.Feather;
 
 /** The verdict of {@code check} in the header, and below it the period that it is for. */

@@ -10,6 +10,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import kraftaudit.gui.widgets.Controls;
 
 /** The first page: how to open a capture, and the captures that were open before. */
 final class Welcome {

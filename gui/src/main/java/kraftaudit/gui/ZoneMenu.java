@@ -13,6 +13,10 @@ import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.ZoneNames;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Zone;
+import kraftaudit.gui.widgets.CanvasPen;
+import kraftaudit.gui.widgets.Controls;
+import kraftaudit.gui.widgets.FactGrid;
+import kraftaudit.gui.widgets.Icons;
 import org.kordamp.ikonli.feather.Feather;
 
 /** The menu for the zone in which the window shows times. */

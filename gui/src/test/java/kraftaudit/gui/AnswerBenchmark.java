@@ -31,6 +31,10 @@ import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.PartitionEntry;
 import kraftaudit.gui.explore.Scope;
 import kraftaudit.gui.explore.Story;
+import kraftaudit.gui.selection.Exploration;
+import kraftaudit.gui.selection.Verdicts;
+import kraftaudit.gui.widgets.Drawer;
+import kraftaudit.gui.widgets.RowTable;
 import kraftaudit.reader.archive.ArchiveLimits;
 import kraftaudit.replay.health.Incident;
 

@@ -16,8 +16,9 @@ import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Axis;
-import kraftaudit.audit.views.timeline.Layout;
-import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.audit.views.timeline.drawing.Layout;
+import kraftaudit.audit.views.timeline.drawing.Viewport;
+import kraftaudit.gui.lanes.TimelinePane;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.archive.ArchiveLimits;
 

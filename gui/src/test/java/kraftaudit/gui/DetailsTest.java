@@ -11,6 +11,8 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.gui.widgets.Drawer;
+import kraftaudit.gui.widgets.HexPane;
 import kraftaudit.reader.batch.RecordDetail;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;

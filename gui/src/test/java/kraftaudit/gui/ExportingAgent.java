@@ -11,6 +11,8 @@ import javafx.application.Platform;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
 import javafx.stage.Window;
+import kraftaudit.gui.exports.CaseFolder;
+import kraftaudit.gui.exports.Export;
 
 /** Runs inside the process of {@link LaunchedExportsTest}. It makes every export of the window, and then closes the window. */
 public final class ExportingAgent {

@@ -23,6 +23,8 @@ import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import kraftaudit.audit.cli.InProcess;
+import kraftaudit.gui.exports.CaseFolder;
+import kraftaudit.gui.exports.Export;
 import kraftaudit.gui.model.Session;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;

@@ -11,7 +11,9 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import kraftaudit.audit.views.loglines.MaskedLine;
 import kraftaudit.audit.views.loglines.Progress;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.gui.panes.LogLinesPage;
+import kraftaudit.gui.widgets.Drawer;
+import kraftaudit.replay.textlog.LogLine;
 
 /** Measures how long an evidence link takes with 1 GiB of text logs, and cancels a search: {@code gui/benchmark links}. */
 public final class LinkBenchmark {

@@ -15,11 +15,11 @@ import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Axis;
-import kraftaudit.audit.views.timeline.ClusterLanes;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.TimelineBuilder;
+import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
+import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Neighbours;
 import kraftaudit.written.Samples;
@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 /** Next and previous items, compared with a plain search through all of them. */
 class NeighboursTest {
     private static Timeline timeline(String sample) throws Exception {
-        return TimelineBuilder.ofLog(Rules.check(CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults())).clusters()
+        return TimelineBuilder.ofLog(Rules.check(CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults()))
+            .clusters()
             .get(0));
     }
 

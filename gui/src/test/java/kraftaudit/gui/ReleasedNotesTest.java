@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javafx.stage.Stage;
-import kraftaudit.audit.views.timeline.Layout;
+import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.written.Captures;

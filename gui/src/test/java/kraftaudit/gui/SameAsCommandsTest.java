@@ -36,6 +36,8 @@ import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.gui.selection.Exploration;
+import kraftaudit.gui.selection.Verdicts;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.archive.ArchiveLimits;
 import kraftaudit.reader.archive.Archives;

@@ -14,7 +14,9 @@ import javafx.scene.layout.BorderPane;
 import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.catalogue.Rules;
-import kraftaudit.audit.views.timeline.Palette;
+import kraftaudit.audit.views.timeline.drawing.Palette;
+import kraftaudit.gui.exports.Export;
+import kraftaudit.gui.widgets.Action;
 import kraftaudit.reader.archive.ArchiveLimits;
 import kraftaudit.reader.archive.TemporaryFolder;
 

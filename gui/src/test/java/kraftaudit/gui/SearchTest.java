@@ -11,8 +11,9 @@ import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.TimelineBuilder;
+import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
 import kraftaudit.gui.model.Search;
+import kraftaudit.gui.widgets.CanvasPen;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,8 @@ class SearchTest {
     }
 
     private static Timeline timeline(String sample) throws Exception {
-        return TimelineBuilder.ofLog(Rules.check(CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults())).clusters()
+        return TimelineBuilder.ofLog(Rules.check(CaptureLoader.load(List.of(Samples.folder(sample)), Pipe.Settings.defaults()))
+            .clusters()
             .get(0));
     }
 

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Kind;
-import kraftaudit.audit.views.timeline.Layout;
+import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.gui.model.Filter;
 import kraftaudit.gui.model.Output;
 import kraftaudit.gui.model.Session;

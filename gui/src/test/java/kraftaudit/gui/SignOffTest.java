@@ -20,6 +20,7 @@ import javafx.stage.Stage;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.gui.explore.ChosenPeriod;
+import kraftaudit.gui.exports.CaseFolder;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;

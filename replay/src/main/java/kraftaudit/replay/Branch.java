@@ -7,11 +7,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kraftaudit.replay.branch.BranchRecords;
+import kraftaudit.replay.branch.MinorityLeader;
+import kraftaudit.replay.branch.Series;
+import kraftaudit.replay.branch.StaticVoters;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.StaticList;
+import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofIndex;
 
 /** One history of a cluster's log, from the first offset that any copy holds to the end of the longest copy. */
 public final class Branch {

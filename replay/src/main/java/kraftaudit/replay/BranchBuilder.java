@@ -8,10 +8,20 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.CheckpointId;
+import kraftaudit.replay.branch.BranchFinder;
+import kraftaudit.replay.branch.BranchRecords;
+import kraftaudit.replay.branch.ReplayOptions;
+import kraftaudit.replay.branch.Series;
+import kraftaudit.replay.branch.StaticVoterFinder;
+import kraftaudit.replay.branch.StaticVoters;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofFinder;
+import kraftaudit.replay.proof.ProofKind;
+import kraftaudit.replay.proof.ProofReach;
 
 /** Builds the history of a cluster: its branches, each with its proofs and voters. */
 final class BranchBuilder {

@@ -10,15 +10,20 @@ import java.util.stream.Stream;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.branch.ReplayOptions;
+import kraftaudit.replay.branch.Series;
+import kraftaudit.replay.branch.StaticVoters;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Checkpoints;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.traces.EmptiedVoters;
-import kraftaudit.replay.traces.LoggedProgress;
-import kraftaudit.replay.traces.StaticList;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.LoggedProgress;
+import kraftaudit.replay.copy.traces.Resignation;
+import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.proof.Quorum;
 
 /**
  * All copies of one cluster, replayed together.
@@ -83,6 +88,7 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     }
 
     /** The logged resignations that show whether a voter change was committed in time, as far as the proofs leave that open. */
+    @SuppressWarnings("exports")
     public List<Resignation> resignations() {
         return LoggedByLeaders.in(this).resignations();
     }

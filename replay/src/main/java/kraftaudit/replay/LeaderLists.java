@@ -16,12 +16,14 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.QuorumState;
+import kraftaudit.replay.branch.StaticVoterFinder;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
-import kraftaudit.replay.traces.StaticList;
-import kraftaudit.replay.traces.StaticList.Basis;
-import kraftaudit.replay.traces.StrayElection;
+import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.copy.traces.StaticList.Basis;
+import kraftaudit.replay.copy.traces.StrayElection;
+import kraftaudit.replay.proof.Quorum;
 
 /**
  * Finds the static voters of each epoch. Only the leader's list counts, because the leader alone decides what is committed, and

@@ -9,7 +9,7 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.traces.StrayElection;
+import kraftaudit.replay.copy.traces.StrayElection;
 
 /** Decides which file to read for which offsets of a branch. Together, the copies can hold more than each of them. */
 public final class LogPieces {

@@ -3,8 +3,9 @@ package kraftaudit.replay;
 import java.util.List;
 import java.util.Map;
 import kraftaudit.replay.copy.Cause;
-import kraftaudit.replay.traces.LoggedProgress;
-import kraftaudit.replay.traces.StaticList;
+import kraftaudit.replay.copy.traces.LoggedProgress;
+import kraftaudit.replay.copy.traces.Resignation;
+import kraftaudit.replay.copy.traces.StaticList;
 
 /**
  * What the text logs of the leaders add to a history.

@@ -11,6 +11,11 @@ import java.util.function.Function;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.branch.BranchFinder;
+import kraftaudit.replay.branch.BranchRecords;
+import kraftaudit.replay.branch.Clusters;
+import kraftaudit.replay.branch.ReplayOptions;
+import kraftaudit.replay.branch.Variants;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Checkpoints;
@@ -21,9 +26,11 @@ import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogEvents;
 import kraftaudit.replay.copy.LogReading;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.traces.LoggedProgress;
-import kraftaudit.replay.traces.StaticList;
-import kraftaudit.replay.traces.StrayElection;
+import kraftaudit.replay.copy.traces.LoggedProgress;
+import kraftaudit.replay.copy.traces.Resignation;
+import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.copy.traces.StrayElection;
+import kraftaudit.replay.proof.Proof;
 
 /** Turns scans into histories. This is the door of the module. */
 public final class Replay {

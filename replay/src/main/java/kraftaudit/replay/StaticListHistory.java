@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import kraftaudit.replay.branch.StaticVoters;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.EpochRange;
-import kraftaudit.replay.traces.StaticList;
+import kraftaudit.replay.copy.traces.StaticList;
 
 /** The voters of a static quorum over the whole of a branch. */
 final class StaticListHistory {

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofKind;
 
 /** What the proofs and the copies show about the record or the checkpoint that has a set of voters. */
 record VoterEvidence(CaptureHistory history, Branch branch, Cause cause) {

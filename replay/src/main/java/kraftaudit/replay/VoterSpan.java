@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.ProofKind;
 
 /**
  * The committed voters for a range of high watermarks on one branch.

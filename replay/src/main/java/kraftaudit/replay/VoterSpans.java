@@ -7,11 +7,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
+import kraftaudit.replay.branch.StaticVoters;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.StaleVoters;
+import kraftaudit.replay.copy.traces.StaleVoters;
 
 /**
  * Turns the voters that were appended into the committed voters of every high watermark. A high watermark h commits the offsets

@@ -1,10 +1,8 @@
 /**
- * Turns events into history. {@link kraftaudit.replay.Replay} compares all copies of a cluster: as long as they agree, they
- * form one {@link kraftaudit.replay.Branch}, and where they differ, the branches part.
+ * The history of a cluster. {@link kraftaudit.replay.Replay} puts it together from the branches and their proofs. {@link
+ * kraftaudit.replay.CaptureHistory#status} then says whether a record is committed, and {@link kraftaudit.replay.Branch#spans}
+ * who the voters were at every high watermark.
  *
- * <p>This is where "committed" is decided. {@link kraftaudit.replay.ProofFinder} looks for every kind of proof
- * ({@link kraftaudit.replay.ProofKind}) that the copies allow. From these, {@link kraftaudit.replay.CaptureHistory#status}
- * decides for a record, and {@link kraftaudit.replay.VoterSpans} for the voters at every high watermark.
- * The manual explains each proof and what it assumes (docs/evidence.md), and how the claims are tested (docs/campaigns.md).
+ * <p>The folders {@code copy}, {@code branch} and {@code proof} are below this package, and all others build on it.
  */
 package kraftaudit.replay;

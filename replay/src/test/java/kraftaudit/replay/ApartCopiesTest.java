@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.OptionalInt;
+import kraftaudit.replay.branch.ReplayOptions;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofKind;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.WrittenLog;

@@ -14,6 +14,10 @@ import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.Evidence;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofKind;
 import kraftaudit.written.Components;
 import org.junit.jupiter.api.Test;
 

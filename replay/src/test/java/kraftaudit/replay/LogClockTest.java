@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.written.Batches;
 import kraftaudit.written.NodeDirectory;
 import org.apache.kafka.common.metadata.NoOpRecord;

@@ -18,6 +18,7 @@ import kraftaudit.reader.directory.Reader;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.LogState;

@@ -16,13 +16,16 @@ import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.directory.Reader;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.copy.Steps;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofKind;
 import kraftaudit.written.NodeDirectory;
 import tools.jackson.databind.ObjectMapper;
 
 /** Turns folders into histories, and histories into short texts for assertions. */
 public final class Replayed {
-    static final ReplayOptions STOPPED = new ReplayOptions(true, Optional.empty(), List.of());
+    public static final ReplayOptions STOPPED = new ReplayOptions(true, Optional.empty(), List.of());
 
     private Replayed() {
     }
@@ -91,11 +94,11 @@ public final class Replayed {
     }
 
     /** The end offsets of a branch's proofs of one kind. */
-    static List<Long> ends(Branch branch, ProofKind kind) {
+    public static List<Long> ends(Branch branch, ProofKind kind) {
         return branch.proofs().stream().filter(p -> p.kind() == kind).map(Proof::endOffset).toList();
     }
 
-    static ReplayOptions watermark(long highWatermark) {
+    public static ReplayOptions watermark(long highWatermark) {
         return new ReplayOptions(false, Optional.of(new ReplayOptions.OperatorWatermark(highWatermark, OptionalInt.empty())),
             List.of());
     }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
+import kraftaudit.replay.branch.ReplayOptions;
+import kraftaudit.replay.proof.ProofKind;
 import org.junit.jupiter.api.Test;
 
 /** Small captures that once got a wrong answer or none. They are in src/test/resources/captures. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.quorum.clusterid.ClusterIdSpans;

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import kraftaudit.replay.branch.ReplayOptions;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.ProofKind;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;

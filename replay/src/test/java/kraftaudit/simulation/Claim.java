@@ -1,9 +1,9 @@
 package kraftaudit.simulation;
 
 import java.util.List;
-import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.Proof;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.Proof;
 
 /**
  * The claim that a record, and with it everything below it in its log, is committed.

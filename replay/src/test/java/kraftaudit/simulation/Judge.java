@@ -3,7 +3,7 @@ package kraftaudit.simulation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import kraftaudit.replay.Assumption;
+import kraftaudit.replay.proof.Assumption;
 
 /** Compares claims about a capture with the truth of its history, after the history has ended. */
 final class Judge {

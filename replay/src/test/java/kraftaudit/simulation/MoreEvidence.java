@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Event;
-import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.StaleVoters;
+import kraftaudit.replay.copy.traces.StaleVoters;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.Proof;
 
 /** Checks that all copies of a capture prove what a part of them proves: records, voters and the proven end. */
 final class MoreEvidence {

@@ -16,7 +16,7 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.ObjectMapper;
 

@@ -13,7 +13,7 @@ import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.equality.BatchComparison;
+import kraftaudit.replay.copy.equality.BatchComparison;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 

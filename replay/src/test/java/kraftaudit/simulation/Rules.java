@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import kraftaudit.replay.Assumption;
+import kraftaudit.replay.proof.Assumption;
 
 /**
  * The sound rules, written a second time for the simulation's own copies. They measure how much could have been proven, and

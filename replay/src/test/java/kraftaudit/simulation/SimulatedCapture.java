@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Proof;
+import kraftaudit.replay.proof.Proof;
 import kraftaudit.written.NodeDirectory;
 
 /**

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import kraftaudit.replay.ProofKind;
+import kraftaudit.replay.proof.ProofKind;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.Proof;
 import kraftaudit.written.WrittenVoter;
 
 /** Compares the product's answer about a capture with the truth: every proof, every record's status, every proven voter set. */

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.textlog.LogLine;
 
 /**
  * One change of the voters, and what became of it.

@@ -17,8 +17,8 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.describe.Describe;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.nodes.Interval;
 
 /**
  * The generations that a moment means. A time belongs to one, but a high watermark can have occurred in several.

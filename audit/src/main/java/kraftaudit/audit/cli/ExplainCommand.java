@@ -15,7 +15,7 @@ import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.audit.Glossary;
 import kraftaudit.audit.views.audit.RulesReport;
 import kraftaudit.audit.views.logs.Explanation;
-import kraftaudit.replay.cluster.KnownMessage;
+import kraftaudit.replay.textlog.KnownMessage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

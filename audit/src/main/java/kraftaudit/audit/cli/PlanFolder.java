@@ -23,7 +23,7 @@ import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.audit.views.audit.TriageTables;
 import kraftaudit.audit.views.audit.TriageText;
 import kraftaudit.reader.archive.Access;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.Step;
 
 /** The folder that goes to the nodes: the plan in words, the script for its steps, and what that script needs. */
 final class PlanFolder {

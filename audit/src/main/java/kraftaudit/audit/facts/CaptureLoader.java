@@ -20,8 +20,8 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.lineage.SortedCopies;
-import kraftaudit.replay.lives.NodeFolders;
-import kraftaudit.replay.lives.RecordedTimes;
+import kraftaudit.replay.textlog.lives.NodeFolders;
+import kraftaudit.replay.textlog.lives.RecordedTimes;
 
 /** Loads a capture: finds its files, reads them and replays them. Every command and the window use this. */
 public final class CaptureLoader {

@@ -11,12 +11,12 @@ import java.util.Set;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lineage.UnrelatedLogs;
-import kraftaudit.replay.lives.NodeFolders;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.lives.NodeFolders;
 
 /** Decides which text logs of a capture belong to which of its clusters. */
 final class ClusterLogs {

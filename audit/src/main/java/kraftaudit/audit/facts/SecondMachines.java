@@ -11,10 +11,10 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.node.NodeCopies;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Lineage;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * The machines that ran with the node id of another one: a broker that was given that id, or the nodes of a clone. Their text

@@ -22,11 +22,11 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.threads.SecondThread;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.lives.LogScanner;
-import kraftaudit.replay.lives.NodeFolders;
-import kraftaudit.replay.lives.NodeLogs;
-import kraftaudit.replay.lives.RecordedTimes;
-import kraftaudit.replay.lives.ScannedFile;
+import kraftaudit.replay.textlog.lives.LogScanner;
+import kraftaudit.replay.textlog.lives.NodeFolders;
+import kraftaudit.replay.textlog.lives.NodeLogs;
+import kraftaudit.replay.textlog.lives.RecordedTimes;
+import kraftaudit.replay.textlog.lives.ScannedFile;
 
 /** Reads the text logs of a capture, several at a time. */
 final class TextLogReading {

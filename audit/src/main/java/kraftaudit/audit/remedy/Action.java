@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.replay.crash.Step;
-import kraftaudit.replay.members.Move;
+import kraftaudit.replay.plan.crash.Step;
+import kraftaudit.replay.plan.members.Move;
 
 /**
  * Something that a finding needs done. The planner merges actions by type and purpose, orders them by type, and drops those

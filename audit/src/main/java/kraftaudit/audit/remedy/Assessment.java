@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.replay.account.nodes.Blame;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Blame;
 
 /**
  * What a rule knows about a finding beyond its message.

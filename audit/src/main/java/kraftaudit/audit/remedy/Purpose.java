@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import kraftaudit.audit.print.Quote;
-import kraftaudit.replay.members.Move;
+import kraftaudit.replay.plan.members.Move;
 
 /** What an action does, beyond its type. Actions with the same type and purpose are one step on all their nodes. */
 public sealed interface Purpose {

@@ -3,8 +3,8 @@ package kraftaudit.audit.remedy;
 import java.util.List;
 import java.util.Objects;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
 
 /** What a finding goes back to. Assessments that have a root cause in common become one diagnosis. */
 public sealed interface RootCause {

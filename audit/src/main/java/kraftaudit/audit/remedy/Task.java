@@ -8,7 +8,7 @@ import kraftaudit.audit.print.Quote;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.Step;
 
 /**
  * Shell lines that belong together, such as those for one log directory. They call the functions of {@code functions.sh} and

@@ -11,10 +11,10 @@ import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.nodes.QuorumEnd;
 import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.NodeEnd;
-import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** Says which diagnosis each node belongs to that is away at the end. */
 public final class AwayAtEnd {

@@ -3,7 +3,7 @@ package kraftaudit.audit.rules;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
 
 /**
  * What the findings of one rule mean.

@@ -10,8 +10,8 @@ import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Interval;
 
 /**
  * Selects the findings of a period. The rules always judge the whole history, so a period cannot change a conclusion. What has no

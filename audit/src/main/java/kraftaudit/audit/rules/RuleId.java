@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Meaning.Trait;
-import kraftaudit.replay.cluster.KnownMessage;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.textlog.KnownMessage;
 
 /**
  * The built-in rules, each with its meaning. Their titles and functions are in the packages {@code rules} and {@code start}.

@@ -9,14 +9,14 @@ import kraftaudit.audit.rules.Meaning.Trait;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
-import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Evidence;
-import kraftaudit.replay.Proof;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.Evidence;
+import kraftaudit.replay.proof.Proof;
 
 /**
  * An assumption of a proof that this capture gives reason to doubt, or cannot confirm.

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.remedy.Assessment;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
 
 /** Collects what a rule sees. Findings come before doubts, and doubts before "not applicable". */
 public final class Verdict {

@@ -184,7 +184,8 @@ class CollectTest {
 
     private List<String> unread(Path capture) throws Exception {
         return Ran.run("audit", "--format", "json", capture.toString()).json().findParents("subject").stream()
-            .filter(finding -> finding.toString().contains("archive of collect")).map(finding -> finding.get("subject").asString())
+            .filter(finding -> finding.toString().contains("archive of collect")).map(finding -> finding.get("subject")
+            .asString())
             .distinct().toList();
     }
 

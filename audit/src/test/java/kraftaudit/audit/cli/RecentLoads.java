@@ -25,7 +25,8 @@ final class RecentLoads implements Loader {
     public synchronized CaptureInput load(Capture capture, Pipe.Settings settings, CaptureLoader.Progress progress,
         boolean hashes) {
         Question question = new Question(capture, fileTimes(capture), settings, hashes);
-        CaptureInput input = loaded.computeIfAbsent(question, any -> FROM_FILES.load(unowned(capture), settings, progress, hashes));
+        CaptureInput input = loaded.computeIfAbsent(question, any -> FROM_FILES.load(unowned(capture), settings, progress,
+            hashes));
         if (loaded.size() > KEPT) {
             loaded.remove(loaded.keySet().iterator().next());
         }

@@ -19,7 +19,8 @@ record CauseJudge(Truth truth, List<Said> diagnoses) {
             List<Integer> nodes = new ArrayList<>();
             diagnosis.get("causeNodes").forEach(node -> nodes.add(node.asInt()));
             return new Said(diagnosis.get("urgency").asString(), diagnosis.get("causeKind").asString(), nodes,
-                diagnosis.get("summary").asString(), Optional.ofNullable(diagnosis.get("time").stringValue(null)).map(Instant::parse));
+                diagnosis.get("summary").asString(), Optional.ofNullable(diagnosis.get("time").stringValue(null))
+                .map(Instant::parse));
         }
 
         static Said ofTrouble(JsonNode trouble) {

@@ -27,7 +27,7 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.drill.Machines.Layout;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.screen.CampaignScreens;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.state.Kind;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
 import org.apache.commons.csv.CSVRecord;
 
 /** Compares the outages that {@code changes --outages} reports with the times in which a client could not write. */

@@ -25,7 +25,7 @@ import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.reader.archive.TemporaryFolder;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
 
 /** Compares the list of voter changes with what the driver of {@code samples/harness/voter-campaign} saw on the live quorum. */
 public final class VoterScore {

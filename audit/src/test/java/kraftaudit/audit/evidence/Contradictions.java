@@ -87,7 +87,8 @@ final class Contradictions {
     /** The present of fewer copies can be an earlier one. */
     private void quorum(String question, JsonNode answer) {
         JsonNode full = whole.quorums().get(question);
-        if (full == null || !reduction.keepsCopies() && (question.startsWith(TypedAnswers.PRESENT) || answer.hasNonNull("asOf"))) {
+        if (full == null || !reduction.keepsCopies() && (question.startsWith(TypedAnswers.PRESENT)
+            || answer.hasNonNull("asOf"))) {
             return;
         }
         long atLeast = answer.path("highWatermarkAtLeast").asLong(0);

@@ -9,7 +9,7 @@ import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.incidents.ChosenIncidents;
 import kraftaudit.audit.views.incidents.Unrecorded;
 import kraftaudit.audit.views.logs.ChosenLogs;
-import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.account.nodes.Absence;
 
 /**
  * A fault, or several of one kind, as the values of a command have it.

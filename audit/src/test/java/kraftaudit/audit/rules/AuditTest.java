@@ -17,7 +17,7 @@ import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 

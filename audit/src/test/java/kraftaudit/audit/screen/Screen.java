@@ -24,7 +24,7 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.archive.ArchiveLimits;
 import kraftaudit.reader.archive.Archives;
 import kraftaudit.reader.capture.CaptureFinder;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 
 /**
  * The typed result of one audit. The text, the JSON, the report and the window all print this.

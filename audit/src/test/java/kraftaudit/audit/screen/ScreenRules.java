@@ -31,18 +31,18 @@ import kraftaudit.audit.rules.start.Problem;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.NodeEnd.State;
+import kraftaudit.replay.account.nodes.NodeSigns.Sign;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Coverage.Extent;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.KnownMessage;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeEnd.State;
-import kraftaudit.replay.nodes.NodeSigns.Sign;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.KnownMessage;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * The rules that every first screen obeys. Each compares one part of the result with another, or with the files, so it needs

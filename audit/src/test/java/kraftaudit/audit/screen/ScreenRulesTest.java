@@ -20,7 +20,7 @@ import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.reader.ArchiveRefused;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;

@@ -7,12 +7,12 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.nodes.NodeTable;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.remedy.Action;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.NodeEnd.State;
+import kraftaudit.replay.account.nodes.NodeEnd.Vote;
+import kraftaudit.replay.account.nodes.NodeSigns;
+import kraftaudit.replay.account.nodes.NodeSigns.Sign;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeEnd.State;
-import kraftaudit.replay.nodes.NodeEnd.Vote;
-import kraftaudit.replay.nodes.NodeSigns;
-import kraftaudit.replay.nodes.NodeSigns.Sign;
 
 /**
  * What a screen says about one node, beside what that node's own files show. Times are negative if they are unknown.

@@ -88,6 +88,7 @@ class ReleasedRedactionTest {
         assertEquals(0, checked.code(), checked.out() + checked.err());
 
         Files.delete(months.resolve("host1/2026-12/node1/logs/server.log.2026-12-30T100042Z"));
-        assertEquals("INCOMPLETE", Ran.run("check", "--format", "json", months.toString()).json().findValue("verdict").asString());
+        assertEquals("INCOMPLETE", Ran.run("check", "--format", "json", months.toString()).json().findValue("verdict")
+            .asString());
     }
 }

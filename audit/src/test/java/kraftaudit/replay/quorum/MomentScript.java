@@ -26,7 +26,7 @@ import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.views.audit.Documents;
 import kraftaudit.audit.views.describe.DescribeDocuments;
 import kraftaudit.audit.views.describe.Described;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;

@@ -21,7 +21,7 @@ import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.verdict.table.AskedPeriod;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.audit.views.timeline.drawing.Viewport;
 
 /** A period as one would type it for {@code check --since} and {@code --until}. An empty text leaves that side open. */
 public record ChosenPeriod(String since, String until) {

@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Value;
+import kraftaudit.replay.textlog.Field;
 
 /** The topics, brokers and principals that a cluster has or has had, for searching. */
 public final class Directory {

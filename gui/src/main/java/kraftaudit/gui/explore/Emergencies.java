@@ -14,8 +14,8 @@ import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.plan.crash.Liveness;
 import kraftaudit.replay.state.Origin;
 
 /** Marks on their nodes for the grave diagnoses that no record shows, such as a power loss. They stand at the end of the log. */

@@ -19,10 +19,10 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Notice;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.state.Origin;
 
 /**

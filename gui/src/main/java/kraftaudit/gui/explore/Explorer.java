@@ -45,24 +45,24 @@ import kraftaudit.audit.views.loglines.LogLines;
 import kraftaudit.audit.views.logs.ChosenLogs;
 import kraftaudit.audit.views.logs.LogRow;
 import kraftaudit.audit.views.partitions.PartitionsText;
-import kraftaudit.audit.views.timeline.ClusterLanes;
-import kraftaudit.audit.views.timeline.EarlierLogs;
 import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.WindowLanes;
+import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
+import kraftaudit.audit.views.timeline.lanes.EarlierLogs;
+import kraftaudit.audit.views.timeline.lanes.WindowLanes;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.StateFold;
+import kraftaudit.replay.textlog.LogLine;
 
 /** One cluster, prepared so that every question of the window has a quick answer. Immutable. */
 public final class Explorer {

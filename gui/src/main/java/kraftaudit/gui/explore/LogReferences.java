@@ -14,11 +14,11 @@ import kraftaudit.audit.facts.trouble.LogWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.logs.LogRow;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLevel;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Finds the parsed events behind a reference such as {@code server.log:574}. */
 public final class LogReferences {

@@ -6,8 +6,8 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.trouble.LogWords;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.health.Health;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** The one name that the window has for each machine. */
 public final class NodeNames {

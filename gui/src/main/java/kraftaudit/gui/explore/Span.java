@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.verdict.table.AskedPeriod;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.audit.views.timeline.drawing.Viewport;
 import kraftaudit.replay.state.Origin;
 
 /**

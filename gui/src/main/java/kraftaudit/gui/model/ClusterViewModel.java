@@ -26,12 +26,12 @@ import kraftaudit.audit.views.timeline.Clock;
 import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
-import kraftaudit.audit.views.timeline.Layout;
-import kraftaudit.audit.views.timeline.QuorumView;
-import kraftaudit.audit.views.timeline.Row;
 import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.audit.views.timeline.drawing.Layout;
+import kraftaudit.audit.views.timeline.drawing.QuorumView;
+import kraftaudit.audit.views.timeline.drawing.Row;
+import kraftaudit.audit.views.timeline.drawing.Viewport;
 import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.replay.Branch;
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
-import kraftaudit.audit.views.timeline.Row;
+import kraftaudit.audit.views.timeline.drawing.Row;
 import kraftaudit.replay.Status;
 
 /**

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import kraftaudit.audit.views.timeline.Layout;
-import kraftaudit.audit.views.timeline.Row;
+import kraftaudit.audit.views.timeline.drawing.Layout;
+import kraftaudit.audit.views.timeline.drawing.Row;
 
 /** Folds, hides, pins and moves the lanes of a model. */
 public record LaneOrder(ClusterViewModel model) {

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.views.timeline.Layout;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.drawing.Layout;
 
 /** A saved window state names rows by their titles, and some had other titles in earlier releases. */
 final class SavedLanes {

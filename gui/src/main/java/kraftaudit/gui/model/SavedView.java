@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.Viewport;
+import kraftaudit.audit.views.timeline.drawing.Viewport;
 import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.Session.Question;
 import kraftaudit.gui.model.Session.Reading;

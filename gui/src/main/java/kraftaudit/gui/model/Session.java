@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Kind;
-import kraftaudit.audit.views.timeline.Layout;
+import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.gui.model.Session.Question;
 import kraftaudit.reader.text.Jackson;
 import kraftaudit.replay.Status;

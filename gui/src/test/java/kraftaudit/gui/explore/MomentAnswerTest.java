@@ -12,7 +12,7 @@ import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.TimelineBuilder;
+import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

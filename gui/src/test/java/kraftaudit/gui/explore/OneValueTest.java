@@ -196,7 +196,8 @@ class OneValueTest {
                 replica::toString);
         }
         partitions.path("diagnoses").forEach(diagnosis -> assertTrue(diagnoses.contains(diagnosis), diagnosis::toString));
-        boolean logged = logs.path("trouble").valueStream().anyMatch(trouble -> trouble.get("kind").asString().equals("TRUNCATED"));
+        boolean logged = logs.path("trouble").valueStream().anyMatch(trouble -> trouble.get("kind").asString()
+            .equals("TRUNCATED"));
         if (logged && grave.stream().anyMatch(diagnosis -> diagnosis.get("urgency").asString().equals("LOST"))) {
             incidents.forEach(incident -> assertFalse(incident.get("messages").asString("").contains("no longer tell"),
                 incident::toString));

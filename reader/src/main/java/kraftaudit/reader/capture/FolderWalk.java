@@ -302,7 +302,8 @@ final class FolderWalk {
                 FileNames.Named named = own.equals(FileNames.METADATA_FOLDER)
                     ? new FileNames.Named(FileKind.ALMOST, "a file where Kafka has a folder")
                     : FileNames.file(own, amongLogFiles);
-                yield new CapturedFile(entry.path(), name, named.kind(), entry.length(), named.note(), path.unpacker().mappings());
+                yield new CapturedFile(entry.path(), name, named.kind(), entry.length(), named.note(),
+                    path.unpacker().mappings());
             }
         };
     }

@@ -126,7 +126,8 @@ public final class Deployments {
             JsonNode config = container.get("Config");
             List<Container.Mount> mounts = container.path("Mounts").findValuesAsString("Destination").stream()
                 .map(target -> new Container.Mount(target, inside -> Optional.empty())).toList();
-            return new Container(container.path("Name").asString("").replaceFirst("^/", ""), config.path("Image").asString("its own"),
+            return new Container(container.path("Name").asString("").replaceFirst("^/", ""), config.path("Image")
+                .asString("its own"),
                 EnvFile.assignments(config.get("Env").valueStream().map(JsonNode::asString).toList()),
                 Documents.words(config.path("Entrypoint"), config.path("Cmd")), mounts, Set.of(), 1, Site.UNKNOWN,
                 Container.Origin.PLAIN);

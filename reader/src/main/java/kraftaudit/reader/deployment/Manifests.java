@@ -200,7 +200,8 @@ final class Manifests {
             if (configMap.isPresent()) {
                 sources.add(configMap.get());
                 configMap.get().tree().path("data").properties()
-                    .forEach(entry -> variables.put(from.path("prefix").asString("") + entry.getKey(), entry.getValue().asString("")));
+                    .forEach(entry -> variables.put(from.path("prefix").asString("") + entry.getKey(),
+                        entry.getValue().asString("")));
             } else {
                 variables.replaceAll((name, value) -> name.startsWith(from.path("prefix").asString("")) ? Shape.UNKNOWN : value);
                 gaps.add("the variables of the " + (from.has("secretRef") ? "Secret " : "ConfigMap ")
@@ -215,7 +216,8 @@ final class Manifests {
             JsonNode reference = variable.get("valueFrom").path("configMapKeyRef");
             Optional<Resource> configMap = configMap(workload, reference);
             configMap.ifPresent(sources::add);
-            return configMap.map(found -> found.tree().path("data").path(reference.path("key").asString("")).asString(Shape.UNKNOWN))
+            return configMap.map(found -> found.tree().path("data").path(reference.path("key").asString(""))
+                .asString(Shape.UNKNOWN))
                 .orElse(Shape.UNKNOWN);
         }
         String written = variable.path("value").asString("");

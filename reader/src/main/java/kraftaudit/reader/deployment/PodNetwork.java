@@ -38,7 +38,8 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
                 .collect(Collectors.groupingBy(PodNetwork::name)),
                 objects.stream().filter(object -> pod(object).at("/spec/containers").isArray()).toList(),
                 Collections.synchronizedMap(new IdentityHashMap<>()),
-                objects.stream().map(object -> object.path("kind").asString("")).filter(kind -> !UNDERSTOOD.matcher(kind).matches())
+                objects.stream().map(object -> object.path("kind").asString(""))
+                    .filter(kind -> !UNDERSTOOD.matcher(kind).matches())
                     .distinct().limit(3).toList());
         }
     }
@@ -187,7 +188,8 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
         if (port == 0) {
             return Optional.empty();
         }
-        boolean isOrdered = is("StatefulSet", workload) && !workload.at("/spec/podManagementPolicy").asString("").equals("Parallel");
+        boolean isOrdered = is("StatefulSet", workload) && !workload.at("/spec/podManagementPolicy").asString("")
+            .equals("Parallel");
         Set<String> services = around.services().values().stream().flatMap(List::stream)
             .filter(service -> selects(service, workload))
             .filter(service -> !service.at("/spec/publishNotReadyAddresses").asBoolean(false)).map(PodNetwork::name)

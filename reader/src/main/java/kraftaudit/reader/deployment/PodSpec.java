@@ -59,7 +59,8 @@ final class PodSpec {
             JsonNode volume = byName.getOrDefault(mount.path("name"), MissingNode.getInstance());
             Optional<String> claim = Optional.ofNullable(volume.at("/persistentVolumeClaim/claimName").stringValue(null))
                 .filter(name -> !mount.has("subPathExpr"))
-                .map(name -> workload.at("/metadata/namespace").asString("") + "/" + name + "/" + mount.path("subPath").asString(""));
+                .map(name -> workload.at("/metadata/namespace").asString("") + "/" + name + "/" + mount.path("subPath")
+                .asString(""));
             return new Site.Volume(mount.path("mountPath").asString(""), claim, mount.path("readOnly").asBoolean(false),
                 !volume.has("emptyDir"));
         }).toList();

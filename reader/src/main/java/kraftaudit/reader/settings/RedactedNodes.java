@@ -164,7 +164,8 @@ public final class RedactedNodes {
         Optional<Site.Gate> gate = Optional.ofNullable(json.get("gate")).map(probe -> new Site.Gate(probe.path("port").asInt(0),
             probe.path("nextPod").asBoolean(false), Set.copyOf(list(probe, "services"))));
         return new Site(json.path("scope").asString(""), Set.copyOf(list(json, "groups")), network, volumes, published,
-            list(json, "contested").stream().map(Integer::valueOf).collect(Collectors.toSet()), json.path("closed").asBoolean(false),
+            list(json, "contested").stream().map(Integer::valueOf).collect(Collectors.toSet()),
+            json.path("closed").asBoolean(false),
             gate);
     }
 

@@ -65,7 +65,8 @@ final class JsonRecords extends Records {
             } else if (token == JsonToken.VALUE_STRING && parser.streamReadContext().inObject()) {
                 note(open.element(), parser.currentName());
             } else if (token == JsonToken.VALUE_STRING && place(parser.streamReadContext()).equals(field)) {
-                add(parser.currentTokenLocation().getLineNr(), 0, open.isEmpty() ? "" : open.element().writer, parser.getString());
+                add(parser.currentTokenLocation().getLineNr(), 0, open.isEmpty() ? "" : open.element().writer,
+                    parser.getString());
             }
             return token != null;
         } catch (JacksonException malformed) {

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.textlog.Ending;
 
 /**
  * Episodes that share a cause and a time: something that went wrong, or a piece of routine.

@@ -15,16 +15,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.nodes.TimeIndex;
+import kraftaudit.replay.copy.traces.LoggedProgress;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
-import kraftaudit.replay.traces.LoggedProgress;
 
 /** Joins episodes into incidents and routine, and ranks them. */
 public final class Incidents {

@@ -12,9 +12,9 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Term;
 
 /** Looks for signs that somebody wanted a restart. Without one, it is not called planned. */
 final class Intent {

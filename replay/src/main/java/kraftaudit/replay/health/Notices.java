@@ -12,12 +12,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.nodes.Notice;
-import kraftaudit.replay.nodes.TimeIndex;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.Notice;
+import kraftaudit.replay.account.nodes.TimeIndex;
 
 /** Hands the episodes of nodes to the history of nodes, which explains them. */
 final class Notices {

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.nodes.TimeIndex;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.state.Origin;
 
 /**

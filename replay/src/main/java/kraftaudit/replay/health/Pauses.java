@@ -13,8 +13,8 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
-import kraftaudit.replay.nodes.Notice;
-import kraftaudit.replay.nodes.Standstill;
+import kraftaudit.replay.account.nodes.Notice;
+import kraftaudit.replay.account.nodes.Standstill;
 import kraftaudit.replay.state.Origin;
 
 /**

@@ -21,15 +21,16 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.account.nodes.Rhythm;
+import kraftaudit.replay.account.nodes.Term;
+import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.nodes.Rhythm;
-import kraftaudit.replay.nodes.Term;
-import kraftaudit.replay.nodes.TimeIndex;
+import kraftaudit.replay.copy.traces.ForcedVoters;
+import kraftaudit.replay.copy.traces.Silences;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.Change;
@@ -37,8 +38,7 @@ import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.Value;
-import kraftaudit.replay.traces.ForcedVoters;
-import kraftaudit.replay.traces.Silences;
+import kraftaudit.replay.textlog.Ending;
 
 /** Finds the episodes of the quorum and its controllers. */
 public final class QuorumHealth {

@@ -1,6 +1,6 @@
 package kraftaudit.replay.health;
 
-import kraftaudit.replay.traces.Silences;
+import kraftaudit.replay.copy.traces.Silences;
 
 /** The times that tell incidents from routine, in milliseconds. The manual's page on incidents lists them. */
 final class Thresholds {

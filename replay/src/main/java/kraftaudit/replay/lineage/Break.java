@@ -3,7 +3,7 @@ package kraftaudit.replay.lineage;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
 
 /**
  * An event across which Raft's guarantees did not hold. A gap or a lost uncommitted tail is not one.

@@ -18,19 +18,19 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.QuorumState;
-import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Evidence;
-import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.VoterDisks;
+import kraftaudit.replay.copy.traces.VoterDisks;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.Evidence;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofKind;
 
 /**
  * A copy with records, and how much of it was committed in its own time.

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
  * A line which shows that the quorum committed a record after the last one of all copies.

@@ -11,13 +11,13 @@ import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * The log that a cluster has used since its last restore or wipe, and the nodes that have been seen since. Any other node may

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.nodes.Interval;
 
 /**
  * The generations of one cluster, the breaks between them, and the present. Every command reads this, and none decides it again.

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.lives.LoggedCommits;
-import kraftaudit.replay.lives.LoggedLists;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.lives.LoggedCommits;
+import kraftaudit.replay.textlog.lives.LoggedLists;
 
 /**
  * Gives each generation its part of the text logs, and joins what they show with what the copies show.

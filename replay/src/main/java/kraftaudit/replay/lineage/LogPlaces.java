@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.OptionalInt;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Places the lines of text logs on a main branch. A file that can no longer be read counts as the end of the log. */
 final class LogPlaces {

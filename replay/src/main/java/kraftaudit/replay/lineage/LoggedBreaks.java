@@ -15,12 +15,12 @@ import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.traces.ForcedVoters;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.traces.ForcedVoters;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Finds the breaks that no two metadata logs prove, by comparing one with the text logs and the partition folders. */
 final class LoggedBreaks {

@@ -9,10 +9,10 @@ import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.traces.RaftMessage;
-import kraftaudit.replay.traces.StaticList;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Finds the leaders in the text logs that led another log, at a time that the copied one covers. */
 record LoggedSplits(Branch main, LogPlaces places, Map<Integer, Event.LeaderChange> elections) {

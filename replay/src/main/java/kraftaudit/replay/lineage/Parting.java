@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.copy.EpochSpan;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.order.CopyOrder;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyOrder;
 
 /** Where and when two sides part, and the {@link Signs} that decide the kind of their break. */
 final class Parting {

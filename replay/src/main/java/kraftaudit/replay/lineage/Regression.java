@@ -6,9 +6,9 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * A line with which a restarted node shows that it has gone back. A node that keeps its files never follows in a lower epoch

@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.order.CopyOrder;
-import kraftaudit.replay.traces.VoterDisks;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyOrder;
+import kraftaudit.replay.copy.traces.VoterDisks;
 
 /**
  * Finds a restore before the first start. No record contradicts another yet, but a majority of the voters were last seen without

@@ -23,8 +23,8 @@ import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.traces.VoterDisks;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.traces.VoterDisks;
 
 /** Copies whose committed records fit into one log. */
 final class Side {

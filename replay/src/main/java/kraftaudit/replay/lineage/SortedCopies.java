@@ -17,11 +17,11 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
-import kraftaudit.replay.order.CopyOrder;
+import kraftaudit.replay.copy.order.CopyOrder;
 
 /**
  * The copies of a capture, sorted into generations:

@@ -24,8 +24,8 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
 
 /** Decides whether a copy or a node still has a part in a generation at its end. */
 public final class Standings {

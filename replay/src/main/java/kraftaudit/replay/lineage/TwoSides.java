@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.order.CopyOrder;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyOrder;
 
 /** For a side that a later one contradicts, decides whether it has ended, and which of its copies still count. */
 final class TwoSides {

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.order.CopyOrder;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyOrder;
 
 /** Two logs with one cluster id that began separately. The break between them and the advice about them both rest on this. */
 public record UnrelatedLogs(CaptureHistory one, CaptureHistory other) {

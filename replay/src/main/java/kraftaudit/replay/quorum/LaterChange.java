@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.changes.SeenIn;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Text logs can show a change of the voters after the end of every copy. The copies are then older, or the disks restored. */
 public final class LaterChange {

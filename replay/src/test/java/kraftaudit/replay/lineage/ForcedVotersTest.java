@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.traces.ForcedVoters;
+import kraftaudit.replay.copy.traces.ForcedVoters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,7 +3,7 @@ package kraftaudit.replay.lineage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.cluster.TextLogs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

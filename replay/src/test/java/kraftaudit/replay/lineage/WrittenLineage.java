@@ -20,18 +20,18 @@ import kraftaudit.reader.directory.Reader;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
-import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.Replayed;
 import kraftaudit.replay.WrittenCopies;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogCoverage;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.RaftState;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogCoverage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.RaftState;
 import kraftaudit.written.WrittenLog;
 
 /**

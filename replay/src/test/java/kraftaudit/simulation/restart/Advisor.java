@@ -3,11 +3,11 @@ package kraftaudit.simulation.restart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.Repair;
-import kraftaudit.replay.crash.RepairPlanner;
-import kraftaudit.replay.crash.Step;
-import kraftaudit.replay.nodes.NodeStates;
+import kraftaudit.replay.account.nodes.NodeStates;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.Repair;
+import kraftaudit.replay.plan.crash.RepairPlanner;
+import kraftaudit.replay.plan.crash.Step;
 
 /** What turns the copies into a plan. The tests of {@code audit} put the product's own planner here. */
 public interface Advisor {

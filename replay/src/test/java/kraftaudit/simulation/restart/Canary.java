@@ -8,16 +8,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
-import kraftaudit.replay.crash.ClusterAtEnd.Node;
-import kraftaudit.replay.crash.ClusterAtEnd.Partition;
-import kraftaudit.replay.crash.ClusterAtEnd.Replica;
-import kraftaudit.replay.crash.Leadership;
-import kraftaudit.replay.crash.Repair;
-import kraftaudit.replay.crash.RepairBatch;
-import kraftaudit.replay.crash.ReplicaLog;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.MetadataLog;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.Node;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.Replica;
+import kraftaudit.replay.plan.crash.Leadership;
+import kraftaudit.replay.plan.crash.Repair;
+import kraftaudit.replay.plan.crash.RepairBatch;
+import kraftaudit.replay.plan.crash.ReplicaLog;
+import kraftaudit.replay.plan.crash.Step;
 
 /** A known way to get the repair wrong, put back on purpose. The simulation has to notice each. */
 enum Canary {

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
-import kraftaudit.replay.crash.ClusterAtEnd.Process;
-import kraftaudit.replay.crash.Leadership;
-import kraftaudit.replay.crash.Offsets;
-import kraftaudit.replay.crash.ReplicaLog;
-import kraftaudit.replay.nodes.NodeStates;
+import kraftaudit.replay.account.nodes.NodeStates;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.MetadataLog;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.Process;
+import kraftaudit.replay.plan.crash.Leadership;
+import kraftaudit.replay.plan.crash.Offsets;
+import kraftaudit.replay.plan.crash.ReplicaLog;
 import kraftaudit.simulation.restart.Cluster.Topic;
 
 /** What an audit of the nodes' copies would see. It is not told which messages were acknowledged. */

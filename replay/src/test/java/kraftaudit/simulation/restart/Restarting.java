@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import kraftaudit.replay.crash.RepairBatch;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.RepairBatch;
+import kraftaudit.replay.plan.crash.Step;
 import kraftaudit.simulation.restart.Cluster.Topic;
 import kraftaudit.simulation.restart.Disk.Message;
 

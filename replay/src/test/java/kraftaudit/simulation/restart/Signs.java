@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import kraftaudit.replay.account.nodes.NodeSigns;
+import kraftaudit.replay.account.nodes.NodeSigns.Sign;
+import kraftaudit.replay.account.nodes.NodeStates;
 import kraftaudit.replay.cluster.Broker.Phase;
-import kraftaudit.replay.nodes.NodeSigns;
-import kraftaudit.replay.nodes.NodeSigns.Sign;
-import kraftaudit.replay.nodes.NodeStates;
 
 /** What the files of each node show about its process. The product decides from that who is down. */
 final class Signs {

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import kraftaudit.replay.crash.Choice;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.Gate;
-import kraftaudit.replay.crash.Repair;
-import kraftaudit.replay.crash.Step;
-import kraftaudit.replay.nodes.NodeStates;
+import kraftaudit.replay.account.nodes.NodeStates;
+import kraftaudit.replay.plan.crash.Choice;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.Gate;
+import kraftaudit.replay.plan.crash.Repair;
+import kraftaudit.replay.plan.crash.Step;
 import kraftaudit.simulation.restart.Cluster.Topic;
 
 /** One history from the disaster to the verdict, with an operator who does what the plan and its holds say. */

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Series;
+import kraftaudit.replay.branch.Series;
 import kraftaudit.replay.copy.CopyHistory;
 
 /** Finds the copy that somebody means by a name or a path. */

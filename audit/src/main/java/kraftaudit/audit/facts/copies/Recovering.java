@@ -24,9 +24,9 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.traces.VoterDisks;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.traces.VoterDisks;
 
 /** Ranks copies by what recovering from them would lose. */
 public final class Recovering {

@@ -7,10 +7,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Notice;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
 

@@ -1,8 +1,8 @@
 package kraftaudit.audit.facts.history;
 
 import java.util.List;
+import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.nodes.Absence;
 
 /**
  * What clients felt when a broker went away, from that moment until Kafka had moved its partitions or it was back.

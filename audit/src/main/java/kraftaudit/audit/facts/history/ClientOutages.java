@@ -14,21 +14,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.Notice;
+import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Departures;
 import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.nodes.Notice;
-import kraftaudit.replay.nodes.TimeIndex;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.LateCommits;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.FailedCalls;
 
 /** The {@link ClientOutage}s of a cluster. A controlled shutdown has none, because it moves the partitions first. */
 public final class ClientOutages {

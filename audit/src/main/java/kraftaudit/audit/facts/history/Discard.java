@@ -3,8 +3,8 @@ package kraftaudit.audit.facts.history;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.state.Change;
-import kraftaudit.replay.traces.RaftMessage;
 
 /**
  * The last records of a leader, which the next leader did not have. They were never committed, so no client was told that its

@@ -16,16 +16,16 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 import kraftaudit.replay.state.Change;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /** The {@link Discard}s of a cluster, in the order of the log. What a restore undid had been committed, and is not among them. */
 public record DiscardedWrites(List<Discard> all) {

@@ -14,13 +14,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.node.Disk;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.PartitionState;
 import kraftaudit.replay.state.Value;
+import kraftaudit.replay.textlog.KafkaProcess;
 
 /**
  * What the metadata says about the replicas and the stored settings at the end. An all-clear needs all of it to be sound.

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.Notice;
+import kraftaudit.replay.account.nodes.Standstill;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.Notice;
-import kraftaudit.replay.nodes.Standstill;
 
 /**
  * How long the longest outage of an incident lasted. The metadata log records an outage only when a quorum leader notices it.

@@ -16,18 +16,18 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.QuorumAtEnd.Ballot;
+import kraftaudit.replay.account.nodes.QuorumAtEnd.Voter;
+import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.lineage.Standings;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.QuorumAtEnd;
-import kraftaudit.replay.nodes.QuorumAtEnd.Ballot;
-import kraftaudit.replay.nodes.QuorumAtEnd.Voter;
-import kraftaudit.replay.nodes.Term;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.traces.StaticList;
 
 /** Reads what the copies show about the voters at the end. {@link QuorumAtEnd} draws the conclusions. */
 public final class QuorumSigns {

@@ -2,9 +2,9 @@ package kraftaudit.audit.facts.history;
 
 import java.util.List;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.timing.LateCommits;
 import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.timing.Stalls;

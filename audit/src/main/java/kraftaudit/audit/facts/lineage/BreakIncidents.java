@@ -1,11 +1,11 @@
 package kraftaudit.audit.facts.lineage;
 
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Interval;
 
 /** Finds the incidents that are only another view of a break. */
 public final class BreakIncidents {

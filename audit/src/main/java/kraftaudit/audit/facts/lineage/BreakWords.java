@@ -10,9 +10,9 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.print.Times;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
-import kraftaudit.replay.nodes.Interval;
 
 /** The words for a break. Every view uses these, so that all tell the same story. */
 public final class BreakWords {

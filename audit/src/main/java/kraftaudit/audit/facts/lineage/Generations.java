@@ -17,9 +17,9 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
+import kraftaudit.replay.copy.order.CopyOrder;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
-import kraftaudit.replay.order.CopyOrder;
 
 /** A capture lists only the present of each cluster. The views that are about history get the earlier generations here. */
 public final class Generations {

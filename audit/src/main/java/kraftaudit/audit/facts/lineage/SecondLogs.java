@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.UnrelatedLogs;
-import kraftaudit.replay.nodes.NodeEnd;
 
 /** A node with an unrelated log is listed as a cluster of its own. This ties it to the history that is in use. */
 public final class SecondLogs {

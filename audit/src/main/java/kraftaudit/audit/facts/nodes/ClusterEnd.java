@@ -13,13 +13,13 @@ import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.NodeEnds;
+import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.health.Health;
-import kraftaudit.replay.nodes.NodeEnd;
-import kraftaudit.replay.nodes.NodeEnds;
-import kraftaudit.replay.nodes.Term;
 
 /**
  * How all nodes of a cluster are when the files end.

@@ -3,8 +3,8 @@ package kraftaudit.audit.facts.nodes;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.print.Names;
+import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.nodes.NodeEnd;
 
 /** People stop nodes in order to copy them, so that is no diagnosis. But an all-clear must not suggest that they are running. */
 public final class DownNodes {

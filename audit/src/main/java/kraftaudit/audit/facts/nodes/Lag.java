@@ -15,7 +15,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.NodeEnd;
 
 /**
  * A node that is not known to be down, and whose copy of the metadata log ends well before the longest one.

@@ -19,11 +19,11 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Times;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.cluster.Startup;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.plan.crash.Liveness;
+import kraftaudit.replay.textlog.Startup;
 
 /** The nodes at the end as a table: a row for the quorum, and one for all nodes that are in the same state. */
 public final class NodeTable {

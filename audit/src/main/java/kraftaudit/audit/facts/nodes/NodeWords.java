@@ -3,8 +3,8 @@ package kraftaudit.audit.facts.nodes;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.trouble.LogWords;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.NodeEnd;
 
 /** How a node is at the end, as a phrase without the node's name. */
 public final class NodeWords {

@@ -14,11 +14,11 @@ import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.print.English;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.plan.crash.Liveness;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 

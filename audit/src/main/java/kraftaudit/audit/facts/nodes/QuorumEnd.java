@@ -3,10 +3,10 @@ package kraftaudit.audit.facts.nodes;
 import java.util.List;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
-import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.QuorumAtEnd;
-import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.plan.crash.Liveness;
 
 /** Whether the quorum lacks a leader at the end, and in which way. A cluster that was stopped on purpose lacks none. */
 public enum QuorumEnd {

@@ -10,9 +10,9 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.nodes.Interval;
 
 /**
  * The part of the log that {@code --at}, or {@code --since} and {@code --until}, choose.

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * A dedicated broker that has the node id of a node on another disk.

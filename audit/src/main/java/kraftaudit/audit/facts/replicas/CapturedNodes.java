@@ -31,10 +31,10 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.order.EmptiedDisks;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.lineage.UnrelatedLogs;
-import kraftaudit.replay.order.EmptiedDisks;
 
 /** The nodes of a capture, by cluster. The directories of one node can have different cluster ids. Thread-safe. */
 public final class CapturedNodes {

@@ -18,26 +18,26 @@ import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.Meaning;
+import kraftaudit.replay.account.nodes.NodeSigns;
+import kraftaudit.replay.account.nodes.NodeSigns.Sign;
+import kraftaudit.replay.account.nodes.NodeStates;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
 import kraftaudit.replay.lineage.Standings;
-import kraftaudit.replay.nodes.Meaning;
-import kraftaudit.replay.nodes.NodeSigns;
-import kraftaudit.replay.nodes.NodeSigns.Sign;
-import kraftaudit.replay.nodes.NodeStates;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.plan.crash.RepairBatch;
 import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.Value;
-import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.textlog.KafkaProcess;
 
 /** Reads the signs of life and death off the copies. {@link NodeStates} draws the conclusions. */
 final class CopySigns {

@@ -7,9 +7,9 @@ import kraftaudit.reader.folder.RecoveredLog;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.PartitionFolder;
-import kraftaudit.replay.crash.Offsets;
-import kraftaudit.replay.crash.Offsets.Stretch;
-import kraftaudit.replay.crash.ReplicaLog;
+import kraftaudit.replay.plan.crash.Offsets;
+import kraftaudit.replay.plan.crash.Offsets.Stretch;
+import kraftaudit.replay.plan.crash.ReplicaLog;
 import kraftaudit.replay.state.Entity;
 
 /** Which records the folders of one partition hold. */

@@ -26,20 +26,17 @@ import kraftaudit.reader.node.FolderName;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.ReplayOptions;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.NodeSigns;
+import kraftaudit.replay.account.nodes.NodeStates;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.Leadership;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.crash.ReplicaLog;
 import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.NodeSigns;
-import kraftaudit.replay.nodes.NodeStates;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.Leadership;
+import kraftaudit.replay.plan.crash.Liveness;
+import kraftaudit.replay.plan.crash.ReplicaLog;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
@@ -48,6 +45,9 @@ import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionState;
 import kraftaudit.replay.state.Value;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** The partition folders of one cluster, held against its metadata. They are read at the first question. Thread-safe. */
 public final class Replicas {

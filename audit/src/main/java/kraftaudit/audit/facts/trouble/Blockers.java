@@ -3,15 +3,15 @@ package kraftaudit.audit.facts.trouble;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogCoverage.Lines;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.Role;
-import kraftaudit.replay.cluster.Startup;
-import kraftaudit.replay.nodes.Meaning.Trait;
-import kraftaudit.replay.nodes.Remedies;
+import kraftaudit.replay.account.nodes.Meaning.Trait;
+import kraftaudit.replay.account.nodes.Remedies;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogCoverage.Lines;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.Role;
+import kraftaudit.replay.textlog.Startup;
 
 /** Finds the errors that keep a running process from working when its log ends. */
 final class Blockers {
@@ -93,7 +93,8 @@ final class Blockers {
     /** The pre-votes that a running process has lost, if it has found no leader since. Any outage of a majority causes them. */
     static List<LogEvent> failedPreVotes(NodeLog node) {
         return node.current().filter(process -> process.ending().isEmpty() && wouldShowLeader(node, process))
-            .map(process -> beforeAnyLeader(node.events(), event -> event.is("PRE_VOTE_FAILED") && event.count() >= FAILED_PRE_VOTES
+            .map(process -> beforeAnyLeader(node.events(), event -> event.is("PRE_VOTE_FAILED")
+            && event.count() >= FAILED_PRE_VOTES
                 && process.last().millis() - event.last().millis() <= RECENT)).orElse(List.of());
     }
 

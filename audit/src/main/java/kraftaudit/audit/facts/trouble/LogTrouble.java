@@ -12,23 +12,23 @@ import kraftaudit.audit.facts.Severity;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.FailedCalls;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Meaning.Trait;
+import kraftaudit.replay.account.nodes.Missing;
+import kraftaudit.replay.account.nodes.Remedy;
+import kraftaudit.replay.account.nodes.Standstill;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.EpochSpan;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Meaning.Trait;
-import kraftaudit.replay.nodes.Missing;
-import kraftaudit.replay.nodes.Remedy;
-import kraftaudit.replay.nodes.Standstill;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.FailedCalls;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * Something in a node's text logs that an operator has to know. The headline of {@code logs} and the rules of the audit both

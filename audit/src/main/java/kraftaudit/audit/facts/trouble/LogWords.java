@@ -13,18 +13,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Times;
-import kraftaudit.replay.catalogue.Cleaner;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KnownMessage;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.RootException;
-import kraftaudit.replay.cluster.Startup;
+import kraftaudit.replay.account.nodes.Meaning;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.nodes.Meaning;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.KnownMessage;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLevel;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.RootException;
+import kraftaudit.replay.textlog.Startup;
+import kraftaudit.replay.textlog.catalogue.Cleaner;
 
 /** Clauses and sentences for what text logs say. */
 public final class LogWords {

@@ -11,22 +11,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.trouble.LogTrouble.Kind;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.Role;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Comeback;
-import kraftaudit.replay.nodes.CutStarts;
-import kraftaudit.replay.nodes.Meaning.Trait;
-import kraftaudit.replay.nodes.Remedies;
-import kraftaudit.replay.nodes.Remedy;
-import kraftaudit.replay.nodes.TimeIndex;
-import kraftaudit.replay.nodes.WrongAddress;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Comeback;
+import kraftaudit.replay.account.nodes.CutStarts;
+import kraftaudit.replay.account.nodes.Meaning.Trait;
+import kraftaudit.replay.account.nodes.Remedies;
+import kraftaudit.replay.account.nodes.Remedy;
+import kraftaudit.replay.account.nodes.TimeIndex;
+import kraftaudit.replay.account.nodes.WrongAddress;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLevel;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.Role;
 
 /** Finds the trouble that the lines of one node state. */
 final class OwnTrouble {

@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.Role;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.nodes.Meaning;
-import kraftaudit.replay.nodes.Meaning.Trait;
-import kraftaudit.replay.nodes.Remedies;
-import kraftaudit.replay.nodes.Rhythm;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.Meaning;
+import kraftaudit.replay.account.nodes.Meaning.Trait;
+import kraftaudit.replay.account.nodes.Remedies;
+import kraftaudit.replay.account.nodes.Rhythm;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLevel;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.Role;
 
 /** The errors of a process that has no ending, as they stand when its log ends. */
 public final class RecentErrors {

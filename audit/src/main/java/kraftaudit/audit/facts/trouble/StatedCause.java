@@ -5,12 +5,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.print.English;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.LogTime;
 
 /**
  * What a node's own text log says about its part in an incident: how its process ended, why it did not start again, or what it

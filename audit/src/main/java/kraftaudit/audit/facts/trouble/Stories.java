@@ -15,17 +15,17 @@ import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.RootException;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.CutStarts;
-import kraftaudit.replay.nodes.Missing;
-import kraftaudit.replay.nodes.Standstill;
-import kraftaudit.replay.nodes.Unanswered;
-import kraftaudit.replay.nodes.WrongAddress;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CutStarts;
+import kraftaudit.replay.account.nodes.Missing;
+import kraftaudit.replay.account.nodes.Standstill;
+import kraftaudit.replay.account.nodes.Unanswered;
+import kraftaudit.replay.account.nodes.WrongAddress;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.RootException;
 
 /** Tells the trouble that text logs show. */
 public final class Stories {

@@ -3,9 +3,9 @@ package kraftaudit.audit.facts.trouble;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.nodes.Meaning;
-import kraftaudit.replay.nodes.Meaning.Trait;
+import kraftaudit.replay.account.nodes.Meaning;
+import kraftaudit.replay.account.nodes.Meaning.Trait;
+import kraftaudit.replay.textlog.LogEvent;
 
 /** Decides which repeated errors are to be expected while some nodes are away. */
 public record Symptoms(Set<Integer> away) {

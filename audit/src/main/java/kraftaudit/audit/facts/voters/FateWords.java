@@ -17,15 +17,15 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.replay.Assumption;
-import kraftaudit.replay.Evidence;
-import kraftaudit.replay.Proof;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.Evidence;
+import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.quorum.changes.Effect;
 import kraftaudit.replay.quorum.changes.Fate;
 import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.changes.SeenIn;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
 
 /** Says in words what a voter change does, what became of it, and how we know. */
 final class FateWords {

@@ -6,12 +6,12 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.quorum.Committed;
 import kraftaudit.replay.quorum.Proviso;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.watermark.Certainty;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
-import kraftaudit.replay.traces.StaticList;
 
 /** Names the record, the checkpoint or the static list from which the voters of an answer come. */
 final class SourceWords {

@@ -13,7 +13,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.quorum.changes.Transition;
 import kraftaudit.replay.quorum.changes.VoterDifference;
 import kraftaudit.replay.quorum.watermark.Leader;

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import kraftaudit.audit.print.Times;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.FailedCalls;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeHistory;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.NodeHistory;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.FailedCalls;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLine;
 
 /** Why nodes were away. Clauses have no full stop. */
 public final class AbsenceWords {

@@ -9,9 +9,9 @@ import kraftaudit.audit.facts.history.ClientImpact;
 import kraftaudit.audit.facts.history.ClientOutage;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
+import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Reach;
-import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.state.Origin;
 
 /** Turns {@link ClientOutage}s into words. Every view takes them from here. */

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
 
 /** Turns a {@link Discard} into words. */
 public final class DiscardWords {

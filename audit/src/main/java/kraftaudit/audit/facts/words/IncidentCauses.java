@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.state.Origin;
 
 /** What set an incident off, as clauses without a full stop. */

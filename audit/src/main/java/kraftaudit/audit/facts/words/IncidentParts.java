@@ -3,9 +3,9 @@ package kraftaudit.audit.facts.words;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.state.Origin;
 
 /** An incident can join several failures. Sentences about its present or its end are only true of some of them. */

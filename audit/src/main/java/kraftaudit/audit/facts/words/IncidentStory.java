@@ -9,12 +9,12 @@ import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.state.Origin;
 
 /** An incident as a headline, followed by the sentences that say when and why. */

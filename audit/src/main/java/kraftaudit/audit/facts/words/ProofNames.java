@@ -1,7 +1,7 @@
 package kraftaudit.audit.facts.words;
 
-import kraftaudit.replay.Assumption;
-import kraftaudit.replay.ProofKind;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.ProofKind;
 
 /** Names the evidence and the assumptions of proofs in ordinary words. */
 public final class ProofNames {

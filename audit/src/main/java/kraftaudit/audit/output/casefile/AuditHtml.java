@@ -17,13 +17,13 @@ import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.compliance.ClusterVerdict;
 import kraftaudit.audit.verdict.compliance.ComplianceCheck;
 import kraftaudit.audit.views.timeline.Axis;
-import kraftaudit.audit.views.timeline.ClusterLanes;
-import kraftaudit.audit.views.timeline.EarlierLogs;
 import kraftaudit.audit.views.timeline.Lane;
-import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.TimelineSvg;
+import kraftaudit.audit.views.timeline.drawing.Palette;
+import kraftaudit.audit.views.timeline.exports.TimelineSvg;
+import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
+import kraftaudit.audit.views.timeline.lanes.EarlierLogs;
 
 /**
  * The audit as one HTML file to read, print and keep with a case. Page one stands alone, and the rest backs it up. The file has

@@ -12,7 +12,7 @@ import kraftaudit.audit.views.changes.StateRow;
 import kraftaudit.audit.views.check.CheckDocument;
 import kraftaudit.audit.views.incidents.IncidentsCsv;
 import kraftaudit.audit.views.logs.LogsDocument;
-import kraftaudit.audit.views.timeline.TimelineCsv;
+import kraftaudit.audit.views.timeline.exports.TimelineCsv;
 import kraftaudit.audit.views.voters.ChangesDocument;
 import kraftaudit.audit.views.voters.QuorumDocument;
 import kraftaudit.audit.views.voters.VotersCsv;

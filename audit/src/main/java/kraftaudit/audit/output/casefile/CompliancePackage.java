@@ -40,11 +40,11 @@ import kraftaudit.audit.views.check.Checked;
 import kraftaudit.audit.views.incidents.ChosenIncidents;
 import kraftaudit.audit.views.incidents.IncidentsCsv;
 import kraftaudit.audit.views.timeline.Axis;
-import kraftaudit.audit.views.timeline.ClusterLanes;
-import kraftaudit.audit.views.timeline.Palette;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.TimelineCsv;
-import kraftaudit.audit.views.timeline.TimelineSvg;
+import kraftaudit.audit.views.timeline.drawing.Palette;
+import kraftaudit.audit.views.timeline.exports.TimelineCsv;
+import kraftaudit.audit.views.timeline.exports.TimelineSvg;
+import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
 import kraftaudit.audit.views.voters.ChangesDocument;
 import kraftaudit.audit.views.voters.QuorumDocument;
 

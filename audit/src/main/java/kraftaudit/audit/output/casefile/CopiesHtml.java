@@ -13,10 +13,10 @@ import kraftaudit.audit.verdict.table.CoverageSentences;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.nodes.Interval;
 
 /** The nodes of a report, with the time that their copies cover. The copies of one disk share a row while they have no gap. */
 final class CopiesHtml {

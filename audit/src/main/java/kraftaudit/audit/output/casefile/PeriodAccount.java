@@ -12,9 +12,9 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.period.Period;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 

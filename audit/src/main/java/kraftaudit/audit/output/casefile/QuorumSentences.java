@@ -28,10 +28,10 @@ import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
-import kraftaudit.replay.traces.StaticList;
 
 /** The central table of one cluster, summed up in a sentence for each question of an auditor. */
 public final class QuorumSentences {

@@ -8,7 +8,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Purpose;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.plan.members.Ids;
 
 /** The brokers of which the operator says that they never come back. */
 final class GoneBrokers {

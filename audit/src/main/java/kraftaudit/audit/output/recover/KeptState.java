@@ -8,7 +8,7 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.remedy.repair.KeptLog;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;

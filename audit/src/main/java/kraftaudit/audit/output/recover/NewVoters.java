@@ -19,7 +19,7 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.order.CopyOrder;
+import kraftaudit.replay.copy.order.CopyOrder;
 
 /**
  * Completes the voters that the operator asked for: the directory id has to be the one in the node's meta.properties, or the

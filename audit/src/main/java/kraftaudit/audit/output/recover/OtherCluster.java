@@ -10,7 +10,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.remedy.members.Rivals;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.plan.members.Ids;
 
 /**
  * The cluster with another id that nodes of the recovered one were formatted for. A recovery gives it up.

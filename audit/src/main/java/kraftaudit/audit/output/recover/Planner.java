@@ -52,13 +52,13 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
-import kraftaudit.replay.crash.AssumedRecovery;
-import kraftaudit.replay.crash.Choice;
-import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.UnrelatedLogs;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.plan.crash.AssumedRecovery;
+import kraftaudit.replay.plan.crash.Choice;
+import kraftaudit.replay.plan.crash.RepairBatch;
+import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.state.CheckpointCheck;
 
 /** Makes the plan for bringing back a quorum. Reads; never writes. */

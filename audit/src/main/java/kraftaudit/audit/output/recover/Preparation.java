@@ -22,8 +22,8 @@ import kraftaudit.audit.verdict.diagnosis.Obstacles;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.RepairBatch;
 import kraftaudit.replay.state.Kind;
 
 /**

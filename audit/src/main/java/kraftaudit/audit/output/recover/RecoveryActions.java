@@ -20,8 +20,8 @@ import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.Task;
 import kraftaudit.audit.verdict.diagnosis.Plan;
 import kraftaudit.reader.event.Endpoint;
-import kraftaudit.replay.crash.Step;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.plan.crash.Step;
+import kraftaudit.replay.plan.members.Ids;
 
 /** What a recovery adds to the one plan, by the role of each node. */
 final class RecoveryActions {

@@ -12,8 +12,8 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Task;
 import kraftaudit.audit.remedy.fix.Content;
 import kraftaudit.audit.remedy.repair.FixProgram;
-import kraftaudit.replay.crash.Step;
-import kraftaudit.replay.traces.ControllerRegistration;
+import kraftaudit.replay.copy.traces.ControllerRegistration;
+import kraftaudit.replay.plan.crash.Step;
 
 /** What the script does in each step of a recovery. The functions are in {@code recovery.sh}. */
 final class RecoveryTasks {

@@ -7,7 +7,7 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.plan.crash.Liveness;
 
 /**
  * Brokers keep serving without a quorum. Their replicas then differ because they were copied at different moments, and their

@@ -10,7 +10,7 @@ import java.util.function.LongConsumer;
 import kraftaudit.audit.output.redact.Removals.Removed;
 import kraftaudit.audit.views.loglines.ValueFinder;
 import kraftaudit.reader.text.KnownWords;
-import kraftaudit.replay.catalogue.NameForms;
+import kraftaudit.replay.textlog.catalogue.NameForms;
 
 /**
  * Decides what happens if a removed value is found in the copy. In a text log, it is replaced. Any other file has only names and

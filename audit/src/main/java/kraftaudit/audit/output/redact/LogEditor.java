@@ -7,9 +7,9 @@ import kraftaudit.audit.views.loglines.KnownText;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Level;
 import kraftaudit.reader.text.LogRewriter;
-import kraftaudit.replay.catalogue.Catalogue;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.lives.KnownEntries;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.catalogue.Catalogue;
+import kraftaudit.replay.textlog.lives.KnownEntries;
 
 /** Decides what the copy keeps of one writer's lines: the known words of Kafka's entries and stack traces. */
 final class LogEditor implements LogRewriter.Editor {

@@ -4,7 +4,7 @@ import java.util.List;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.KnownWords;
 import kraftaudit.reader.text.Level;
-import kraftaudit.replay.lives.KnownEntries;
+import kraftaudit.replay.textlog.lives.KnownEntries;
 
 /** Recognises the entries and exceptions of plug-ins, which can print a secret in any words. */
 final class Plugins {

@@ -21,7 +21,7 @@ import kraftaudit.reader.capture.Hashes;
 import kraftaudit.reader.settings.SettingKeys;
 import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.text.KnownWords;
-import kraftaudit.replay.catalogue.NameForms;
+import kraftaudit.replay.textlog.catalogue.NameForms;
 
 /**
  * What one run has removed. Values are numbered in the order in which they are first met, so a placeholder says which values are

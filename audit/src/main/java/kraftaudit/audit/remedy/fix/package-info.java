@@ -1,6 +1,6 @@
 /**
- * The program that {@code fix.sh} runs on a node. It is copied into the folder of a plan, so it uses nothing but the JDK and
- * the classes that verify a partition's batches. It is the only code of the product that changes a log directory. It runs with the
+ * The program that {@code fix.sh} runs on a node. It is copied into the folder of a plan, so it uses nothing but the JDK and the
+ * classes that verify a partition's batches. It is the only code of the product that changes a log directory. It runs with the
  * Java that Kafka has on the node, so it is compiled for Java 17, and may use no newer feature or API.
  *
  * <p>It takes Kafka's lock, checks the directory's ids and free space, and syncs what it writes. It accepts only the planned

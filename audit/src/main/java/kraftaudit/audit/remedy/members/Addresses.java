@@ -17,7 +17,7 @@ import kraftaudit.audit.remedy.tools.KafkaTools;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Launch;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.plan.members.Ids;
 
 /** Compares the address of each controller in the voters record, its registration, its own settings and those of the others. */
 public final class Addresses {

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.facts.settings.Logins;
 import kraftaudit.audit.print.Names;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Member.Process;
-import kraftaudit.replay.members.Member.Trait;
-import kraftaudit.replay.members.Move;
-import kraftaudit.replay.members.Move.Kind;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.members.Route;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Member.Process;
+import kraftaudit.replay.plan.members.Member.Trait;
+import kraftaudit.replay.plan.members.Move;
+import kraftaudit.replay.plan.members.Move.Kind;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.plan.members.Route;
 
 /** What a route takes for granted, as sentences for its first check. */
 record Assumptions(Members members, Route route) {

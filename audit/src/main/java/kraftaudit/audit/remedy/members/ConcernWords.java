@@ -18,16 +18,16 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.tools.KafkaTools;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.ServerSettings;
-import kraftaudit.replay.members.Concern;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Member.Disk;
-import kraftaudit.replay.members.Member.Log;
-import kraftaudit.replay.members.Member.Process;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.members.Quorum.Phase;
-import kraftaudit.replay.members.Route.Obstacle;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.plan.members.Concern;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Member.Disk;
+import kraftaudit.replay.plan.members.Member.Log;
+import kraftaudit.replay.plan.members.Member.Process;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.plan.members.Quorum.Phase;
+import kraftaudit.replay.plan.members.Route.Obstacle;
 
 /** Says what is wrong with the members of a quorum, and how urgent that is. */
 public final class ConcernWords {

@@ -15,7 +15,7 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.tools.KafkaTools;
-import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.plan.members.Concern;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.evidence.Registrations.Registration;
 

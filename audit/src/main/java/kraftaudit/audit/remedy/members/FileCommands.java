@@ -10,10 +10,10 @@ import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.remedy.KafkaCommand;
 import kraftaudit.audit.remedy.KafkaCommand.Variable;
 import kraftaudit.reader.capture.FileNames;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Member.Role;
-import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Member.Role;
+import kraftaudit.replay.plan.members.Member.Trait;
 
 /** The shell commands that save, move or edit the metadata of one node. Each keeps what was there in a new folder below OLD. */
 record FileCommands(Members members, Member member) {

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.FailedCalls;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.FailedCalls;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** What the text logs show about the quorum just before they end. */
 public final class LastLines {

@@ -13,13 +13,13 @@ import kraftaudit.audit.facts.settings.Releases;
 import kraftaudit.audit.print.Names;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Launch;
-import kraftaudit.replay.members.Concern;
-import kraftaudit.replay.members.Member.Trait;
-import kraftaudit.replay.members.Move;
-import kraftaudit.replay.members.Move.Kind;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.members.Quorum.Phase;
-import kraftaudit.replay.members.Route;
+import kraftaudit.replay.plan.members.Concern;
+import kraftaudit.replay.plan.members.Member.Trait;
+import kraftaudit.replay.plan.members.Move;
+import kraftaudit.replay.plan.members.Move.Kind;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.plan.members.Quorum.Phase;
+import kraftaudit.replay.plan.members.Route;
 
 /** Recognises the setups for which no steps have been tested on real Kafka. They get only the order of the changes. */
 public record Limits(Members members, Route route) {

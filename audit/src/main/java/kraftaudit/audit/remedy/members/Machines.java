@@ -15,12 +15,12 @@ import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.MinorityLeader;
+import kraftaudit.replay.branch.MinorityLeader;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.lineage.Twins;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.plan.members.Ids;
 
 /** Decides which copied machine is which node. The node id on a disk does not settle that, because disks get cloned. */
 public final class Machines {

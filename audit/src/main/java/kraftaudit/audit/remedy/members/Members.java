@@ -18,13 +18,13 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.repair.Traces;
 import kraftaudit.reader.settings.Behaviour;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.members.Concern;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Member.Role;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.plan.members.Concern;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Member.Role;
+import kraftaudit.replay.plan.members.Quorum;
 
 /** The members of one cluster's quorum, what is wrong with them, and the safe way to the quorum that the files suggest. */
 public final class Members {

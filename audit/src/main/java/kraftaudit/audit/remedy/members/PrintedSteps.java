@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.remedy.Action;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Invariants;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Move;
-import kraftaudit.replay.members.Move.Kind;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.members.Route.Obstacle;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Invariants;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Move;
+import kraftaudit.replay.plan.members.Move.Kind;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.plan.members.Route.Obstacle;
 
 /**
  * Applies a finished plan to the model of the quorum. By then, the steps of a route stand between the starts and restarts of

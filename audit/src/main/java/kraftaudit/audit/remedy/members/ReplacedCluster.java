@@ -15,9 +15,9 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.plan.members.Ids;
 
 /**
  * Controllers that have lost their disks often get a new cluster id. The nodes that they refuse then hold the data, and the new

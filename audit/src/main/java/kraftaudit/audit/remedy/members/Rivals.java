@@ -10,8 +10,8 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.lineage.SecondLogs;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * The histories whose nodes were meant to be one cluster.

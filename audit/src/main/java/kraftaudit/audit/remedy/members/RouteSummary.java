@@ -8,15 +8,15 @@ import java.util.Set;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Member.Role;
-import kraftaudit.replay.members.Member.Trait;
-import kraftaudit.replay.members.Move;
-import kraftaudit.replay.members.Move.Kind;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.members.Quorum.Ability;
-import kraftaudit.replay.members.Route;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Member.Role;
+import kraftaudit.replay.plan.members.Member.Trait;
+import kraftaudit.replay.plan.members.Move;
+import kraftaudit.replay.plan.members.Move.Kind;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.plan.members.Quorum.Ability;
+import kraftaudit.replay.plan.members.Route;
 
 /** What a route costs, as sentences that stand before its steps. */
 public record RouteSummary(Members members, Route route) {

@@ -17,11 +17,11 @@ import kraftaudit.audit.remedy.tools.KafkaTools;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Behaviour;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Member.Role;
-import kraftaudit.replay.members.Member.Trait;
-import kraftaudit.replay.members.Move;
-import kraftaudit.replay.members.Move.Kind;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Member.Role;
+import kraftaudit.replay.plan.members.Member.Trait;
+import kraftaudit.replay.plan.members.Move;
+import kraftaudit.replay.plan.members.Move.Kind;
 
 /** Works out the change of one node's settings. It never writes a line in place of a value that the files do not show. */
 final class SettingLines {

@@ -15,8 +15,8 @@ import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Quorum;
 
 /**
  * Controllers that were formatted again have begun another log with the old cluster id. Either log overwrites the other on every

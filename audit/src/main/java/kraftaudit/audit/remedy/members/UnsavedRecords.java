@@ -8,7 +8,7 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
 
 /**
  * Records that only an abandoned branch has, and that may have been committed all the same.

@@ -11,8 +11,8 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
-import kraftaudit.replay.crash.Choice;
-import kraftaudit.replay.crash.Offsets;
+import kraftaudit.replay.plan.crash.Choice;
+import kraftaudit.replay.plan.crash.Offsets;
 
 /** The steps that tell the operator of the partitions in which there is a choice. */
 public final class ChoiceWords {

@@ -16,7 +16,7 @@ import kraftaudit.reader.folder.ListedFolder;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.reader.node.PartitionFolder.Flaw;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.Step;
 
 /** Describes the replicas in the copy of one log directory for {@link Holdings}, with as much as the copy shows. */
 final class CopiedDisk {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import kraftaudit.audit.print.English;
-import kraftaudit.replay.crash.Loss;
-import kraftaudit.replay.crash.Offsets;
+import kraftaudit.replay.plan.crash.Loss;
+import kraftaudit.replay.plan.crash.Offsets;
 
 /** Names every offset of a loss. */
 public final class OffsetWords {

@@ -9,9 +9,9 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Task;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.Repair;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.Repair;
+import kraftaudit.replay.plan.crash.Step;
 
 /**
  * The steps that carry out a repair: one command on each node, and one that releases each controller. The planner puts the check

@@ -20,10 +20,10 @@ import kraftaudit.audit.remedy.repair.RepairSteps.OnController;
 import kraftaudit.reader.folder.SegmentHeaders;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.ClusterAtEnd.Partition;
-import kraftaudit.replay.crash.Repair;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.plan.crash.Repair;
+import kraftaudit.replay.plan.crash.Step;
 
 /** The calls of the repair program for the steps of a repair, one for each log directory. */
 record RepairTasks(Analysis analysis, RestartModel model) implements RepairSteps.Calls {

@@ -9,9 +9,9 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.Outlook;
 import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.facts.replicas.Replicas;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.Leadership;
-import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.Leadership;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 

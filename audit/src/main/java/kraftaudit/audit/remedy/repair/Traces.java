@@ -15,8 +15,8 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
-import kraftaudit.replay.crash.ClusterAtEnd.Trace;
-import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.Trace;
+import kraftaudit.replay.plan.crash.RepairBatch;
 
 /** What earlier repairs have left in the copies of a cluster. */
 public final class Traces {

@@ -16,10 +16,10 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.KafkaCommand;
 import kraftaudit.audit.remedy.KafkaCommand.Variable;
 import kraftaudit.reader.event.Endpoint;
+import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.copy.traces.ControllerRegistration;
 import kraftaudit.replay.quorum.evidence.Registrations;
-import kraftaudit.replay.traces.ControllerRegistration;
 
 /** Begins the command lines for one cluster: the tool, the address that its release takes, and the client's settings. */
 public record KafkaTools(Analysis analysis) {

@@ -8,8 +8,8 @@ import kraftaudit.audit.facts.trouble.LogWords;
 import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.rules.nodefacts.NodeFacts;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.CauseKind;
 
 /** What to do about a node that was killed, froze or was cut off, apart from starting it. */
 final class AbsenceSteps {

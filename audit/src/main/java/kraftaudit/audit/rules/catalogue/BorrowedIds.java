@@ -11,8 +11,8 @@ import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Verdict;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
 
 /** The diagnosis of a broker that has another node's id. Its step names no node, because that id means the other one. */
 final class BorrowedIds {

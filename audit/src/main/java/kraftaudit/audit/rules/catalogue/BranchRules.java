@@ -33,10 +33,10 @@ import kraftaudit.audit.rules.Verdict;
 import kraftaudit.audit.rules.start.Joint;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.MinorityLeader;
+import kraftaudit.replay.branch.MinorityLeader;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.traces.StrayElection;
+import kraftaudit.replay.copy.traces.StrayElection;
 
 /** R: across copies. */
 final class BranchRules {

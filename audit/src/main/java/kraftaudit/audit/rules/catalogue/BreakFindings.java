@@ -21,12 +21,12 @@ import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Verdict;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Lineage;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeEnd;
-import kraftaudit.replay.order.CopyDates;
 
 /** Reports each break as one finding. Where current copies are on both sides, the rules about those copies give the advice. */
 public final class BreakFindings {

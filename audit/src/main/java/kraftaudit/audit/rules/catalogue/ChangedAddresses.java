@@ -13,11 +13,11 @@ import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Verdict;
-import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.WrongAddress;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.WrongAddress;
+import kraftaudit.replay.textlog.LogTime;
 
 /** The part of H10 about a start with a changed address that did not work. No single line of a text log says so. */
 final class ChangedAddresses {

@@ -44,15 +44,15 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Proof;
-import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.lineage.Standings;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.proof.Proof;
 
 /** R04 to R08: how copies relate to each other and to the quorum. */
 final class CopyRules {

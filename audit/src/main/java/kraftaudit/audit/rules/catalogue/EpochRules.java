@@ -35,8 +35,8 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.health.QuorumHealth;
+import kraftaudit.replay.plan.crash.RepairBatch;
 
 /**
  * E: epochs and leaders. {@link LeaderChangeRules} checks the contents of LeaderChange records, and {@link ElectionRules} how

@@ -13,7 +13,7 @@ import kraftaudit.audit.rules.Verdict;
 import kraftaudit.reader.batch.Batch;
 import kraftaudit.reader.batch.Fingerprints;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.equality.BatchComparison;
+import kraftaudit.replay.copy.equality.BatchComparison;
 
 /** R05. */
 final class EqualBytes {

@@ -11,8 +11,8 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.ClusterInput;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Explains why a voter has no registration: its running process gave up sending one. Only a restart ends that. */
 final class FailedRegistrations {

@@ -35,8 +35,8 @@ import kraftaudit.reader.identity.PartitionMetadata;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.order.Labels;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.order.Labels;
 import kraftaudit.replay.quorum.clusterid.UnnamedVoters;
 
 /** I: identity files and the other small files beside the log. */

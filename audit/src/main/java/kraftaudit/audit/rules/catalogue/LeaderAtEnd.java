@@ -31,15 +31,15 @@ import kraftaudit.audit.rules.Verdict;
 import kraftaudit.audit.rules.start.NextStart;
 import kraftaudit.audit.rules.start.Problem;
 import kraftaudit.audit.rules.start.StartRules;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.NodeHistory;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeHistory;
-import kraftaudit.replay.nodes.QuorumAtEnd;
-import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.textlog.Role;
 
 /** E13: the quorum has a leader at the end of the capture. */
 final class LeaderAtEnd {

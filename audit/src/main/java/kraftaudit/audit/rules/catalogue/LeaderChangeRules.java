@@ -20,7 +20,7 @@ import kraftaudit.audit.rules.Verdict;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.MinorityLeader;
+import kraftaudit.replay.branch.MinorityLeader;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;

@@ -11,8 +11,8 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.order.CopyDates;
 
 /** The advice for a directory that is left over from an earlier setup with the same cluster id. */
 final class Leftovers {

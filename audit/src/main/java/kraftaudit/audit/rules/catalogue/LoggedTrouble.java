@@ -39,22 +39,22 @@ import kraftaudit.audit.rules.Verdict;
 import kraftaudit.audit.rules.nodefacts.NodeFacts;
 import kraftaudit.audit.rules.start.MemberAdvice;
 import kraftaudit.audit.rules.start.MemberSymptoms;
-import kraftaudit.replay.catalogue.Catalogue;
-import kraftaudit.replay.catalogue.Listing;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.RootException;
-import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.account.nodes.Meaning;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.Remedies;
+import kraftaudit.replay.account.nodes.Remedy;
+import kraftaudit.replay.account.nodes.Standstill;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.nodes.Meaning;
-import kraftaudit.replay.nodes.NodeEnd;
-import kraftaudit.replay.nodes.Remedies;
-import kraftaudit.replay.nodes.Remedy;
-import kraftaudit.replay.nodes.Standstill;
+import kraftaudit.replay.plan.crash.Liveness;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.RootException;
+import kraftaudit.replay.textlog.catalogue.Catalogue;
+import kraftaudit.replay.textlog.catalogue.Listing;
 
 /** H10: Kafka's text logs report no fatal error and no serious trouble. */
 final class LoggedTrouble {

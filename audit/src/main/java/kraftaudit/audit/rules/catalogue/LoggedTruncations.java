@@ -13,12 +13,12 @@ import kraftaudit.audit.facts.trouble.LogTrouble;
 import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.RootCause;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.account.nodes.Absences;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absences;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLine;
 
 /**
  * Compares the truncations in a text log with the metadata log, which no client can forge. A replica only drops committed

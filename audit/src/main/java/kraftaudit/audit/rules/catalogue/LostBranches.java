@@ -34,11 +34,11 @@ import kraftaudit.audit.rules.start.MemberAdvice;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.MinorityLeader;
-import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.branch.MinorityLeader;
+import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.plan.crash.RepairBatch;
 import kraftaudit.replay.quorum.changes.Transition;
 
 /** Assessments for findings about branches that the quorum lost, or that split from it. */

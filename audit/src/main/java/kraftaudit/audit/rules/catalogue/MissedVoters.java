@@ -15,7 +15,7 @@ import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyDates;
 
 /**
  * V23: warns of the danger that E12 and R01 report after the fact. A running process remembers how far it has read its log,

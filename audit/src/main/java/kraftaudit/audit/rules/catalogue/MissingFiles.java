@@ -38,7 +38,6 @@ import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
@@ -46,6 +45,7 @@ import kraftaudit.replay.copy.MissingRecords.Trace;
 import kraftaudit.replay.copy.MissingRecords.Weight;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.proof.ProofKind;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 

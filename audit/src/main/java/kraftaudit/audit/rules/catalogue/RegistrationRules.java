@@ -30,14 +30,14 @@ import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.copy.traces.ControllerRegistration;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.timing.Stalls;
-import kraftaudit.replay.traces.ControllerRegistration;
 
 /** V07 and V19 to V21: compares voters with the registrations of controllers and brokers at the end of the main branch. */
 final class RegistrationRules {

@@ -29,14 +29,14 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Verdict;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Reachability;
+import kraftaudit.replay.account.nodes.Rhythm;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Reachability;
-import kraftaudit.replay.nodes.Rhythm;
+import kraftaudit.replay.textlog.LogLine;
 
 /** Faults that are over. Those with the same cause on the same nodes are one diagnosis, because it will happen again. */
 final class RepeatedTrouble {

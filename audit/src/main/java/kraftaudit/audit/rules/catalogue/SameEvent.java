@@ -28,23 +28,23 @@ import kraftaudit.audit.rules.start.NextStart;
 import kraftaudit.audit.rules.start.Problem;
 import kraftaudit.audit.rules.start.StartRules;
 import kraftaudit.reader.capture.FileKind;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Meaning;
+import kraftaudit.replay.account.nodes.Meaning.Trait;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.Reachability;
+import kraftaudit.replay.account.nodes.Unanswered;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Meaning;
-import kraftaudit.replay.nodes.Meaning.Trait;
-import kraftaudit.replay.nodes.NodeEnd;
-import kraftaudit.replay.nodes.QuorumAtEnd;
-import kraftaudit.replay.nodes.Reachability;
-import kraftaudit.replay.nodes.Unanswered;
+import kraftaudit.replay.plan.crash.Liveness;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
 final class SameEvent {

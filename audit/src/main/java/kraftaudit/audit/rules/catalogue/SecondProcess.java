@@ -11,12 +11,12 @@ import kraftaudit.audit.facts.trouble.LogWords;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogEvent;
 
 /**
  * Kafka was started a second time on the directory of the only voter. That process elects itself and writes to the metadata log

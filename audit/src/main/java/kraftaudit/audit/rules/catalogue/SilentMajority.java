@@ -16,11 +16,11 @@ import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.AwayAtEnd;
 import kraftaudit.audit.rules.Verdict;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Quorum;
 
 /** Part of E13: voters ask for votes in vain. With pre-vote they raise no epoch, so only their text logs show it. */
 final class SilentMajority {

@@ -15,9 +15,9 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.rules.Verdict;
-import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Partitions;
+import kraftaudit.replay.textlog.LogEvent;
 
 /** H08: a broker that still sends heartbeats, and so stays online, although it no longer fetches the metadata log. */
 final class StuckBrokers {

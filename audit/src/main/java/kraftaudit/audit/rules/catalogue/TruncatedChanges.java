@@ -17,7 +17,7 @@ import kraftaudit.audit.rules.controllers.LostRecords;
 import kraftaudit.audit.rules.controllers.MajorityWords;
 import kraftaudit.audit.rules.controllers.Shortfall;
 import kraftaudit.audit.rules.start.MemberAdvice;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.plan.members.Ids;
 
 /** V10 for the lost changes whose loss only the text logs show. */
 final class TruncatedChanges {

@@ -22,19 +22,19 @@ import kraftaudit.audit.rules.AwayAtEnd;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Verdict;
 import kraftaudit.audit.rules.nodefacts.NodeFacts;
-import kraftaudit.replay.cluster.FailedCalls;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.Startup;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Chronicle;
+import kraftaudit.replay.account.nodes.CutStarts;
+import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Chronicle;
-import kraftaudit.replay.nodes.CutStarts;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.textlog.FailedCalls;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.Startup;
 
 /** Nodes that run and yet do not work, although Kafka logs no error: starts that do not finish, and nodes that fetch nothing. */
 final class UnfinishedNodes {

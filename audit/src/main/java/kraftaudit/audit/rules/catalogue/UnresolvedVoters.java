@@ -10,9 +10,9 @@ import kraftaudit.audit.facts.trouble.LogTrouble;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.KafkaProcess;
 
 /**
  * Voters whose host names a starting node cannot resolve, when it has no majority without them and none of their files is here.

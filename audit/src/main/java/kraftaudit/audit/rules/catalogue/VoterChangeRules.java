@@ -30,20 +30,20 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Member;
+import kraftaudit.replay.copy.traces.BatchTimes;
+import kraftaudit.replay.copy.traces.QueuedChange;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.quorum.changes.Transition;
 import kraftaudit.replay.quorum.changes.Transitions;
 import kraftaudit.replay.quorum.changes.VoterDifference;
-import kraftaudit.replay.traces.BatchTimes;
-import kraftaudit.replay.traces.QueuedChange;
 
 /** V04, V05, V10 and V16 to V18: how one voter set follows another. */
 final class VoterChangeRules {

@@ -26,7 +26,7 @@ import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.ForcedVoters;
+import kraftaudit.replay.copy.traces.ForcedVoters;
 
 /**
  * V22: voters that no leader wrote. If a quorum has lost its majority, people append a voters record to a log by hand, in a new

@@ -11,7 +11,7 @@ import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause.Shared;
 import kraftaudit.audit.remedy.repair.Traces;
 import kraftaudit.audit.rules.start.MemberAdvice;
-import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
 
 /** Assesses voters whose log directories are here without a metadata log. */
 final class VotersWithoutLog {

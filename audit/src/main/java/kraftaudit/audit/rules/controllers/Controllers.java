@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
 
 /**
  * What the controllers of a cluster did until the files end.

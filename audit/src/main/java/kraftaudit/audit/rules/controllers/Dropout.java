@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.FailedCalls;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogCoverage.Lines;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.FailedCalls;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogCoverage.Lines;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Why a voter missed the last records of a leader, by its own text log. */
 public enum Dropout {

@@ -3,11 +3,11 @@ package kraftaudit.audit.rules.controllers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /** What one node logged about its metadata log, from its entry into an epoch until it saw a commit in a later one. */
 record EpochLines(int node, int epoch, List<RaftLine> lines) {

@@ -12,11 +12,11 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 

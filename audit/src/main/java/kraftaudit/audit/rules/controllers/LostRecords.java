@@ -19,11 +19,11 @@ import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.account.nodes.Term;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
+import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
-import kraftaudit.replay.traces.EmptiedVoters;
 
 /**
  * Finds out who missed the records that a quorum lost.

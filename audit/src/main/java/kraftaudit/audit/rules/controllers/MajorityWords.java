@@ -16,8 +16,8 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Purpose;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.plan.members.Quorum;
 
 /** Says why a voter change was lost, or why a leader lost its majority. */
 public record MajorityWords(Analysis analysis) {

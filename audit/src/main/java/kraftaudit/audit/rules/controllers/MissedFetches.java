@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
+import kraftaudit.replay.account.nodes.Blame;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.state.Origin;
 
 /** Evidence that some voters stopped fetching from a leader before it was replaced. Times are in milliseconds since 1970. */

@@ -1,8 +1,8 @@
 package kraftaudit.audit.rules.controllers;
 
 import java.util.Optional;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.textlog.LogLine;
 
 /**
  * A period in which a controller did not work, or may not have. Times are in milliseconds since 1970.

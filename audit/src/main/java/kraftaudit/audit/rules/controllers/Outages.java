@@ -15,21 +15,21 @@ import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.controllers.Outage.Type;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.NodeEnd.State;
+import kraftaudit.replay.account.nodes.NodeHistory;
+import kraftaudit.replay.account.nodes.NodeSigns;
+import kraftaudit.replay.account.nodes.Notice;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.FailedCalls;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeEnd;
-import kraftaudit.replay.nodes.NodeEnd.State;
-import kraftaudit.replay.nodes.NodeHistory;
-import kraftaudit.replay.nodes.NodeSigns;
-import kraftaudit.replay.nodes.Notice;
+import kraftaudit.replay.plan.crash.Liveness;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.FailedCalls;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLine;
 
 /** Collects the outages of one controller from its processes, its faults and its state at the end. They can overlap. */
 final class Outages {

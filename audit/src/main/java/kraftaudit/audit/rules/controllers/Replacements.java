@@ -6,7 +6,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.print.Times;
-import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.account.nodes.Absence;
 
 /** Says how the absence of a controller ended if that controller never came back. */
 public final class Replacements {

@@ -3,12 +3,12 @@ package kraftaudit.audit.rules.controllers;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.state.Origin;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * A leader logged that it resigns for lack of a majority, with the voters that still fetched. Kafka does so from 3.7 on

@@ -23,9 +23,9 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
 import kraftaudit.replay.quorum.watermark.ChangeVerdict;
 import kraftaudit.replay.quorum.watermark.Watermarks;
-import kraftaudit.replay.traces.EmptiedVoters;
 
 /** Who was a voter on one branch at each time. Kafka acts on a change from the time of its record. */
 final class Roles {

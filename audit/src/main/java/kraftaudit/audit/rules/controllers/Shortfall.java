@@ -3,8 +3,8 @@ package kraftaudit.audit.rules.controllers;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Quorum;
 
 /**
  * How a lost voter change fell short of a majority. Kafka counts that majority among the new voters.

@@ -32,12 +32,12 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.NodeSigns;
+import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.nodes.NodeEnd;
-import kraftaudit.replay.nodes.NodeSigns;
-import kraftaudit.replay.nodes.Term;
 
 /** Finds the controllers of each side, with their terms and the other signs of life in the metadata log. */
 final class SideFinder {

@@ -11,7 +11,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import kraftaudit.audit.rules.controllers.ControllerState.Role;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
 
 /** Combines the roles, the terms and the outages of one controller into states that do not overlap. */
 final class StateSweep {

@@ -11,11 +11,11 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.reader.settings.SettingValue;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.plan.members.Concern;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** What is different on a node since its last good start. */
 record Changes(NodeFiles node, KafkaProcess good) {

@@ -10,14 +10,14 @@ import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.trouble.LogWords;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.Role;
+import kraftaudit.replay.account.nodes.Meaning;
+import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.nodes.Meaning;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.Role;
 
 /**
  * The fatal error of a node's last process, and what that process repeated most before its log ends.

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.trouble.LogWords;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.account.nodes.Meaning;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.nodes.Meaning;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Chooses the nodes in trouble, and gathers their facts. */
 public final class NodeFacts {

@@ -13,11 +13,11 @@ import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * The files of one node.

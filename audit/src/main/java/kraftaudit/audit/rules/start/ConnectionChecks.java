@@ -29,18 +29,18 @@ import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.access.Acl;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** N16: nodes that cannot connect or log in to each other, or that are not allowed to. */
 final class ConnectionChecks {

@@ -31,11 +31,11 @@ import kraftaudit.audit.remedy.repair.RestartModel;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.crash.AssumedRecovery;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.crash.Loss;
-import kraftaudit.replay.crash.Stakes;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.AssumedRecovery;
+import kraftaudit.replay.plan.crash.Liveness;
+import kraftaudit.replay.plan.crash.Loss;
+import kraftaudit.replay.plan.crash.Stakes;
+import kraftaudit.replay.plan.crash.Step;
 
 /** N06: what the model of a restart says about starting the nodes as they are. The repair itself is added to the plan later. */
 final class CrashChecks {

@@ -6,7 +6,7 @@ import kraftaudit.audit.facts.trouble.LogTrouble;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.rules.AwayAtEnd;
 import kraftaudit.reader.node.Disk;
-import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.plan.crash.Liveness;
 
 /** Whether a failed log directory stops a node, and what shows that it did. */
 final class DirectoryFailure {

@@ -23,10 +23,10 @@ import kraftaudit.audit.remedy.repair.Traces;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.node.MessageCount;
-import kraftaudit.replay.crash.ClusterAtEnd.Partition;
-import kraftaudit.replay.crash.Loss;
-import kraftaudit.replay.crash.Offsets;
-import kraftaudit.replay.crash.ReplicaLog;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.plan.crash.Loss;
+import kraftaudit.replay.plan.crash.Offsets;
+import kraftaudit.replay.plan.crash.ReplicaLog;
 
 /** N06 and N08: the messages that leave their partition whoever leads. The plan saves them, so they are not lost yet. */
 final class Discards {

@@ -19,8 +19,8 @@ import kraftaudit.audit.remedy.repair.FixProgram;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.FolderName;
 import kraftaudit.reader.node.PartitionFolder;
-import kraftaudit.replay.crash.ReplicaLog;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.ReplicaLog;
+import kraftaudit.replay.plan.crash.Step;
 
 /**
  * The edits of one log directory of a stopped node. The plan gives them to the repair program. The JSON of {@code partitions}

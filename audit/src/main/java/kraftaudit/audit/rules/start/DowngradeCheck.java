@@ -8,11 +8,11 @@ import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.facts.settings.Releases;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.reader.settings.MetadataVersions;
-import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
+import kraftaudit.replay.textlog.Field;
 
 /** N14: a node was started with an older release, which cannot read the cluster's metadata.version or an earlier one. */
 final class DowngradeCheck {

@@ -40,7 +40,7 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.plan.members.Concern;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 

@@ -38,19 +38,19 @@ import kraftaudit.audit.remedy.members.TwoHistories;
 import kraftaudit.audit.rules.AwayAtEnd;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Verdict;
-import kraftaudit.replay.members.Concern;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Move.Kind;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.members.Quorum.Phase;
-import kraftaudit.replay.members.Route;
-import kraftaudit.replay.members.RoutePlanner;
-import kraftaudit.replay.members.Target;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeEnd;
-import kraftaudit.replay.nodes.NodeHistory;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.NodeHistory;
+import kraftaudit.replay.plan.members.Concern;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Move.Kind;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.plan.members.Quorum.Phase;
+import kraftaudit.replay.plan.members.Route;
+import kraftaudit.replay.plan.members.RoutePlanner;
+import kraftaudit.replay.plan.members.Target;
 
 /** The one diagnosis about the members of a quorum, with the planner's steps. */
 public final class MemberAdvice {

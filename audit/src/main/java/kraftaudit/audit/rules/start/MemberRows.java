@@ -8,15 +8,15 @@ import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.nodes.NodeTable;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.members.Members;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Member.Disk;
-import kraftaudit.replay.members.Member.Log;
-import kraftaudit.replay.members.Member.Process;
-import kraftaudit.replay.members.Member.Trait;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.members.Quorum.Phase;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Member.Disk;
+import kraftaudit.replay.plan.members.Member.Log;
+import kraftaudit.replay.plan.members.Member.Process;
+import kraftaudit.replay.plan.members.Member.Trait;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.plan.members.Quorum.Phase;
 
 /** What the table of nodes says about the members of the quorum. */
 public record MemberRows(Members members) implements NodeTable.Membership {

@@ -13,15 +13,15 @@ import kraftaudit.audit.remedy.members.LastLines;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.MemberFault;
 import kraftaudit.audit.rules.RuleId;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.members.Concern;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Member.Disk;
-import kraftaudit.replay.members.Member.Log;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.members.Quorum.Phase;
-import kraftaudit.replay.nodes.Meaning;
+import kraftaudit.replay.account.nodes.Meaning;
+import kraftaudit.replay.plan.members.Concern;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Member.Disk;
+import kraftaudit.replay.plan.members.Member.Log;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.plan.members.Quorum.Phase;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Tells which other findings only show what the diagnosis of the members says. They stand under it, and give no advice. */
 public final class MemberSymptoms {

@@ -31,9 +31,9 @@ import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.MessageCount;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.reader.settings.Behaviour;
-import kraftaudit.replay.crash.ReplicaLog;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.plan.crash.ReplicaLog;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.PartitionState;
 

@@ -23,8 +23,8 @@ import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.crash.AssumedRecovery;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.plan.crash.AssumedRecovery;
 import kraftaudit.replay.state.Origin;
 
 /** N07: messages on disk whose topics the metadata never had. */

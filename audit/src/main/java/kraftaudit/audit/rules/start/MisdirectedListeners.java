@@ -21,10 +21,10 @@ import kraftaudit.audit.remedy.tools.KafkaTools;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.event.Endpoint;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.quorum.evidence.Registrations;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.LogEvent;
 
 /** N09: a node advertises a listener at an address that leads somewhere else. Containers have checks of their own. */
 final class MisdirectedListeners {

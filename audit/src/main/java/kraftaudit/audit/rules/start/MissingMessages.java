@@ -31,14 +31,14 @@ import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.DiskContents;
 import kraftaudit.reader.node.PartitionFolder;
-import kraftaudit.replay.crash.BestReplica;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.ClusterAtEnd.Partition;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.crash.Offsets;
-import kraftaudit.replay.crash.ReplicaLog;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.NodeHistory;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.NodeHistory;
+import kraftaudit.replay.plan.crash.BestReplica;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.plan.crash.Liveness;
+import kraftaudit.replay.plan.crash.Offsets;
+import kraftaudit.replay.plan.crash.ReplicaLog;
 
 /** N12: what a crash has taken from every replica, and what that can do to transactions. No plan can bring it back. */
 final class MissingMessages {

@@ -32,10 +32,10 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /**
  * What happens when the copied nodes of a cluster start.

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.replay.crash.Loss;
-import kraftaudit.replay.crash.Offsets;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.Loss;
+import kraftaudit.replay.plan.crash.Offsets;
+import kraftaudit.replay.plan.crash.Step;
 
 /** Every range of offsets that will not be readable after the plan. A screen has room for only a few of them. */
 public final class OffsetTable {

@@ -24,8 +24,8 @@ import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.crash.RepairBatch;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.RepairBatch;
+import kraftaudit.replay.plan.crash.Step;
 
 /**
  * N06: what the repair of an earlier release has left. It took away a controller's file of leader epochs, and Kafka builds that

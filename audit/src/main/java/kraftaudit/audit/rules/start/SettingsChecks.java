@@ -15,7 +15,7 @@ import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.plan.crash.Liveness;
 
 /** N13: settings with which Kafka does not start. Those about voters and addresses go under N02 and N09. */
 final class SettingsChecks {

@@ -20,7 +20,7 @@ import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.space.Account;
 import kraftaudit.reader.space.DirectoryFiles;
 import kraftaudit.reader.space.FileSystemSpace;
-import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.plan.crash.Liveness;
 
 /** D01: a node needs free space to start, and halts when it runs out. */
 final class SpaceChecks {

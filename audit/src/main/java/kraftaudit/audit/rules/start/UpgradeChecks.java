@@ -39,7 +39,7 @@ import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.Hosts;
 import kraftaudit.replay.access.NetworkSupport;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.plan.members.Quorum;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.ClusterState;

@@ -24,8 +24,8 @@ import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.settings.Behaviour;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Member;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Member;
 import kraftaudit.replay.state.Kind;
 
 /** N15: settings that each node accepts, and with which a function of the cluster cannot work. */

@@ -37,17 +37,17 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.cluster.Coverage;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.plan.crash.Liveness;
+import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.quorum.watermark.SpanRows;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.quorum.watermark.Watermarks;
+import kraftaudit.replay.textlog.Ending;
 
 /** What the copies of a cluster leave open. It breaks no rule, but there can be no all-clear beside it. */
 final class Doubts {

@@ -11,8 +11,8 @@ import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.timing.StuckFollowers;
 

@@ -13,8 +13,8 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.textlog.LogLine;
 
 /** Makes one diagnosis of the times when brokers were out of contact too briefly to be fenced. */
 final class LostContacts {

@@ -14,8 +14,8 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.members.KeptInstead;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.MinorityLeader;
-import kraftaudit.replay.Series;
+import kraftaudit.replay.branch.MinorityLeader;
+import kraftaudit.replay.branch.Series;
 
 /**
  * Which copy to start from if the quorum has to be brought back.

@@ -14,7 +14,7 @@ import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.ProofKind;
+import kraftaudit.replay.proof.ProofKind;
 import kraftaudit.replay.quorum.watermark.Leader;
 
 /**

@@ -9,7 +9,7 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyDates;
 
 /** Whether copies are recent enough, so that a scheduled job cannot keep passing on old ones. */
 public final class Age {

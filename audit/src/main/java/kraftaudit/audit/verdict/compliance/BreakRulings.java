@@ -14,8 +14,8 @@ import kraftaudit.audit.rules.Control;
 import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.Extents;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.nodes.Interval;
 
 /** What the breaks mean for the control {@code one-history}. A period that contains one fails, unless it is only possible. */
 final class BreakRulings {

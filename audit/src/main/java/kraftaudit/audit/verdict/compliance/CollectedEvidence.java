@@ -30,7 +30,7 @@ import kraftaudit.reader.collect.Seal;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyDates;
 
 /** The part of {@code files-intact} that asks whether everything that the collectors stored is still there. */
 final class CollectedEvidence {

@@ -19,9 +19,9 @@ import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 

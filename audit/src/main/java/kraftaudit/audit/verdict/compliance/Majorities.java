@@ -17,8 +17,8 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.VoterDisks;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
-import kraftaudit.replay.traces.VoterDisks;
 
 /**
  * How far a majority of the voters has the main branch. A majority that was not copied could have another history.

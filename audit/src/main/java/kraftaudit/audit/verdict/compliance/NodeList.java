@@ -18,13 +18,13 @@ import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.verdict.table.Extents;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.watermark.Leaders;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** What the files show about the static list of voters that one node ran with, and when. */
 record NodeList(Analysis analysis, int node) {

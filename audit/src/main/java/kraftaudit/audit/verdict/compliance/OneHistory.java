@@ -19,8 +19,8 @@ import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
+import kraftaudit.replay.copy.traces.Silences;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
-import kraftaudit.replay.traces.Silences;
 
 /** The control {@code one-history}: a majority of the voters has every stretch, and nothing shows a second history. */
 record OneHistory(QuorumTable whole, Majorities majorities, Extents log) implements PeriodControl {

@@ -31,16 +31,16 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.members.Concern;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.plan.members.Concern;
+import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.quorum.watermark.SpanRows;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
-import kraftaudit.replay.traces.StaticList;
 
 /**
  * The voter changes that are not finished, by the conclusions that {@code audit} prints: a written change whose outcome is

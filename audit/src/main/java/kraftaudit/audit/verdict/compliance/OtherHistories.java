@@ -17,13 +17,13 @@ import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.NodeHistory;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.members.Concern;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.nodes.NodeHistory;
+import kraftaudit.replay.plan.members.Concern;
 import kraftaudit.replay.quorum.evidence.Registrations;
+import kraftaudit.replay.textlog.Ending;
 
 /** The signs of a second history that lasts: a split, a log that may be one, stray partitions, and one node id twice. */
 final class OtherHistories {

@@ -5,8 +5,8 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.quorum.evidence.Registrations;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * The last moment of a period, and what the files show of the nodes then.

@@ -14,16 +14,16 @@ import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.lineage.Standings;
-import kraftaudit.replay.members.Concern;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.traces.EmptiedVoters;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.plan.members.Concern;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** The committed voters that could not vote at the end of a period, because their node had another disk. */
 record ReplacedDisks(PeriodEnd end, Majorities majorities) {

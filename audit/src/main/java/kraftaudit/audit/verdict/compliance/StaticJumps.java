@@ -11,7 +11,7 @@ import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.traces.StaticList;
+import kraftaudit.replay.copy.traces.StaticList;
 
 /** Kafka does not check a change of a static list. After a large one, the earlier voters can go on as a quorum of their own. */
 final class StaticJumps {

@@ -7,14 +7,14 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.traces.EmptiedVoters;
-import kraftaudit.replay.traces.StaticList;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.KafkaProcess;
 
 /**
  * A tail that a static quorum dropped while its list of voters changed. The old and the new list can have majorities without a

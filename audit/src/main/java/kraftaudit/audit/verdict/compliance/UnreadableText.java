@@ -9,11 +9,11 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.trouble.UnreadLog;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.Extents;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.lives.NodeFolders;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.lives.NodeFolders;
 
 /** Text that was given and could not be used. It may show a lost voter change, so it prevents a PASS. */
 final class UnreadableText {

@@ -19,11 +19,11 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.quorum.watermark.ChangeVerdict;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.quorum.watermark.Watermarks;
-import kraftaudit.replay.traces.StaticList;
 
 /** The control {@code voters-known}: a record, a checkpoint or a static quorum's leader names the voters of every stretch. */
 final class VotersKnown implements PeriodControl {

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
 import kraftaudit.replay.quorum.witness.Handover;
 import kraftaudit.replay.quorum.witness.RiskyMoment;
 import kraftaudit.replay.quorum.witness.Witness;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Puts moments without a witness into words. The moments of one call are all elections, or all blackouts. */
 record WitnessWords(TextLogs logs) {

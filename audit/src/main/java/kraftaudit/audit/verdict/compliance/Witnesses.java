@@ -11,7 +11,7 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.QuorumTable;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.quorum.witness.Blackouts;
 import kraftaudit.replay.quorum.witness.Elections;
 import kraftaudit.replay.quorum.witness.Handover;

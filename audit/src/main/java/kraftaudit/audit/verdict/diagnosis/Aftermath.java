@@ -16,9 +16,9 @@ import kraftaudit.audit.facts.words.DiscardWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
 
 /**
  * What the faults of a diagnosis meant for clients, and what else an account of them has to say.

@@ -8,10 +8,10 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.members.PrintedSteps;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.Gate;
-import kraftaudit.replay.crash.Loss;
-import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.Gate;
+import kraftaudit.replay.plan.crash.Loss;
+import kraftaudit.replay.plan.members.Quorum;
 
 /**
  * Puts a plan through the crash gate and the invariants of the quorum, after all merging and dropping of actions. One that fails

@@ -14,8 +14,8 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Step;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Quorum;
 
 /** Finds the later record that has put right what a finding is about. The finding stands, but its trouble is over. */
 final class Corrections {

@@ -34,8 +34,8 @@ import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.start.MemberAdvice;
-import kraftaudit.replay.crash.Step;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.plan.crash.Step;
 
 /** Makes the diagnoses and the plan for a report. */
 public final class Diagnoser {

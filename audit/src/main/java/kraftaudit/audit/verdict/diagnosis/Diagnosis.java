@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
+import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.CauseKind;
 
 /**
  * The findings that share a root cause: what is wrong, how urgent it is, why, and how we know.

@@ -9,7 +9,7 @@ import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.print.Times;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.NodeEnd;
 
 /** The evidence and the time of a diagnosis that follows from the state of some nodes, and not from one record or line. */
 record Grounds(Analysis analysis, List<Integer> nodes) {

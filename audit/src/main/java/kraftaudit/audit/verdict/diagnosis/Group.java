@@ -29,13 +29,13 @@ import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Subject;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.nodes.NodeEnd;
 
 /** The assessments that share a root cause, on their way to becoming a diagnosis. */
 final class Group {

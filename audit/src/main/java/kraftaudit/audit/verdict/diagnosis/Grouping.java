@@ -28,9 +28,9 @@ import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.original.OriginalResult;
 import kraftaudit.audit.verdict.diagnosis.RuleDefaults.Headline;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
 
 /** Groups the findings of a report by root cause, and ranks the groups. */
 final class Grouping {

@@ -9,7 +9,7 @@ import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.start.MemberAdvice;
 import kraftaudit.audit.rules.start.MemberSymptoms;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
 
 /** Lets the diagnosis of a quorum's members take in the groups that only show its symptoms. */
 final class MemberGroups {

@@ -14,7 +14,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.plan.members.Ids;
 
 /** The trouble of a cluster whose cause the files do not show, and where to look for it. Such trouble can come back. */
 final class OpenCauses {

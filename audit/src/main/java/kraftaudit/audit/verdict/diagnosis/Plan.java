@@ -15,8 +15,8 @@ import kraftaudit.audit.remedy.Attachment;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.Script;
 import kraftaudit.audit.remedy.Task;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.members.Quorum;
 
 /**
  * The plan for one cluster.

@@ -17,8 +17,8 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.Task;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
+import kraftaudit.replay.plan.crash.Liveness;
 
 /** Merges and orders the actions for one cluster, and drops those whose precondition fails. */
 final class Planner {

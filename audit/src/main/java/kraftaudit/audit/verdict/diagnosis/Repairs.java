@@ -18,11 +18,11 @@ import kraftaudit.audit.remedy.repair.RestartModel;
 import kraftaudit.audit.remedy.repair.Traces;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.crash.Repair;
-import kraftaudit.replay.crash.RepairPlanner;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.Liveness;
+import kraftaudit.replay.plan.crash.Repair;
+import kraftaudit.replay.plan.crash.RepairPlanner;
+import kraftaudit.replay.plan.crash.Step;
 
 /**
  * The actions that the diagnoses ask for, with the repair that lets their starts lose nothing.

@@ -7,8 +7,8 @@ import java.util.Set;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Purpose;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Move;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Move;
 
 /**
  * Fits the steps that change the quorum's members into a plan. Their order is part of their safety, so none is merged or moved.

@@ -12,7 +12,7 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Purpose;
-import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.plan.members.Member.Trait;
 
 /** The step that restarts running nodes after a plan has changed their settings. */
 record SettingsRestart(Nodes nodes, List<Integer> restarted) {

@@ -35,11 +35,11 @@ import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.DiskContents;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Coverage.Extent;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lineage.Generation;
-import kraftaudit.replay.nodes.CauseKind;
 
 /** What was examined of each source of evidence. An all-clear can only be built from this. */
 public final class Sources {

@@ -10,11 +10,11 @@ import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.remedy.Action;
+import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.lineage.LaterLog;
-import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.members.Move;
-import kraftaudit.replay.nodes.NodeEnd;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.plan.members.Move;
 
 /**
  * Keeps a plan from starting a node that may still have the log from before a restore or a wipe. A voter with that log can win

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.remedy.Action;
+import kraftaudit.replay.account.nodes.NodeSigns;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.nodes.NodeSigns;
 
 /** Nobody has to start a node that is starting already. To the gate it is the same start, so this comes after the gate. */
 final class StartsUnderWay {

@@ -11,7 +11,7 @@ import kraftaudit.audit.remedy.Attachment;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.replay.cluster.Coverage;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.Step;
 
 /**
  * What is wrong with a capture and what to do about it. Every output prints this value, and none ranks or advises on its own.

@@ -16,8 +16,8 @@ import kraftaudit.audit.remedy.members.VoterRequest;
 import kraftaudit.audit.remedy.repair.RestartModel;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
-import kraftaudit.replay.crash.Repair;
-import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.plan.crash.Repair;
+import kraftaudit.replay.plan.members.Ids;
 
 /**
  * The plan that leads to other voters. Its starts pass the same gate as those of any plan.

@@ -7,7 +7,7 @@ import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.period.Period;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
 
 /** The period of a verdict as it was asked for. Unlike a {@link Period}, it is never cut to what the copies hold. */
 public record AskedPeriod(Optional<Bound> since, Optional<Bound> until) {

@@ -15,7 +15,7 @@ import kraftaudit.audit.facts.trouble.UnreadLog;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
 
 /** Says which period the list of voter changes covers, and where changes can be missing. */

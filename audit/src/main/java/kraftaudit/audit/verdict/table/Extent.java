@@ -1,6 +1,6 @@
 package kraftaudit.audit.verdict.table;
 
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
 
 /**
  * A part of a cluster's history, as high watermarks of the main branch. Both bounds are inclusive. One high watermark can last

@@ -10,9 +10,9 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.nodes.Interval;
 
 /** Places times and voter changes on the main branch. Periods and faults are both placed here, so that they can be compared. */
 public final class Extents {

@@ -7,8 +7,8 @@ import java.util.OptionalDouble;
 import java.util.function.Predicate;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
 
 /**

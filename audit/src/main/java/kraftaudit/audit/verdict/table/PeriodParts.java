@@ -10,8 +10,8 @@ import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.Generations;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.lineage.Lineage;
-import kraftaudit.replay.nodes.Interval;
 
 /**
  * A period, divided among the generations of a cluster. An offset that occurred in several of them makes the period as wide as

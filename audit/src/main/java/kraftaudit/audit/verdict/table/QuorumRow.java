@@ -8,13 +8,13 @@ import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.clusterid.ClusterIdProblem;
 import kraftaudit.replay.quorum.clusterid.Exemption;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
-import kraftaudit.replay.traces.StaticList;
 
 /**
  * A stretch in which neither the answer about the voters, nor the metadata.version, nor the cluster id record changed.

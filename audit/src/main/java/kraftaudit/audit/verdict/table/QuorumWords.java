@@ -22,7 +22,6 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.verdict.table.QuorumRow.Facts;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -30,12 +29,13 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.proof.Assumption;
 import kraftaudit.replay.quorum.clusterid.ClusterIdProblem;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Rivalry;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.quorum.watermark.Watermarks;
-import kraftaudit.replay.traces.StaticList;
 
 /** The cells of the central table in words. */
 public final class QuorumWords {

@@ -13,11 +13,11 @@ import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.rules.Strain;
 import kraftaudit.reader.event.Place;
-import kraftaudit.replay.Assumption;
-import kraftaudit.replay.Evidence;
-import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.Evidence;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofKind;
 
 /** Proofs in words: what they prove, what the evidence is, and what they assume. */
 public final class ProofText {

@@ -19,11 +19,11 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.Strain;
 import kraftaudit.audit.verdict.answers.StoppedAnswer;
 import kraftaudit.audit.verdict.table.QuorumWords;
-import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.quorum.changes.Transition;
 
 /** Changes of the voters and of kraft.version as text: what changed, when, and what proves it. */

@@ -17,7 +17,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.equality.BatchComparison;
+import kraftaudit.replay.copy.equality.BatchComparison;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 

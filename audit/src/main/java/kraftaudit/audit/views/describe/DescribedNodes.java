@@ -16,12 +16,12 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.VoterDisks;
 import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.quorum.evidence.Registry;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
-import kraftaudit.replay.traces.EmptiedVoters;
-import kraftaudit.replay.traces.VoterDisks;
 
 /**
  * Voters and observers of an answer. For a leader, observers are the nodes that fetched from it within five minutes and are not

@@ -9,10 +9,10 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 
 /**

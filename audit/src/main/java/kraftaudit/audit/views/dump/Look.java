@@ -13,7 +13,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.MetaProperties;
-import kraftaudit.replay.Series;
+import kraftaudit.replay.branch.Series;
 
 /**
  * A place in a capture, found with a {@link Locator}.

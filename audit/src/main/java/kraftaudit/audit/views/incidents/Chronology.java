@@ -17,15 +17,15 @@ import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.facts.words.CourseWords;
 import kraftaudit.audit.print.Names;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.timing.Skew;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogTime;
 
 /** What happened during an incident, in the order of time: its records, and what its nodes logged. */
 final class Chronology {

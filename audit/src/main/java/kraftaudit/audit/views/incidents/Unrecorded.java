@@ -22,13 +22,13 @@ import kraftaudit.audit.facts.words.ClientWords;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.AwayAtEnd;
-import kraftaudit.replay.members.Concern;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Chronicle;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.nodes.WrongAddress;
+import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Chronicle;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.WrongAddress;
+import kraftaudit.replay.plan.members.Concern;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 
 /**

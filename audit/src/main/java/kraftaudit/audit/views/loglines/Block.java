@@ -12,8 +12,8 @@ import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.EntryReader;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.LogTime;
 
 /**
  * A part of a text log that can be read by itself. A compressed file, or the export of another tool, is a single block.

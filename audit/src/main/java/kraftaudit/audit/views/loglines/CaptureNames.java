@@ -15,11 +15,11 @@ import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
 import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.text.KnownWords;
-import kraftaudit.replay.catalogue.NameForms;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.catalogue.NameForms;
 
 /**
  * The names and ids that the text logs of a capture may keep: those of its files, records and harmless settings, and those that

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.text.KnownWords;
-import kraftaudit.replay.catalogue.NameForms;
+import kraftaudit.replay.textlog.catalogue.NameForms;
 
 /**
  * Keeps the {@link KnownWords} of log entries, and hides all others. Where an entry prints a setting that is not harmless, the

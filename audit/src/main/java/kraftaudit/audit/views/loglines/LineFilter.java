@@ -1,7 +1,7 @@
 package kraftaudit.audit.views.loglines;
 
 import java.util.Optional;
-import kraftaudit.replay.cluster.LogLevel;
+import kraftaudit.replay.textlog.LogLevel;
 
 /**
  * Which lines are wanted.

@@ -1,7 +1,7 @@
 package kraftaudit.audit.views.loglines;
 
 import java.util.Comparator;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.textlog.LogLine;
 
 /**
  * A place in the merged order of all text logs. Lines of the same millisecond are in the order of their files.

@@ -20,10 +20,10 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Thrown;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.textlog.LogLevel;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * The text logs of one cluster, merged on one clock. Only the places and times of their {@link Block}s stay in memory, and each

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Stamp;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** One text log, with what the audit found out about it: whose it is, and in which time zone it was written. */
 final class LogSource {

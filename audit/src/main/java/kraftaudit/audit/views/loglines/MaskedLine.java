@@ -1,9 +1,9 @@
 package kraftaudit.audit.views.loglines;
 
 import java.util.List;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.textlog.LogLevel;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.LogTime;
 
 /**
  * An entry of a text log, without its secrets. Its text is still the user's, and can hold any character.

@@ -20,7 +20,7 @@ import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.text.ByteOrderMarks;
 import kraftaudit.reader.text.KnownWords;
 import kraftaudit.reader.text.Thrown;
-import kraftaudit.replay.catalogue.NameForms;
+import kraftaudit.replay.textlog.catalogue.NameForms;
 
 /** Masks a log entry for the window: what {@link KnownText} hides, and the values that settings files give to passwords. */
 public final class Masker implements KnownText.Hider {

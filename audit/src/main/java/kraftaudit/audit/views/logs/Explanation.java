@@ -8,11 +8,11 @@ import java.util.Optional;
 import kraftaudit.audit.print.Page;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.EntryReader;
-import kraftaudit.replay.catalogue.Catalogue;
-import kraftaudit.replay.catalogue.Listing;
-import kraftaudit.replay.catalogue.Pasted;
-import kraftaudit.replay.cluster.KnownMessage;
-import kraftaudit.replay.cluster.RootException;
+import kraftaudit.replay.textlog.KnownMessage;
+import kraftaudit.replay.textlog.RootException;
+import kraftaudit.replay.textlog.catalogue.Catalogue;
+import kraftaudit.replay.textlog.catalogue.Listing;
+import kraftaudit.replay.textlog.catalogue.Pasted;
 
 /** What {@code explain} says about a message of Kafka. It never repeats the message, which may hold a secret. */
 public final class Explanation {

@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.trouble.LogTrouble;
 import kraftaudit.audit.facts.trouble.LogWords;
 import kraftaudit.audit.print.English;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.Role;
-import kraftaudit.replay.cluster.RootException;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLevel;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.Role;
+import kraftaudit.replay.textlog.RootException;
 
 /** Shortens the rows of a node for reading: a crash loop takes one line, and so does a message that comes again and again. */
 final class FoldedRows {

@@ -14,14 +14,14 @@ import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Table.Within;
 import kraftaudit.audit.print.Times;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.KnownMessage;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.RootException;
+import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.KnownMessage;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLevel;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.RootException;
 
 /** The JSON and the CSV of {@code logs}. */
 public record LogsDocument(int schemaVersion, List<TroubleEntry> trouble, List<NodeEntry> nodes, List<FileEntry> files) {

@@ -21,19 +21,19 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.rules.nodefacts.NodeFacts;
-import kraftaudit.replay.cluster.KnownMessage;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.Role;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CutStarts;
+import kraftaudit.replay.account.nodes.Meaning;
+import kraftaudit.replay.account.nodes.Missing;
+import kraftaudit.replay.account.nodes.Unanswered;
+import kraftaudit.replay.account.nodes.WrongAddress;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.CutStarts;
-import kraftaudit.replay.nodes.Meaning;
-import kraftaudit.replay.nodes.Missing;
-import kraftaudit.replay.nodes.Unanswered;
-import kraftaudit.replay.nodes.WrongAddress;
+import kraftaudit.replay.textlog.KnownMessage;
+import kraftaudit.replay.textlog.LogEvent;
+import kraftaudit.replay.textlog.LogLevel;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.Role;
 
 /** The text of {@code logs}: the most urgent trouble, then the story of each node. */
 public final class LogsText {

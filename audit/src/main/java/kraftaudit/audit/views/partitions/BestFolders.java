@@ -7,9 +7,9 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.replicas.Outlook;
 import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.audit.remedy.repair.RestartModel;
-import kraftaudit.replay.crash.BestReplica;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.plan.crash.BestReplica;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.ClusterAtEnd.Partition;
 
 /**
  * The best folder of each partition. Where a log has a gap, its end says too little, and the model of the restart decides.

@@ -23,7 +23,7 @@ public record BreakFigure(Break event, List<String> undone) implements Figure {
     }
 
     /** Whether its bar covers a time that it took back. */
-    boolean undidTime() {
+    public boolean undidTime() {
         return event.kind().isSuccession();
     }
 

@@ -14,11 +14,11 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.controllers.MajorityWords;
 import kraftaudit.audit.rules.controllers.Shortfall;
-import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.watermark.Stall;
+import kraftaudit.replay.textlog.LogLine;
 
 /**
  * The mark of a row of {@code voters --changes}.

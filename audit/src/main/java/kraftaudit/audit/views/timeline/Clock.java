@@ -37,7 +37,7 @@ public final class Clock {
     }
 
     /** Time of the last record before this time; 0 if there is none. */
-    long lastBefore(double time) {
+    public long lastBefore(double time) {
         int after = after(times, Math.nextDown(time));
         return after == 0 ? 0 : times[after - 1];
     }
@@ -90,16 +90,16 @@ public final class Clock {
     }
 
     /** Collects the timestamps of records in any order. */
-    static final class Builder {
+    public static final class Builder {
         private final SortedMap<Long, Long> timeByOffset = new TreeMap<>();
 
-        void add(long offset, long timestamp) {
+        public void add(long offset, long timestamp) {
             if (offset >= 0 && LogClock.isTime(timestamp)) {
                 timeByOffset.merge(offset, timestamp, Math::max);
             }
         }
 
-        Clock build() {
+        public Clock build() {
             if (timeByOffset.isEmpty()) {
                 return NONE;
             }

@@ -13,13 +13,13 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.state.Origin;
 
 /** The clock of every branch of a cluster. */
-final class Clocks {
+public final class Clocks {
     private final CaptureHistory history;
     private final Map<Branch, Clock> clocks = new IdentityHashMap<>();
     private final Clock main;
 
     /** @param decisions more records of the main branch whose times are known */
-    Clocks(CaptureHistory history, List<Origin> decisions) {
+    public Clocks(CaptureHistory history, List<Origin> decisions) {
         this.history = history;
         for (Branch branch : history.branches()) {
             Clock.Builder clock = new Clock.Builder();
@@ -51,21 +51,21 @@ final class Clocks {
     }
 
     /** Empty if no copy holds a record. */
-    Clock main() {
+    public Clock main() {
         return main;
     }
 
-    Clock of(Branch branch) {
+    public Clock of(Branch branch) {
         return clocks.get(branch);
     }
 
     /** Time of the last record of a branch; -1 if unknown. */
-    long end(Branch branch) {
+    public long end(Branch branch) {
         return of(branch).isEmpty() ? -1 : of(branch).last();
     }
 
     /** The branch that contains a copy's whole log. */
-    Optional<Branch> branchOf(CopyHistory copy) {
+    public Optional<Branch> branchOf(CopyHistory copy) {
         return history.branches().stream().filter(b -> b.copies().contains(copy.id().name())).findFirst();
     }
 }

@@ -2,8 +2,8 @@ package kraftaudit.audit.views.timeline;
 
 import java.util.List;
 import java.util.OptionalInt;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.proof.ProofKind;
 
 /** The values behind the label of an item. Code reads these; the label is for people. */
 public sealed interface Fact {
@@ -29,7 +29,7 @@ public sealed interface Fact {
      * @param isOpen whether it is undecided if these were the committed voters
      */
     record Voters(List<Integer> ids, boolean fromZeroCheckpoint, int number, boolean isOpen) implements Fact {
-        Voters open(boolean isUndecided) {
+        public Voters open(boolean isUndecided) {
             return new Voters(ids, fromZeroCheckpoint, number, isUndecided);
         }
     }

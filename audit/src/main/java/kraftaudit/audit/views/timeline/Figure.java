@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.print.Times;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.textlog.LogLine;
 
 /** The value behind a bar or a mark, and what is shown of it. */
 public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, CheckFigure, IncidentFigure, BreakFigure {

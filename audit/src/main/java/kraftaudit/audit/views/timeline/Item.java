@@ -33,12 +33,12 @@ public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom
         this(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, 1, false, Fact.NONE);
     }
 
-    Item with(Fact other) {
+    public Item with(Fact other) {
         return new Item(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, share, planned, other);
     }
 
     /** The same at other offsets and times. */
-    Item over(long first, long end, long from, long until) {
+    public Item over(long first, long end, long from, long until) {
         return new Item(kind, first, end, from, until, status, label, locator, share, planned, fact);
     }
 
@@ -52,7 +52,7 @@ public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom
      *
      * @return 0 to 7
      */
-    int weight() {
+    public int weight() {
         return switch (kind) {
             case VIOLATION -> 7;
             case LOST, LOST_REMOVAL, DAMAGE, CHECK_FAILED -> 6;
@@ -80,7 +80,7 @@ public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom
     }
 
     /** The text for a place that it shares with others, which have less weight. */
-    String text(int count) {
+    public String text(int count) {
         return count == 1 ? text() : count + " items here; the most important: " + text();
     }
 

@@ -115,7 +115,7 @@ public enum Kind {
     }
 
     /** The kind for a finding of this severity. */
-    static Kind ofSeverity(String word) {
+    public static Kind ofSeverity(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 

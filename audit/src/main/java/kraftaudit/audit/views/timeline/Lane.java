@@ -43,17 +43,17 @@ public final class Lane {
      * @param copy   name of the copy; empty if the lane is about the cluster
      * @param clock  for items without a timestamp
      */
-    Lane(Subject subject, String row, String name, String detail, String copy, Clock clock, List<Item> items) {
+    public Lane(Subject subject, String row, String name, String detail, String copy, Clock clock, List<Item> items) {
         this(subject, row, name, detail, copy, clock, items, Map.of(), Optional.empty());
     }
 
     /** A lane whose items all have a figure of the same type. */
-    Lane(Subject subject, String row, String name, String detail, Clock clock, Map<Item, Figure> figures) {
+    public Lane(Subject subject, String row, String name, String detail, Clock clock, Map<Item, Figure> figures) {
         this(subject, row, name, detail, "", clock, List.copyOf(figures.keySet()), figures, Optional.empty());
     }
 
     /** A lane that pictures show as a chart, and tables as its items. */
-    Lane(Subject subject, String name, String detail, Clock clock, List<Item> items, LogChart chart) {
+    public Lane(Subject subject, String name, String detail, Clock clock, List<Item> items, LogChart chart) {
         this(subject, name, name, detail, "", clock, items, Map.of(), Optional.of(chart));
     }
 
@@ -77,12 +77,12 @@ public final class Lane {
         this.byTime = new Order(this, Axis.TIME);
     }
 
-    Lane mapped(UnaryOperator<Item> change) {
+    public Lane mapped(UnaryOperator<Item> change) {
         return new Lane(subject, row, name, detail, copy, clock, items.stream().map(change).toList());
     }
 
     /** Replaces each item by any number of others, which get its figure. */
-    Lane replacing(Function<Item, Stream<Item>> parts, UnaryOperator<Figure> change, Clock other) {
+    public Lane replacing(Function<Item, Stream<Item>> parts, UnaryOperator<Figure> change, Clock other) {
         List<Item> all = new ArrayList<>();
         Map<Item, Figure> theirs = new HashMap<>();
         items.forEach(item -> parts.apply(item).forEach(part -> {
@@ -93,14 +93,14 @@ public final class Lane {
     }
 
     /** With the items of another lane of the same sort. */
-    Lane plus(Lane more) {
+    public Lane plus(Lane more) {
         Map<Item, Figure> both = new HashMap<>(figures);
         both.putAll(more.figures);
         return new Lane(subject, row, name, detail, copy, clock, Stream.concat(items.stream(), more.items.stream()).toList(),
             both, chart);
     }
 
-    Lane filtered(Predicate<Item> wanted) {
+    public Lane filtered(Predicate<Item> wanted) {
         List<Item> kept = items.stream().filter(wanted).toList();
         return kept.size() == items.size() ? this : new Lane(subject, row, name, detail, copy, clock, kept, figures, chart);
     }
@@ -116,15 +116,15 @@ public final class Lane {
     }
 
     /** The values behind its items, in their order. */
-    List<Figure> figures() {
+    public List<Figure> figures() {
         return figuresByOffset;
     }
 
-    boolean shows(Class<? extends Figure> type) {
+    public boolean shows(Class<? extends Figure> type) {
         return hasFigures() && type.isInstance(figures.values().iterator().next());
     }
 
-    Optional<LogChart> chart() {
+    public Optional<LogChart> chart() {
         return chart;
     }
 
@@ -205,7 +205,7 @@ public final class Lane {
     }
 
     /** What is broken in the cluster, and not in the bytes of a copy, has the strongest look. */
-    Look look(Item item, int index) {
+    public Look look(Item item, int index) {
         return item.kind().isFailure() && group() != Group.COPIES ? Look.LEADERLESS : Look.drawn(item, index);
     }
 
@@ -231,7 +231,7 @@ public final class Lane {
     }
 
     /** The items by where they begin on an axis. */
-    Order order(Axis axis) {
+    public Order order(Axis axis) {
         return axis == Axis.OFFSET ? byOffset : byTime;
     }
 
@@ -246,7 +246,7 @@ public final class Lane {
     }
 
     /** Items by where they begin on one axis, with fast look-ups. */
-    static final class Order {
+    public static final class Order {
         private final Item[] items;
         /** Empty unless the lane has figures. Looking one up by its item would take too long for each frame. */
         private final Figure[] figures;
@@ -301,32 +301,32 @@ public final class Lane {
             return coarse;
         }
 
-        int count() {
+        public int count() {
             return items.length;
         }
 
-        Item item(int index) {
+        public Item item(int index) {
             return items[index];
         }
 
-        Figure figure(int index) {
+        public Figure figure(int index) {
             return figures[index];
         }
 
-        Symbol symbol(int index) {
+        public Symbol symbol(int index) {
             return symbols[index];
         }
 
-        double from(int index) {
+        public double from(int index) {
             return from[index];
         }
 
-        double to(int index) {
+        public double to(int index) {
             return to[index];
         }
 
         /** Index of the first item at or after {@code start} that ends at or after a place; {@link #count} if there is none. */
-        int nextReaching(int start, double place) {
+        public int nextReaching(int start, double place) {
             int i = start;
             while (i < items.length) {
                 int level = 0;
@@ -348,7 +348,7 @@ public final class Lane {
         }
 
         /** Index of the first item at or after {@code start} that begins at or after a place. It is usually close by. */
-        int firstFrom(int start, double place) {
+        public int firstFrom(int start, double place) {
             int first = start;
             int step = 1;
             while (step > 0) {
@@ -363,7 +363,7 @@ public final class Lane {
         }
 
         /** Index of the first item with the greatest weight in {@code [start, end)}; {@code start} if the range is empty. */
-        int heaviest(int start, int end) {
+        public int heaviest(int start, int end) {
             int best = start;
             int weight = -1;
             int i = start;

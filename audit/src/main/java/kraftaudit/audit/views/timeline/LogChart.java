@@ -24,10 +24,10 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.Stalls;
@@ -43,10 +43,10 @@ import kraftaudit.replay.quorum.watermark.Stall;
  * @param sides        records that are not in the present log
  * @param spells       the times in which commits were late, or clients could not write
  */
-record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> stalls, List<Side> sides,
+public record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> stalls, List<Side> sides,
     List<Drop> drops, List<Spell> spells) {
     /** The range of the high watermark, and the estimate within it. */
-    record Level(long atLeast, long estimate, long atMost) {
+    public record Level(long atLeast, long estimate, long atMost) {
     }
 
     interface Levels {
@@ -55,16 +55,16 @@ record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> sta
     }
 
     /** A place on both axes. */
-    record Place(double time, double offset) {
-        double on(Axis axis) {
+    public record Place(double time, double offset) {
+        public double on(Axis axis) {
             return axis == Axis.TIME ? time : offset;
         }
     }
 
     /** A part of one log. Its end stays the same from its last record until {@code until}. */
-    record Stretch(Clock clock, LongPredicate holds, Place from, Place until) {
+    public record Stretch(Clock clock, LongPredicate holds, Place from, Place until) {
         /** The log end at a place; NaN if the files do not show it. */
-        double endAt(Axis axis, double place) {
+        public double endAt(Axis axis, double place) {
             if (place < from.on(axis) || place > until.on(axis)) {
                 return Double.NaN;
             }
@@ -78,8 +78,8 @@ record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> sta
     }
 
     /** Between two places, the high watermark was at most this. */
-    record Stalled(Place from, Place until, long highWatermark) {
-        boolean covers(Axis axis, double place) {
+    public record Stalled(Place from, Place until, long highWatermark) {
+        public boolean covers(Axis axis, double place) {
             return from.on(axis) <= place && place <= until.on(axis);
         }
     }
@@ -88,7 +88,7 @@ record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> sta
      * @param captions  the first one that fits is drawn
      * @param isRoutine whether it is a tail that an ordinary election has truncated
      */
-    record Side(Stretch log, List<String> captions, boolean isRoutine) {
+    public record Side(Stretch log, List<String> captions, boolean isRoutine) {
     }
 
     /**
@@ -97,14 +97,14 @@ record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> sta
      * @param keptTime when that record was written; the time of the drop if none is known
      * @param from     an offset that the earlier log is known to have reached
      */
-    record Drop(Place at, double keptTime, long from) {
+    public record Drop(Place at, double keptTime, long from) {
         boolean undid(Axis axis, double place) {
             return axis == Axis.TIME && keptTime < place && place < at.time();
         }
     }
 
     /** The main branch must exist. */
-    static LogChart of(QuorumEvidence quorum, Clocks clocks) {
+    public static LogChart of(QuorumEvidence quorum, Clocks clocks) {
         CaptureHistory history = quorum.cluster();
         Branch main = history.main().orElseThrow();
         Clock clock = clocks.main();
@@ -116,7 +116,7 @@ record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> sta
     }
 
     /** The same, with what only the audit shows. */
-    static LogChart of(QuorumTable table, Clocks clocks) {
+    public static LogChart of(QuorumTable table, Clocks clocks) {
         Analysis analysis = table.cluster().analysis();
         LogChart copied = of(analysis.quorum(), clocks);
         List<Side> sides = new ArrayList<>(
@@ -146,7 +146,7 @@ record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> sta
     }
 
     /** The end of the present log at a place; NaN if the files do not show it. */
-    double logEnd(Axis axis, double place) {
+    public double logEnd(Axis axis, double place) {
         for (Drop drop : drops) {
             if (drop.undid(axis, place)) {
                 return Double.NaN;
@@ -156,7 +156,7 @@ record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> sta
     }
 
     /** What is known of the high watermark at a place. At the end of the log, that is the answer for the present. */
-    Level highWatermark(Axis axis, double place) {
+    public Level highWatermark(Axis axis, double place) {
         long time = (long) (axis == Axis.TIME ? place : log.clock().timeAt(Math.floor(place) - 1));
         long end = axis == Axis.TIME ? log.writtenBy(time) : (long) place;
         return levels.at(place >= log.until().on(axis) ? Bounds.END : time, other -> other == time ? end : log.writtenBy(other));

@@ -66,12 +66,12 @@ public enum Look {
         }
     }
 
-    final char sign;
+    public final char sign;
     final String words;
-    final String fill;
-    final String stroke;
-    final String darkFill;
-    final String darkStroke;
+    public final String fill;
+    public final String stroke;
+    public final String darkFill;
+    public final String darkStroke;
     private final Form form;
 
     Look(Form form, char sign, String words, String fill, String stroke, String darkFill, String darkStroke) {
@@ -100,7 +100,7 @@ public enum Look {
     }
 
     /** The look of an item in a picture, where routine is pale. */
-    static Look drawn(Item item, int index) {
+    public static Look drawn(Item item, int index) {
         return item.isRoutine() ? STARTING_OR_STOPPING : of(item, index);
     }
 
@@ -158,7 +158,7 @@ public enum Look {
      * Findings and the lanes of the cluster are drawn with the symbols of the quorum, so that there is one small set of signs to
      * learn. Empty for a bar that has words on it, and for the lanes about files and records.
      */
-    Optional<Symbol> symbol() {
+    public Optional<Symbol> symbol() {
         return Optional.ofNullable(switch (this) {
             case ONLINE -> Symbol.VOTER;
             case LEADERLESS -> Symbol.DOWN;
@@ -174,7 +174,7 @@ public enum Look {
     }
 
     /** See {@link Pen#shape}. */
-    void draw(Pen pen, double x, double y, double width, double height, Item item, int count) {
+    public void draw(Pen pen, double x, double y, double width, double height, Item item, int count) {
         symbol().ifPresentOrElse(symbol -> pen.titled(() -> item.text(count), () -> symbol.draw(pen, x, y, width, height)),
             () -> pen.shape(x, y, width, height, this, item, count));
     }

@@ -2,7 +2,10 @@ package kraftaudit.audit.views.timeline;
 
 import java.util.function.Supplier;
 
-/** Draws a {@link Picture}, in SVG or in the window. Lengths are in pixels, and y grows downwards. */
+/**
+ * Draws a {@link kraftaudit.audit.views.timeline.drawing.Picture}, in SVG or in the window. Lengths are in pixels, and y grows
+ * downwards.
+ */
 public interface Pen {
     /** The styles of text. The last two have a rim in the background colour, which keeps them readable. */
     enum Type { TITLE, HEADING, NAME, DETAIL, TICK, LABEL, LABEL_ON_DOTS, ALARM }

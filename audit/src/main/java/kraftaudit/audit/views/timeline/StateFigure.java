@@ -7,8 +7,8 @@ import java.util.Optional;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.controllers.ControllerState;
 import kraftaudit.audit.rules.controllers.Outage;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.textlog.LogLine;
 
 /**
  * A bar on a controller's lane.

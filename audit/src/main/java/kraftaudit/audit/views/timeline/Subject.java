@@ -48,15 +48,15 @@ public record Subject(Type type, Optional<List<String>> onlyOn, OptionalInt vote
         }
     }
 
-    static Subject of(Type type) {
+    public static Subject of(Type type) {
         return new Subject(type, Optional.empty(), OptionalInt.empty());
     }
 
-    static Subject of(Type type, Branch branch) {
+    public static Subject of(Type type, Branch branch) {
         return new Subject(type, branch.isMain() ? Optional.empty() : Optional.of(branch.copies()), OptionalInt.empty());
     }
 
-    static Subject ofVoter(int id) {
+    public static Subject ofVoter(int id) {
         return new Subject(Type.VOTER, Optional.empty(), OptionalInt.of(id));
     }
 

@@ -37,7 +37,7 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
     }
 
     /** A timeline of these lanes. */
-    static Timeline of(String clusterId, List<Lane> lanes, Clock clock) {
+    public static Timeline of(String clusterId, List<Lane> lanes, Clock clock) {
         long from = Long.MAX_VALUE;
         long to = 0;
         long timeFrom = Long.MAX_VALUE;
@@ -61,7 +61,7 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
     }
 
     /** The same with another lane. Findings that have only a time get their place on the clock. */
-    Timeline with(Lane more) {
+    public Timeline with(Lane more) {
         List<Lane> all = new ArrayList<>(lanes);
         all.replaceAll(lane -> lane.subject().is(Subject.Type.FINDINGS) && lane.clock() == clock
             ? lane.mapped(finding -> placed(finding, clock)) : lane);
@@ -76,7 +76,7 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
     }
 
     /** The same with an axis of time that reaches at least so far. */
-    Timeline until(long time) {
+    public Timeline until(long time) {
         return new Timeline(clusterId, lanes, offsetFrom, offsetTo, timeFrom, hasTimes() ? Math.max(timeTo, time) : 0, clock);
     }
 
@@ -111,12 +111,12 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
     }
 
     /** The exclusive end of the main branch; 0 if there is none. */
-    long mainEnd() {
+    public long mainEnd() {
         return items(Subject.Type.PROVEN).mapToLong(Item::offsetTo).max().orElse(0);
     }
 
     /** The items of the main branch on lanes of a type. */
-    Stream<Item> items(Subject.Type type) {
+    public Stream<Item> items(Subject.Type type) {
         return lanes.stream().filter(lane -> lane.subject().isMain(type)).flatMap(lane -> lane.items().stream());
     }
 
@@ -153,7 +153,7 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
     }
 
     /** Words that distinguish a lane of another branch from the same lane of the main branch; empty for the main branch. */
-    static String ofBranch(Branch branch) {
+    public static String ofBranch(Branch branch) {
         return branch.isMain() ? "" : ONLY_ON + English.and(branch.copies());
     }
 
@@ -161,7 +161,7 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
      * A finding in a text log has a time but no offset. It goes between the records of that time, unless it is so far from the
      * log that it would squeeze the axis.
      */
-    static Item placed(Item finding, Clock clock) {
+    public static Item placed(Item finding, Clock clock) {
         long time = finding.timestampFrom();
         boolean near = !clock.isEmpty() && time >= clock.first() - NEAR && time <= clock.last() + NEAR;
         if (finding.isPlaced() || !finding.locator().isEmpty() || !near) {

@@ -6,18 +6,18 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.history.StallOutages;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
 
 /**
  * The times in which something was wrong with a cluster. Outside them, an election, a shutdown or a few truncated records are
  * routine, and are not drawn in red.
  */
-record Troubles(List<Interval> times) {
+public record Troubles(List<Interval> times) {
     /** The election that ends an incident can come just after it. */
     private static final long SLACK_MS = 2000;
 
-    static Troubles of(Analysis analysis) {
+    public static Troubles of(Analysis analysis) {
         Histories histories = Histories.of(analysis);
         Stream<Interval> incidents = analysis.unplanned().stream()
             .map(incident -> Interval.at(incident.began()).with(Interval.at(incident.until().timestamp())));
@@ -30,7 +30,7 @@ record Troubles(List<Interval> times) {
         return new Troubles(Stream.of(incidents, faults, stalls, breaks).flatMap(Function.identity()).toList());
     }
 
-    boolean spare(long from, long until) {
+    public boolean spare(long from, long until) {
         Interval asked = Interval.at(from - SLACK_MS).with(Interval.at(until + SLACK_MS));
         return times.stream().noneMatch(asked::overlaps);
     }

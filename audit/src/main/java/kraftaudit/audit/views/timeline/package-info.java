@@ -6,7 +6,7 @@
  * shows high watermarks: at high watermark h, the item at offset {@code h - 1} is in force. So the item of a voters record at
  * offset 43 begins at 43, and the cursor for high watermark 44 is just after its beginning.
  *
- * <p>A {@link kraftaudit.audit.views.timeline.Picture} lays a timeline out and draws it with a
+ * <p>This package has the model. The folder {@code lanes} fills it, and {@code drawing} lays it out and draws it with a
  * {@link kraftaudit.audit.views.timeline.Pen}. There is one pen for SVG and one for the window, so both show the same.
  */
 package kraftaudit.audit.views.timeline;

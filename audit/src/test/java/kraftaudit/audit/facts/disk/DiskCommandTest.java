@@ -126,7 +126,8 @@ class DiskCommandTest {
         editNotes(archive, " space .*", " space 9000 9000 0 /data");
         JsonNode answer = partitions(archive);
         assertEquals("REFUSES", nextStart(answer));
-        assertTrue(answer.at("/diagnoses/0/summary").asString().contains("is full (0 bytes free, out of 9 MB)"), answer::toString);
+        assertTrue(answer.at("/diagnoses/0/summary").asString().contains("is full (0 bytes free, out of 9 MB)"),
+            answer::toString);
         Ran.run("partitions", "--output", folder.resolve("fix").toString(), archive.toString());
         assertEquals(0, Shell.run("sh", folder, Map.of("OLD", folder.resolve("old").toString()), "sh fix/fix.sh 2").code());
         assertFalse(Files.exists(node.resolve("data/" + STRAY)));

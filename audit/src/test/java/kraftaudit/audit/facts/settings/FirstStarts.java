@@ -242,7 +242,8 @@ final class FirstStarts {
         Files.writeString(machine.resolve("ps"), "#!/bin/sh\n").toFile().setExecutable(true);
         for (JsonNode step : ask(trial, "partitions", "--output=" + script).path("plan")) {
             if (step.path("action").asString().equals("REPAIR_FILES")) {
-                ProcessBuilder fix = new ProcessBuilder("sh", script.resolve("fix.sh").toString(), step.path("number").asString());
+                ProcessBuilder fix = new ProcessBuilder("sh", script.resolve("fix.sh").toString(), step.path("number")
+                    .asString());
                 fix.environment().putAll(Map.of("OLD", script + "-old", "PATH", machine + ":" + System.getenv("PATH")));
                 return fix.inheritIO().start().waitFor() == 0;
             }

@@ -263,7 +263,8 @@ class SettingsAloneTest {
             "b/server.properties", PLAIN.formatted("broker", "PLAINTEXT", host).replace("#", "2") + ofBroker)));
         assertEquals(expected, document.get("findings").valueStream()
             .filter(finding -> !finding.get("message").asString().contains("__transaction_state"))
-            .map(finding -> finding.get("rule").asString() + " " + finding.get("severity").asString()).collect(Collectors.joining()));
+            .map(finding -> finding.get("rule").asString() + " " + finding.get("severity").asString())
+            .collect(Collectors.joining()));
     }
 
     @ParameterizedTest

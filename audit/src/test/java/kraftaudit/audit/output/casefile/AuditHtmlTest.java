@@ -21,7 +21,7 @@ import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.compliance.ComplianceCheck;
-import kraftaudit.audit.views.timeline.TimelineBuilder;
+import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import kraftaudit.written.WrittenLog;
@@ -103,7 +103,8 @@ public class AuditHtmlTest {
     public static String render(AuditReport report, CaseFile caseFile) {
         List<ClusterCase> clusters = Uncheck.get(() -> ComplianceCheck.all(report, ComplianceRequest.DEFAULT)).stream()
             .map(verdict -> ClusterCase.of(verdict.history().cluster(), verdict, Optional.empty())).toList();
-        return AuditHtml.ofCaseFolder(report, report.clusters().stream().map(TimelineBuilder::ofLog).toList(), caseFile, List.of(),
+        return AuditHtml.ofCaseFolder(report, report.clusters().stream().map(TimelineBuilder::ofLog).toList(), caseFile,
+            List.of(),
             clusters, Set.of(), Optional.empty());
     }
 

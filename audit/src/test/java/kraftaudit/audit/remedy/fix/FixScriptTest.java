@@ -21,7 +21,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.repair.Planned;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.Step;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;

@@ -9,15 +9,15 @@ import java.util.Set;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Purpose;
-import kraftaudit.replay.members.Member;
-import kraftaudit.replay.members.Member.Disk;
-import kraftaudit.replay.members.Member.Log;
-import kraftaudit.replay.members.Member.Process;
-import kraftaudit.replay.members.Member.Role;
-import kraftaudit.replay.members.Move;
-import kraftaudit.replay.members.Quorum;
-import kraftaudit.replay.members.Quorum.Phase;
-import kraftaudit.replay.members.Route.Obstacle;
+import kraftaudit.replay.plan.members.Member;
+import kraftaudit.replay.plan.members.Member.Disk;
+import kraftaudit.replay.plan.members.Member.Log;
+import kraftaudit.replay.plan.members.Member.Process;
+import kraftaudit.replay.plan.members.Member.Role;
+import kraftaudit.replay.plan.members.Move;
+import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.plan.members.Quorum.Phase;
+import kraftaudit.replay.plan.members.Route.Obstacle;
 import org.junit.jupiter.api.Test;
 
 class PrintedStepsTest {

@@ -62,11 +62,13 @@ class QuorumMembersTest {
             if (step.get("text").asString().startsWith("Point the old names to the new hosts")) {
                 changes.add("alias");
             }
-            step.get("commands").forEach(command -> CHANGE.matcher(command.asString()).results().forEach(found -> changes.add(found
+            step.get("commands").forEach(command -> CHANGE.matcher(command.asString()).results()
+                .forEach(found -> changes.add(found
                 .group().replaceAll("-controller( --controller-id )?|storage.sh |COPIES.*--voters |controller.quorum.| -Rp",
                 "").strip()
                 + nodes)));
-            assertFalse(step.get("text").asString().matches(".*kafka-[a-z-]+\\.sh (--|[a-z-]+`).*"), "a command inside a sentence");
+            assertFalse(step.get("text").asString().matches(".*kafka-[a-z-]+\\.sh (--|[a-z-]+`).*"),
+                "a command inside a sentence");
             Pattern.compile("\\$\\{?([A-Z_]+)").matcher(step.get("commands").toString()).results()
                 .forEach(variable -> assertTrue(said.indexOf(" " + variable.group(1) + " to ") > 0, step::toString));
         }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.remedy.Action.Type;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.Step;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;

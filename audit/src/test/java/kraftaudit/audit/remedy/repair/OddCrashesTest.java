@@ -13,7 +13,7 @@ import java.util.Map;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.remedy.Action.Type;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.plan.crash.Step;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

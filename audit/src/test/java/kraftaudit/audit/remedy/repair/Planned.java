@@ -11,9 +11,9 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Triage;
-import kraftaudit.replay.ReplayOptions;
-import kraftaudit.replay.crash.RepairBatch;
-import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.branch.ReplayOptions;
+import kraftaudit.replay.plan.crash.RepairBatch;
+import kraftaudit.replay.plan.crash.Step;
 import kraftaudit.written.Captures;
 
 /** The diagnoses and the plan for some copies, as values. */

@@ -20,7 +20,7 @@ import kraftaudit.audit.rules.RuleOutcome;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.plan.members.Concern;
 import kraftaudit.simulation.SimulatedCapture;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Slow;

@@ -10,7 +10,7 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 

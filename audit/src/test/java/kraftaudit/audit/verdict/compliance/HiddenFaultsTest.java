@@ -22,7 +22,7 @@ import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;

@@ -31,7 +31,8 @@ public final class Audits {
 
     /** Its urgency, the kind of its cause and the nodes of that. */
     private static String typed(JsonNode diagnosis) {
-        return diagnosis.get("urgency").asString() + " " + diagnosis.get("causeKind").asString() + " " + diagnosis.get("causeNodes");
+        return diagnosis.get("urgency").asString() + " " + diagnosis.get("causeKind").asString() + " "
+            + diagnosis.get("causeNodes");
     }
 
     public static List<String> typedDiagnoses(JsonNode audit) {

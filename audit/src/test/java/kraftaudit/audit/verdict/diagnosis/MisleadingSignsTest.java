@@ -24,7 +24,7 @@ import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.print.CsvForm;
 import kraftaudit.audit.verdict.compliance.Retimed;
 import kraftaudit.audit.views.audit.TriageTables;
-import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.written.Captures;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;

@@ -11,12 +11,12 @@ import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Task;
 import kraftaudit.audit.remedy.repair.RepairSteps;
 import kraftaudit.audit.remedy.repair.RepairSteps.OnController;
-import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.replay.crash.Repair;
-import kraftaudit.replay.crash.Stakes;
-import kraftaudit.replay.crash.Step;
-import kraftaudit.replay.nodes.NodeStates;
-import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.NodeStates;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
+import kraftaudit.replay.plan.crash.ClusterAtEnd;
+import kraftaudit.replay.plan.crash.Repair;
+import kraftaudit.replay.plan.crash.Stakes;
+import kraftaudit.replay.plan.crash.Step;
 import kraftaudit.simulation.restart.Advisor;
 import kraftaudit.simulation.restart.RestartCampaign;
 

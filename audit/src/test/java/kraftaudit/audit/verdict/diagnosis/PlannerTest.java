@@ -11,9 +11,9 @@ import kraftaudit.audit.remedy.Action.Type;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.Task;
 import kraftaudit.audit.remedy.repair.Planned;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.crash.Step;
-import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
+import kraftaudit.replay.plan.crash.Liveness;
+import kraftaudit.replay.plan.crash.Step;
 import kraftaudit.written.Captures;
 import org.junit.jupiter.api.Test;
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.remedy.Action;
-import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.account.nodes.QuorumAtEnd;
+import kraftaudit.replay.plan.crash.Liveness;
 import org.junit.jupiter.api.Test;
 
 /** A voter with an older disk has forgotten what it acknowledged, so its vote must not decide an election. */

@@ -32,7 +32,7 @@ import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.TimelineBuilder;
+import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
 import kraftaudit.audit.views.voters.VotersCsv;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;

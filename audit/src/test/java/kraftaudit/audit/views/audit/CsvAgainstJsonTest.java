@@ -28,9 +28,9 @@ import kraftaudit.audit.views.describe.DescribeCsv;
 import kraftaudit.audit.views.describe.DescribeDocuments;
 import kraftaudit.audit.views.describe.Described;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.audit.views.timeline.TimelineBuilder;
-import kraftaudit.audit.views.timeline.TimelineCsv;
-import kraftaudit.audit.views.timeline.TimelineDocuments;
+import kraftaudit.audit.views.timeline.exports.TimelineCsv;
+import kraftaudit.audit.views.timeline.exports.TimelineDocuments;
+import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
 import kraftaudit.audit.views.voters.VotersCsv;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.written.Sampled;
@@ -198,7 +198,8 @@ class CsvAgainstJsonTest {
         for (JsonNode cluster : JSON.readTree(Json.write(TimelineDocuments.of(timelines))).get("clusters")) {
             for (JsonNode lane : cluster.get("lanes")) {
                 for (JsonNode item : lane.get("items")) {
-                    told.add(List.of(text(cluster.get("clusterId")), lane.get("copy").asString().isEmpty() ? text(item.get("copy"))
+                    told.add(List.of(text(cluster.get("clusterId")), lane.get("copy").asString().isEmpty()
+                        ? text(item.get("copy"))
                         : text(lane.get("copy")),
                         text(lane.get("lane")), text(item.get("kind")), text(item.get("offsetFrom")), text(item.get("offsetTo")),
                         text(item.get("timestampFrom")), text(item.get("timestampTo")), text(item.get("status")),

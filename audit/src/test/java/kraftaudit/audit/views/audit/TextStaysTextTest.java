@@ -154,7 +154,8 @@ final class TextStaysTextTest {
         Map<String, String> variables = Map.of("KAFKA", folder.toString(), "CONFIG", config.toString(), "DATA", data.toString(),
             "OLD", folder + "/old", "RECOVERED", recovered.toString(), "BROKER", "none");
         String waiting = guide.get("steps").findParents("title").stream()
-            .filter(step -> step.get("title").asString().contains("Wait")).findFirst().orElseThrow().at("/parts/1/text").asString();
+            .filter(step -> step.get("title").asString().contains("Wait")).findFirst().orElseThrow().at("/parts/1/text")
+            .asString();
         for (JsonNode part : guide.get("steps").findParents("kind")) {
             String text = part.get("text").asString();
             if (part.get("kind").asString().equals("COMMANDS") && !text.equals(waiting)) {

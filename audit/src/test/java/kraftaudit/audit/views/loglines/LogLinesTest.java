@@ -29,8 +29,8 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.trouble.LogWords;
 import kraftaudit.reader.capture.CaptureFinder;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.textlog.LogLevel;
+import kraftaudit.replay.textlog.LogLine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

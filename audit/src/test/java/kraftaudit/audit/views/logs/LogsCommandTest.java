@@ -27,7 +27,7 @@ import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.cli.Schema;
 import kraftaudit.reader.capture.Decompressed;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.textlog.NodeLog;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;

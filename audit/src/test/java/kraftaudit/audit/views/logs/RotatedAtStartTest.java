@@ -9,7 +9,7 @@ import java.util.List;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.replay.WrittenCopies;
-import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.textlog.KafkaProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.views.timeline.drawing.Bundles;
+import kraftaudit.audit.views.timeline.drawing.Viewport;
 import org.junit.jupiter.api.Test;
 
 /** Compares look-ups with a plain pass over all items. */

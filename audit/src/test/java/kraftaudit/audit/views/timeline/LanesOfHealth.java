@@ -2,6 +2,8 @@ package kraftaudit.audit.views.timeline;
 
 import java.util.List;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
+import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
 
 /** A timeline with the lanes of the brokers and partitions, but without those that need the rules or the quorum's table. */
 public final class LanesOfHealth {

@@ -6,6 +6,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import kraftaudit.audit.views.timeline.drawing.Ending;
+import kraftaudit.audit.views.timeline.drawing.Layout;
+import kraftaudit.audit.views.timeline.drawing.Palette;
+import kraftaudit.audit.views.timeline.drawing.Picture;
+import kraftaudit.audit.views.timeline.drawing.Viewport;
+import kraftaudit.audit.views.timeline.exports.SvgPen;
 import org.junit.jupiter.api.Test;
 
 class RulerTest {

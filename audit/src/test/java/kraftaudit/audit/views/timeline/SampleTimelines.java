@@ -8,6 +8,7 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Witnessed;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -16,14 +17,14 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.branch.ReplayOptions;
 
 /** Timelines of the captures under samples/. */
-final class SampleTimelines {
+public final class SampleTimelines {
     private SampleTimelines() {
     }
 
-    static Timeline of(String sample, String... copies) {
+    public static Timeline of(String sample, String... copies) {
         return TimelineBuilder.ofLog(report(sample, copies).clusters().get(0));
     }
 

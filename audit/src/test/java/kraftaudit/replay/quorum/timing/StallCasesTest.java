@@ -147,7 +147,8 @@ class StallCasesTest {
         "stall-taken-for-shutdown/copies, 39, 1"})
     void aStallIsAnIncidentWithItsLength(String capture, long seconds, int awaited) throws Exception {
         JsonNode stall = run(capture, "incidents", "--format=json").json().at("/clusters/0/stalls/0");
-        Duration length = Duration.between(Instant.parse(stall.get("from").asString()), Instant.parse(stall.get("until").asString()));
+        Duration length = Duration.between(Instant.parse(stall.get("from").asString()), Instant.parse(stall.get("until")
+            .asString()));
         assertTrue(length.toSeconds() <= seconds && length.toSeconds() >= seconds - 2, length::toString);
         assertEquals("[" + awaited + "]", stall.get("waitsFor").toString());
         assertTrue(run(capture, "audit", "--format=json").json().get("diagnoses").toString().contains("removal of controller"));

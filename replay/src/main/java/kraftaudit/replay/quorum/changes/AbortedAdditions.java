@@ -13,9 +13,9 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.sightings.NodeReplay.Abort;
 import kraftaudit.replay.quorum.watermark.LogEnds;
-import kraftaudit.replay.traces.RaftMessage;
 
 /** The additions that a leader gave up before it wrote a record. Only its text log shows them. */
 final class AbortedAdditions {

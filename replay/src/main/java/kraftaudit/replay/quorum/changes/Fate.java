@@ -3,11 +3,11 @@ package kraftaudit.replay.quorum.changes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.replay.Proof;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.quorum.watermark.CommitSign;
 import kraftaudit.replay.quorum.watermark.Stall;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
 
 /** What became of a voter change, with the evidence for that. */
 public sealed interface Fate {

@@ -24,14 +24,13 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
 import kraftaudit.replay.quorum.sightings.CheckedZones;
@@ -39,8 +38,9 @@ import kraftaudit.replay.quorum.sightings.NodeReplay;
 import kraftaudit.replay.quorum.sightings.Sighting;
 import kraftaudit.replay.quorum.sightings.UnchangedOffsets;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
-import kraftaudit.replay.traces.EmptiedVoters;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /** The voters records that nodes logged, and that no copy holds any more: they were truncated, or retention took them. */
 final class LoggedChanges {

@@ -13,7 +13,6 @@ import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.copy.Cause;
@@ -21,15 +20,16 @@ import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.StaleVoters;
+import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.ChangeVerdict;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.quorum.watermark.Watermarks;
-import kraftaudit.replay.traces.EmptiedVoters;
-import kraftaudit.replay.traces.StaleVoters;
-import kraftaudit.replay.traces.StaticList;
 
 /** The voter changes that the segments and checkpoints of one branch hold. */
 final class RecordedChanges {

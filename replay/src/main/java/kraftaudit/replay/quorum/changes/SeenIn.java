@@ -1,8 +1,8 @@
 package kraftaudit.replay.quorum.changes;
 
 import java.util.List;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.traces.StaticList;
+import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.textlog.LogLine;
 
 /** The source from which a voter change is known. */
 public sealed interface SeenIn {

@@ -6,11 +6,11 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofKind;
 
 /**
  * A change of the voters or of kraft.version on one branch, from its record to the first proof that it was committed. In between

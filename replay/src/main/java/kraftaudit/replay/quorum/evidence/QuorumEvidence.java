@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.lineage.UnrelatedLogs;
-import kraftaudit.replay.nodes.Interval;
 
 /** What is known about one log of a cluster: its copies, its place among restores and splits, its text logs and its settings. */
 public final class QuorumEvidence {

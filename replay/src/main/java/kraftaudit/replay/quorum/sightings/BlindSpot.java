@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
  * A time in which a voter's text log would not show a change that the voter wrote and later truncated, or aborted. Any voter can

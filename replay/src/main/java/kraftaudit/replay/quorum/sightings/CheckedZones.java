@@ -15,10 +15,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogTime;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
  * Checks the time zone of a node's lines against the metadata log. A start shows the offset from UTC only for that moment, and a

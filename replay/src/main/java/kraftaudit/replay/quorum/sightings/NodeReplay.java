@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /** Follows the voters of one node through its text log, as Kafka's VoterSetHistory did while the node ran. */
 public final class NodeReplay {

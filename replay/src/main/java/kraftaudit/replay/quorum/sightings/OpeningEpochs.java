@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
  * Restores the line that rotation has cut off: the one with which a node entered the epoch that it is in when its log begins.

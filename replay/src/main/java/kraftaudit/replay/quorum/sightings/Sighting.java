@@ -1,9 +1,9 @@
 package kraftaudit.replay.quorum.sightings;
 
 import java.util.Optional;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
  * A voters record in the log of one node, by its text log.

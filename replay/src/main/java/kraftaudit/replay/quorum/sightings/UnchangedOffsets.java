@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
  * The offsets that one node saw committed without reading a voters record in them. A change that another node logged at such an

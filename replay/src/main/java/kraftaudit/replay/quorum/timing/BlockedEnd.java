@@ -7,7 +7,7 @@ import java.util.Optional;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Ceiling;

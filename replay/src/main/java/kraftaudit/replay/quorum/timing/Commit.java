@@ -1,9 +1,9 @@
 package kraftaudit.replay.quorum.timing;
 
 import java.util.List;
-import kraftaudit.replay.Proof;
-import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.quorum.watermark.Bounds;
+import kraftaudit.replay.textlog.LogLine;
 
 /** Evidence that the high watermark had reached a value by a time on the leader's clock. */
 public sealed interface Commit extends Bounds.AtLeast {

@@ -16,11 +16,10 @@ import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Bounds.AtLeast;
@@ -32,7 +31,8 @@ import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.quorum.watermark.Term;
 import kraftaudit.replay.quorum.watermark.Watermarks;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * Reads the dated {@link Bounds} of one branch from its {@link TimedEvidence}, and answers for a time or a change.

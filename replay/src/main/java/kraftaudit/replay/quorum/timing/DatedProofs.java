@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofKind;
 import kraftaudit.replay.quorum.watermark.Bounds;
 
 /** The proofs that also say by when something was committed. A majority of copies proves a commit without a time. */

@@ -10,12 +10,12 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Waits;
 import kraftaudit.replay.quorum.watermark.Waits.Wait;
 import kraftaudit.replay.quorum.watermark.Watermarks;
-import kraftaudit.replay.traces.RaftMessage;
 
 /** The {@link LateSpell}s of the main branch, in the order of time. A stalled voter change is none of them. */
 public record LateCommits(List<LateSpell> all) {

@@ -5,11 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage.Active;
 import kraftaudit.replay.quorum.watermark.Waits;
 import kraftaudit.replay.quorum.watermark.Waits.Wait;
-import kraftaudit.replay.traces.RaftMessage;
-import kraftaudit.replay.traces.RaftMessage.Active;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /** What the text log of one controller shows about its waits as the leader, on its own clock. */
 final class LoggedWaits {

@@ -2,11 +2,11 @@ package kraftaudit.replay.quorum.timing;
 
 import java.util.List;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.sightings.Sighting;
 import kraftaudit.replay.quorum.watermark.Bounds;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
  * Decides whether one follower fetched again after a voters record. The first later line that says how far the node got decides,

@@ -5,8 +5,8 @@ import java.util.LongSummaryStatistics;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
  * Tells a clock that is ahead from lines that are simply late. A node logs old records and its old epoch again when it starts or

@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.SettingValue;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** The settings of a controller that limit how late its records are committed, with Kafka's defaults. */
 enum QuorumSetting {

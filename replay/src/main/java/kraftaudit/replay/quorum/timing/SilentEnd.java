@@ -7,14 +7,14 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.LaterRecords;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * The time after the last record in which the files show that nothing was committed. A quorum without a leader writes nothing,

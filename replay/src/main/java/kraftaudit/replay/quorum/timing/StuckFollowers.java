@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.watermark.Estimate;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
  * Finds the hints that a follower kept fetching without getting further. Such a follower keeps its leader from resigning, and

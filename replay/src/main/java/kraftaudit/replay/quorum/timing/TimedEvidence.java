@@ -12,11 +12,13 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
-import kraftaudit.replay.Series;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.branch.Series;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.copy.traces.VoterDisks;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.sightings.CheckedZones;
@@ -28,9 +30,7 @@ import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.quorum.watermark.Watermarks;
-import kraftaudit.replay.traces.EmptiedVoters;
-import kraftaudit.replay.traces.RaftMessage;
-import kraftaudit.replay.traces.VoterDisks;
+import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * What the records, the text logs and the settings show about the leaders of one branch and about their writes. A {@link Witness}

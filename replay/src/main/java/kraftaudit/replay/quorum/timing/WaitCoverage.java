@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.settings.Release;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogCoverage;
-import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Leaders;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogCoverage;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Applies the {@link LogCoverage} of the leaders to their terms: in which parts did a wait that is not logged not happen? */
 record WaitCoverage(QuorumEvidence quorum, Branch branch, TimedEvidence evidence) {

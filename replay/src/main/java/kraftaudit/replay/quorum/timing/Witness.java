@@ -14,12 +14,12 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.sightings.NodeReplay;
 import kraftaudit.replay.quorum.sightings.Sighting;
 import kraftaudit.replay.quorum.watermark.Bounds;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
  * What the text log of one node says about a branch, with its times converted to the leader's clock.

@@ -12,8 +12,8 @@ import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.LoggedProgress;
-import kraftaudit.replay.traces.VoterDisks;
+import kraftaudit.replay.copy.traces.LoggedProgress;
+import kraftaudit.replay.copy.traces.VoterDisks;
 
 /**
  * Finds out from the segments whether a majority of the new voters acknowledged a record to the leader that wrote it. The leader

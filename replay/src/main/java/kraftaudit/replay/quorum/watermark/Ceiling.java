@@ -10,7 +10,7 @@ import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.EmptiedVoters;
 
 /** The highest high watermark that a leader of the main branch can have reached, given what the stopped voters hold. */
 public final class Ceiling {

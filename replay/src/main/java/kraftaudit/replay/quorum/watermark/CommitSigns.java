@@ -10,11 +10,11 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.traces.LoggedProgress;
 import kraftaudit.replay.quorum.watermark.Bounds.AtLeast;
 import kraftaudit.replay.quorum.watermark.Bounds.Basis;
 import kraftaudit.replay.quorum.watermark.Bounds.Reached;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts.Change;
-import kraftaudit.replay.traces.LoggedProgress;
 
 /** Finds the lower bounds that show the commit of a voter change where no proof does. */
 final class CommitSigns {

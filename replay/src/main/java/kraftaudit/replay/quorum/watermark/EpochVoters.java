@@ -11,12 +11,12 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.branch.MinorityLeader;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.traces.StaticList;
+import kraftaudit.replay.copy.traces.StaticList;
 
 /** What the elections of one branch show about its voters: the static list of each leader, and leaders that missed a change. */
 public final class EpochVoters {

@@ -13,12 +13,12 @@ import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Finds out who led each epoch of a branch. */
 public final class Leaders {

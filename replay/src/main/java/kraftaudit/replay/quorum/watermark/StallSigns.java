@@ -12,8 +12,8 @@ import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.LoggedProgress;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts.Change;
-import kraftaudit.replay.traces.LoggedProgress;
 
 /** Finds the upper bounds that hold the high watermark below a voter change. */
 final class StallSigns {

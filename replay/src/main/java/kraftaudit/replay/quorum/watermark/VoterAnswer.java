@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import kraftaudit.reader.event.RecordAt;
-import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.traces.StaticList;
+import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.proof.ProofKind;
 
 /**
  * Who the committed voters are at a high watermark of one branch, and how far that is proven.

@@ -18,8 +18,8 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
-import kraftaudit.replay.traces.StaticList;
 
 /**
  * The {@link VoterAnswer} for every high watermark of one branch. It is the span of voters that contains the high watermark,

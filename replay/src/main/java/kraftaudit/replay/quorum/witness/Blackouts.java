@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.LogCoverage.Lines;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.nodes.Interval;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.evidence.Registrations.Registration;
+import kraftaudit.replay.textlog.LogCoverage.Lines;
 
 /**
  * Finds the pauses of the log that are long enough for a restore, and a {@link Witness} for each. If all machines go back to

@@ -11,7 +11,7 @@ import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.collect.Sightings;
 import kraftaudit.reader.collect.Sightings.Watch;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyDates;
 
 /** Decides what the {@link Sightings} of one node's collector rule out. They only count together with the records. */
 final class Collected {

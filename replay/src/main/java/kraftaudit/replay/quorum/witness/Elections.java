@@ -15,14 +15,14 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.traces.VoterDisks;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
 import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
-import kraftaudit.replay.traces.VoterDisks;
 
 /**
  * Finds a {@link Witness} for each election of a dynamic quorum. Only the leader of the last epoch before it can have lost a

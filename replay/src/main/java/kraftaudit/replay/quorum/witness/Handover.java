@@ -10,7 +10,7 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
 
 /**
  * The place in the log where one epoch ends and the next one begins, or a gap between the copies, which can hide such a place.

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
-import kraftaudit.replay.cluster.RaftState.Role;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
+import kraftaudit.replay.textlog.RaftState.Role;
 
 /**
  * What the text logs show of the end of each leader's term. A leader lists its voters when it steps down, or else at its next

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.folder.DirectoryNotes;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.evidence.Registrations.Registration;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** The signs that a node was restarted during a pause of the log. Any one of them overrules that node as a witness. */
 record Restarts(QuorumEvidence quorum) {

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
-import kraftaudit.replay.cluster.LogCoverage.Lines;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
-import kraftaudit.replay.cluster.RaftState;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
-import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.textlog.LogCoverage.Lines;
+import kraftaudit.replay.textlog.NodeLog;
+import kraftaudit.replay.textlog.NodeLog.RaftLine;
+import kraftaudit.replay.textlog.RaftState;
 
 /**
  * Finds the line with which a node shows that it ran through a pause of the log.

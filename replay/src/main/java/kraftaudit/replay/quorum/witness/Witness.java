@@ -2,8 +2,8 @@ package kraftaudit.replay.quorum.witness;
 
 import java.util.List;
 import java.util.OptionalLong;
-import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.textlog.LogLine;
 
 /**
  * Something that a file shows, and that rules out a hidden fault at a moment.

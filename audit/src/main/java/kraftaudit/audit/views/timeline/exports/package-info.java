@@ -1,0 +1,2 @@
+/** Writes a timeline as SVG, CSV, JSON or text. */
+package kraftaudit.audit.views.timeline.exports;

@@ -1,0 +1,2 @@
+/** What the window writes: pictures, tables and case folders. */
+package kraftaudit.gui.exports;

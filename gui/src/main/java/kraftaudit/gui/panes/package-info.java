@@ -1,0 +1,2 @@
+/** The tables and summaries beside and below the timeline. */
+package kraftaudit.gui.panes;

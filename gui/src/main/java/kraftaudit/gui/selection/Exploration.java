@@ -1,0 +1,267 @@
+package kraftaudit.gui.selection;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
+import javafx.application.Platform;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.drawing.Viewport;
+import kraftaudit.gui.explore.ChangeIndex;
+import kraftaudit.gui.explore.Excerpt;
+import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.MomentAnswer;
+import kraftaudit.gui.explore.Scope;
+import kraftaudit.gui.explore.SelectedMoment;
+import kraftaudit.gui.explore.Span;
+import kraftaudit.gui.explore.Story;
+import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.reader.capture.SystemReason;
+import kraftaudit.reader.threads.SecondThread;
+
+/**
+ * What the user has chosen to look at in one cluster: a scope, a diagnosis or incident, and the thing whose details are shown.
+ * The list, the tables and the details pane follow it. Choosing something also moves the timeline to it.
+ */
+public final class Exploration {
+    private final Explorer explorer;
+    private final ClusterViewModel model;
+    private final Executor queries;
+    private final Verdicts verdicts;
+    private final Landmarks landmarks;
+    private final ReadOnlyObjectWrapper<Scope> scope = new ReadOnlyObjectWrapper<>(Scope.ALL);
+    private final ReadOnlyObjectWrapper<Excerpt> excerpt = new ReadOnlyObjectWrapper<>();
+    private final ReadOnlyObjectWrapper<Story> story = new ReadOnlyObjectWrapper<>(Story.NONE);
+    private final ReadOnlyObjectWrapper<Focus> focus = new ReadOnlyObjectWrapper<>(new Focus.Selection());
+    private final ReadOnlyObjectWrapper<MomentAnswer> answer = new ReadOnlyObjectWrapper<>();
+    private Optional<ChangeIndex> index = Optional.empty();
+    private Optional<String> unreadable = Optional.empty();
+    /** Set while this class selects a mark itself, which must not count as a choice of the user. */
+    private boolean leading;
+    private volatile boolean closed;
+
+    /** @param queries runs quick work outside the window's thread, in order */
+    public Exploration(Explorer explorer, ClusterViewModel model, Executor queries, Verdicts verdicts) {
+        this.explorer = explorer;
+        this.model = model;
+        this.queries = queries;
+        this.verdicts = verdicts;
+        landmarks = new Landmarks(explorer, model);
+        excerpt.set(explorer.excerpt(Scope.ALL, index));
+        model.selected().addListener((of, old, now) -> marked(now));
+        MomentReader reader = reader();
+        model.moment().addListener((of, old, now) -> reader.ask(now, this::answered));
+        reader.ask(model.moment().get(), this::answered);
+    }
+
+    /** The answer for the selected moment. */
+    public ReadOnlyObjectProperty<MomentAnswer> answer() {
+        return answer.getReadOnlyProperty();
+    }
+
+    /** Answers for other moments, such as the one under the pointer. */
+    public MomentReader reader() {
+        return new MomentReader(explorer.analysis(), queries);
+    }
+
+    private void answered(MomentAnswer found) {
+        boolean isAtRecord = model.whole().clock().isKnown(model.cursor().get() - 1)
+            && model.whole().clock().timeAt(model.cursor().get() - 1) == model.cursorTime();
+        if (found.moment() instanceof SelectedMoment.Time && found.generation() == explorer.analysis() && !isAtRecord) {
+            found.on(model.branchAtCursor()).ifPresent(then -> model.logEndedAt(then.highWatermark().logEnd()));
+        }
+        answer.set(found);
+    }
+
+    public Explorer explorer() {
+        return explorer;
+    }
+
+    public ClusterViewModel model() {
+        return model;
+    }
+
+    public Verdicts verdicts() {
+        return verdicts;
+    }
+
+    /** The period of the shown verdict. */
+    public Span period() {
+        return Span.of(model.whole(), verdicts.shown().get().period());
+    }
+
+    public Landmarks landmarks() {
+        return landmarks;
+    }
+
+    public ReadOnlyObjectProperty<Scope> scope() {
+        return scope.getReadOnlyProperty();
+    }
+
+    /** The history of the scope. It follows a new scope a moment later. */
+    public ReadOnlyObjectProperty<Excerpt> excerpt() {
+        return excerpt.getReadOnlyProperty();
+    }
+
+    /** Whether the excerpt is still that of an earlier scope. Showing it again would only delay the new one. */
+    public boolean awaitsExcerpt() {
+        return !excerpt.get().scope().equals(scope.get());
+    }
+
+    public ReadOnlyObjectProperty<Story> story() {
+        return story.getReadOnlyProperty();
+    }
+
+    public ReadOnlyObjectProperty<Focus> focus() {
+        return focus.getReadOnlyProperty();
+    }
+
+    /** Why the changes could not be read, if that is so. */
+    public Optional<String> unreadable() {
+        return unreadable;
+    }
+
+    // ---- the changes ----
+
+    /** Reads every change on a thread of its own. The rest of the window works in the meantime. */
+    public void readChanges() {
+        SecondThread.daemons("read changes").newThread(() -> {
+            try {
+                ChangeIndex read = explorer.readChanges(() -> closed);
+                Platform.runLater(() -> {
+                    index = Optional.of(read);
+                    cut();
+                });
+            } catch (CancellationException stopped) {
+                // Nobody is waiting for them.
+            } catch (IOException gone) {
+                failed("the log cannot be read any more: " + SystemReason.of(gone));
+            } catch (OutOfMemoryError tooMany) {
+                failed("there is not enough memory to list them");
+            }
+        }).start();
+    }
+
+    private void failed(String why) {
+        Platform.runLater(() -> {
+            unreadable = Optional.of(why);
+            cut();
+        });
+    }
+
+    /** Stops the work for a view that is no longer shown. */
+    public void close() {
+        closed = true;
+    }
+
+    private void cut() {
+        Scope wanted = scope.get();
+        Optional<ChangeIndex> changes = index;
+        queries.execute(() -> {
+            Excerpt made = explorer.excerpt(wanted, changes);
+            Platform.runLater(() -> {
+                if (wanted.equals(scope.get())) {
+                    model.narrow(made.timeline());
+                    excerpt.set(made);
+                }
+            });
+        });
+    }
+
+    // ---- choosing ----
+
+    /** Shows the whole history of a scope. */
+    public void choose(Scope wanted) {
+        narrow(wanted);
+        showAll();
+    }
+
+    /** Changes the scope, and leaves the view and the selection as they are. */
+    public void narrow(Scope wanted) {
+        scope.set(wanted);
+        cut();
+    }
+
+    /** Fills the timeline with as much of the verdict's period as the axis has. */
+    public void showPeriod() {
+        Span period = period();
+        Viewport view = model.viewport().get();
+        boolean byTime = view.axis() == Axis.TIME;
+        double from = Math.max(byTime ? period.timeFrom() : period.offsetFrom(), model.limits().start());
+        double to = Math.min((byTime ? period.timeTo() : period.offsetTo()) + 1, model.limits().end());
+        if (period.isAll() || to <= from) {
+            model.fit();
+        } else {
+            model.range(view.x(from), view.x(to));
+        }
+    }
+
+    /** Drops the selection and shows all of the axis. */
+    public void showAll() {
+        lead(() -> {
+            model.selected().set(Optional.empty());
+            model.fit();
+        });
+        select(Story.NONE);
+    }
+
+    /** Selects a diagnosis, an incident or a moment, and shows its place. */
+    public void tell(Story chosen) {
+        lead(() -> landmarks.show(chosen));
+        select(chosen);
+    }
+
+    /** Selects it, and leaves the timeline where it is. */
+    public void select(Story chosen) {
+        story.set(chosen);
+        focus.set(new Focus.Selection());
+    }
+
+    /** Describes something and shows its place. The tables stay as they are. */
+    public void inspect(Focus wanted) {
+        lead(() -> landmarks.show(wanted));
+        focus.set(wanted);
+    }
+
+    /** Moves the cursor behind a record of the main branch, and leaves the details as they are. */
+    public void goTo(long offset) {
+        lead(() -> model.goToRecord(offset));
+    }
+
+    /** Selects a moment, and leaves the details as they are. */
+    public void goTo(SelectedMoment moment) {
+        lead(() -> model.select(moment, Optional.empty()));
+    }
+
+    /** Moves the cursor behind a record of any branch, and leaves the details as they are. */
+    public void goTo(Locator place) {
+        if (place.offset() >= 0) {
+            lead(() -> landmarks.showRecord(place));
+        }
+    }
+
+    private void lead(Runnable move) {
+        leading = true;
+        try {
+            move.run();
+        } finally {
+            leading = false;
+        }
+    }
+
+    private void marked(Optional<Item> item) {
+        if (leading) {
+            return;
+        }
+        if (item.isPresent()) {
+            story.set(landmarks.storyOf(item.get()));
+            focus.set(new Focus.OfMark(item.get()));
+        } else if (focus.get() instanceof Focus.OfMark) {
+            focus.set(new Focus.Selection());
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package kraftaudit.gui.sheets;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+import kraftaudit.audit.Profiles;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.verdict.compliance.NextStep;
+import kraftaudit.gui.explore.OpenMoments;
+import kraftaudit.gui.explore.PeriodVerdict;
+import kraftaudit.gui.exports.CaseFolder;
+import kraftaudit.gui.widgets.Controls;
+import kraftaudit.gui.widgets.Paragraphs;
+import kraftaudit.gui.widgets.WindowServices;
+import kraftaudit.replay.lineage.Break;
+
+/** The buttons that carry out the next steps of a verdict. Afterwards, the new verdict is shown. */
+record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View view, Label problem) {
+    private static final String REASON = "Your reason, such as a ticket";
+
+    /** One row for a step. */
+    Node of(NextStep step) {
+        FlowPane row = new FlowPane(8, 4);
+        List<String> options = step.options();
+        if (options.contains("--accept")) {
+            lostChange(step).ifPresent(id -> row.getChildren().add(acceptance(id)));
+        } else if (options.contains("--profile")) {
+            row.getChildren().add(Controls.button("This Kafka does not implement KIP-1262",
+                () -> reload(tab.services().withProfile(Profiles.none()))));
+        } else if (options.contains(WindowServices.STOPPED)) {
+            row.getChildren().add(Controls.button("All nodes were stopped", () -> reload(tab.services().nodes(options))));
+        } else if (!options.isEmpty()) {
+            row.getChildren().add(Controls.button("Use this period", () -> ask(within(options))));
+        }
+        step.ways().forEach(way -> row.getChildren().add(of(way)));
+        return row;
+    }
+
+    /** The text of a step, without an option that would state something else than the buttons do. */
+    String text(NextStep step) {
+        return step.options().contains("--accept") && lostChange(step).isEmpty()
+            ? step.text().replaceAll("with( --accept \\S+=REASON)+", "below") : step.text();
+    }
+
+    /** The id of the change that a step offers to give up. Moments without a witness have a form of their own. */
+    private Optional<String> lostChange(NextStep step) {
+        String id = valueOf("--accept", step.options()).split("=")[0];
+        boolean isMoment = OpenMoments.of(verdict()).stream().anyMatch(open -> open.names().containsKey(id));
+        return verdict().ids().contains(id) && !isMoment ? Optional.of(id) : Optional.empty();
+    }
+
+    /** A form for one claim. The reason is stored under the id of each ticked moment, and so covers no other. */
+    Node of(OpenMoments open) {
+        VBox form = new VBox(4, Paragraphs.whole("If you know that " + open.claim() + ", you can state that for:", "plain"));
+        Map<String, CheckBox> boxes = new LinkedHashMap<>();
+        open.names().forEach((id, name) -> {
+            CheckBox box = new CheckBox(name);
+            box.setId("moment-" + id);
+            box.setMnemonicParsing(false);
+            box.setWrapText(true);
+            box.setSelected(true);
+            boxes.put(id, box);
+        });
+        Node reason = field("reason-" + open.control().id(), REASON, "State that " + open.claim(),
+            typed -> state(reasons -> boxes.keySet().stream().filter(id -> boxes.get(id).isSelected())
+                .forEach(id -> reasons.put(id, typed))));
+        boxes.values().forEach(box -> box.selectedProperty()
+            .subscribe(_ -> reason.setDisable(boxes.values().stream().noneMatch(CheckBox::isSelected))));
+        form.getChildren().addAll(boxes.values());
+        form.getChildren().add(reason);
+        return form;
+    }
+
+    private Node of(NextStep.Way way) {
+        return switch (way) {
+            case CHANGE_FILES -> Controls.button("Add or replace files …",
+                () -> new FilesSheet(window, tab, window::showVerdict).show());
+            case CHOOSE_PERIOD -> Controls.button("Choose the period …",
+                () -> new PeriodSheet(view.exploration(), window.sheets(), window::showVerdict).show());
+            case BEGIN_AFTER_BREAK -> Controls.button("Begin the period after it", this::beginAfterBreak);
+            case FOLLOW_PLAN -> Controls.button("Read the plan", view::plan);
+            case GIVE_LOG_ZONE -> zone();
+            case DROP_STATIC_VOTERS -> Controls.button("Leave it out", () -> reload(tab.services().withoutStaticVoters()));
+            case EXPORT_AUDIT -> Controls.button("Export the whole audit …", () -> window.exportCase(CaseFolder.Content.AUDIT));
+        };
+    }
+
+    /** A button that takes a statement back. */
+    Node withdrawal(String id) {
+        return Controls.button("Withdraw", () -> state(reasons -> reasons.remove(id)));
+    }
+
+    private Node acceptance(String id) {
+        return field("reason-" + id, REASON, "Accept with this reason", reason -> state(reasons -> reasons.put(id, reason)));
+    }
+
+    private Node zone() {
+        return field("log-zone", "Such as Europe/Berlin or +05:30", "Use this zone", typed -> {
+            try {
+                reload(tab.services().withLogZone(ZoneId.of(typed)));
+            } catch (DateTimeException unknown) {
+                problem.setText("That is not a time zone.");
+            }
+        });
+    }
+
+    /** Its button needs a text. */
+    private static Node field(String id, String prompt, String words, Consumer<String> action) {
+        TextField field = new TextField();
+        field.setId(id);
+        field.setPromptText(prompt);
+        field.setAccessibleText(prompt);
+        field.setPrefColumnCount(24);
+        Button button = Controls.button(words, () -> action.accept(field.getText().strip()));
+        button.disableProperty().bind(field.textProperty().map(String::isBlank));
+        field.setOnAction(e -> button.fire());
+        return Controls.row(8, field, button);
+    }
+
+    private static String valueOf(String option, List<String> options) {
+        return options.get(options.indexOf(option) + 1);
+    }
+
+    private PeriodVerdict verdict() {
+        return view.exploration().verdicts().shown().get();
+    }
+
+    private ComplianceRequest request() {
+        return verdict().request();
+    }
+
+    /** A bound that the options do not name stays. */
+    private ComplianceRequest within(List<String> options) {
+        ComplianceRequest later = options.contains("--since") ? request().withSince(Moment.parse(valueOf("--since", options)))
+            : request();
+        return options.contains("--until") ? later.withUntil(Moment.parse(valueOf("--until", options))) : later;
+    }
+
+    private void beginAfterBreak() {
+        verdict().history().stream().flatMap(period -> period.breaks().stream())
+            .filter(event -> event.during().hasEnd()).map(Break::firstSecondAfter).max(Comparator.naturalOrder())
+            .ifPresent(second -> ask(within(List.of("--since", Instant.ofEpochMilli(second).toString()))));
+    }
+
+    private void state(Consumer<Map<String, String>> change) {
+        ComplianceRequest latest = view.exploration().verdicts().latest();
+        Map<String, String> reasons = new HashMap<>(latest.accepted());
+        change.accept(reasons);
+        ask(latest.withAccepted(reasons));
+    }
+
+    private void ask(ComplianceRequest request) {
+        boolean isOtherPeriod = !request.since().equals(request().since()) || !request.until().equals(request().until());
+        view.exploration().verdicts().ask(request, () -> {
+            if (isOtherPeriod) {
+                view.exploration().showPeriod();
+            }
+            // The user may have gone on to something else in the meantime.
+            if (problem.getScene() != null) {
+                window.showVerdict();
+            }
+        }, problem::setText);
+    }
+
+    private void reload(WindowServices reading) {
+        window.sheets().close();
+        tab.reload(tab.paths(), reading, window::showVerdict);
+    }
+}

@@ -1,0 +1,36 @@
+package kraftaudit.gui.widgets;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Times;
+import kraftaudit.audit.print.Zone;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.explore.SelectedMoment;
+
+/** Formats moments and times. */
+public final class Digits {
+    private Digits() {
+    }
+
+    /**
+     * A moment as {@code --at} reads it, such as {@code high watermark 46} or {@code 20:06:59.250Z}. There, a whole second
+     * means its last millisecond. A time has its date if the timeline spans several days.
+     */
+    public static String moment(SelectedMoment moment, Timeline timeline) {
+        if (moment instanceof SelectedMoment.Time time) {
+            String exact = Times.shown(time.millis()).replace('T', ' ').replace(".999", "");
+            return date(timeline.timeFrom()).equals(date(timeline.timeTo())) ? exact.substring(exact.indexOf(' ') + 1) : exact;
+        }
+        return moment instanceof SelectedMoment.HighWatermark asked ? "high watermark " + Names.number(asked.value()) : "the end";
+    }
+
+    private static LocalDate date(long timestamp) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(timestamp), Zone.current());
+    }
+
+    /** The time of day, such as {@code 20:06:59Z}; empty for an unknown time. */
+    static String clock(long timestamp) {
+        return Times.isTime(timestamp) ? Times.clock(timestamp) : "";
+    }
+}

@@ -1,0 +1,97 @@
+package kraftaudit.gui.widgets;
+
+import java.util.List;
+import java.util.Locale;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.voters.Standing;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Times;
+import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
+import kraftaudit.audit.views.timeline.lanes.Takeover;
+import kraftaudit.gui.explore.ChangeEntry;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.QuorumAnswer;
+
+/**
+ * The two lines of an entry in the list.
+ *
+ * @param what what happened
+ * @param when when, where and by whom; empty for a heading or a folder
+ */
+public record EntryWords(String what, String when) {
+    public static EntryWords of(Entry entry) {
+        if (entry instanceof Entry.Diagnosed diagnosed) {
+            Diagnosis diagnosis = diagnosed.diagnosis();
+            return new EntryWords(diagnosis.summary(), line(diagnosis.time().orElse(-1), "").strip());
+        }
+        if (entry instanceof Entry.Found found) {
+            Finding finding = found.finding();
+            Locator at = Locator.of(finding.where());
+            return new EntryWords(capital(finding.message()), line(finding.where().timestamp().orElse(-1),
+                finding.ruleId() + "  " + (at.isEmpty() ? finding.where().copy() : at.text())));
+        }
+        if (entry instanceof Entry.Changed changed) {
+            Item mark = changed.mark();
+            return new EntryWords(changed.figure().title(), line(mark.timestampFrom(),
+                mark.locator().isEmpty() ? "" : "offset " + Names.number(mark.offsetFrom())));
+        }
+        if (entry instanceof Entry.Happened happened) {
+            Incident incident = happened.incident();
+            return new EntryWords(English.sentences(List.of(IncidentWords.summary(incident))),
+                Times.second(incident.began())
+                + (incident.lasts() ? ", ongoing" : ", over after " + IncidentWords.duration(incident))
+                + (incident.status() != Status.UNPROVEN ? "" : ", " + Names.status(incident.status())));
+        }
+        if (entry instanceof Entry.Led led) {
+            Takeover takeover = led.takeover();
+            Item item = takeover.item();
+            String after = takeover.silence().isEmpty() ? ""
+                : " after " + ClusterLanes.duration(takeover.silence().getAsLong()) + " without records";
+            return new EntryWords("Controller " + takeover.leader() + " took over" + after,
+                line(item.timestampFrom(), "offset " + Names.number(item.offsetFrom()) + "  epoch " + takeover.epoch()));
+        }
+        if (entry instanceof Entry.Doubt doubt) {
+            return new EntryWords(doubt.outcome().rule().title() + "? " + capital(doubt.outcome().undecided()),
+                doubt.outcome().rule().id());
+        }
+        if (entry instanceof Entry.Noted noted) {
+            return new EntryWords(noted.note().text(), "after offset " + Names.number(noted.note().offset() - 1));
+        }
+        if (entry instanceof Entry.Folder folder) {
+            return new EntryWords((folder.open() ? "▾ " : "▸ ") + folder.text(), "");
+        }
+        return new EntryWords(entry instanceof Entry.Heading heading ? heading.text() : ((Entry.Overview) entry).text(), "");
+    }
+
+    private static String line(long time, String rest) {
+        return Digits.clock(time).isEmpty() ? rest : Times.second(time) + "  " + rest;
+    }
+
+    /** Starts a sentence with a capital letter, but leaves names such as {@code node1} as they are. */
+    public static String capital(String words) {
+        return words.matches("(?s)[a-z]+ .*") ? words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1)
+            : words;
+    }
+
+    /** The word for an urgency everywhere in the window. */
+    public static String word(Urgency urgency) {
+        return urgency == Urgency.OVER ? "RESOLVED" : urgency.label();
+    }
+
+    /** The status of a change. Where no proof decides it, the high watermark at the end still can. */
+    public static String status(ChangeEntry change, QuorumAnswer present) {
+        long offset = change.at().offset();
+        if (!change.aside() && present.stall().filter(stall -> offset >= stall.record().offset()).isPresent()) {
+            return Standing.STALLED.word();
+        }
+        boolean isPassed = !change.aside() && offset < present.highWatermark().atLeast();
+        return isPassed && change.status() == Status.UNPROVEN ? "committed" : Names.status(change.status());
+    }
+}

@@ -1,0 +1,20 @@
+package kraftaudit.gui.widgets;
+
+import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.rules.Rule;
+
+/** Where the details pane can send the user. */
+public interface Links {
+    void open(Drawer.Section section);
+
+    /** Shows the record at a place. */
+    void record(Locator place);
+
+    /** Shows the page of a rule. */
+    void rule(Rule rule);
+
+    /** Shows the plan on a sheet that is wide enough for its commands. */
+    void plan();
+
+    void run(Action action);
+}

@@ -1,0 +1,2 @@
+/** What happened to the nodes and to the quorum, and why. */
+package kraftaudit.replay.account;

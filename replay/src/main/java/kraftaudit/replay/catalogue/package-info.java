@@ -1,5 +1,0 @@
-/**
- * The catalogue of Kafka's messages and exceptions, which is the resource {@code messages.txt}, and how log text is matched
- * against it. Text only leaves this package as a typed field or through {@link kraftaudit.replay.catalogue.Cleaner}.
- */
-package kraftaudit.replay.catalogue;

@@ -1,0 +1,2 @@
+/** Whether two copies hold the same batches. */
+package kraftaudit.replay.copy.equality;

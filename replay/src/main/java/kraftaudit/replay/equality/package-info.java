@@ -1,2 +1,0 @@
-/** Whether two copies hold the same batches. */
-package kraftaudit.replay.equality;

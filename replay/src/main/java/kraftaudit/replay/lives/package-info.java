@@ -1,6 +1,0 @@
-/**
- * Turns the entries of text logs into the lives of processes. {@link kraftaudit.replay.lives.LogScanner} folds each file into
- * runs of lines. {@link kraftaudit.replay.lives.NodeLogs} then assigns the runs to nodes, puts them on one clock, removes what
- * several files repeat, and finds where each process started and how it ended.
- */
-package kraftaudit.replay.lives;
