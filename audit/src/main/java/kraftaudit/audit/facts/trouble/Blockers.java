@@ -92,10 +92,15 @@ final class Blockers {
 
     /** The pre-votes that a running process has lost, if it has found no leader since. Any outage of a majority causes them. */
     static List<LogEvent> failedPreVotes(NodeLog node) {
-        return node.current().filter(process -> process.ending().isEmpty() && wouldShowLeader(node, process))
-            .map(process -> beforeAnyLeader(node.events(), event -> event.is("PRE_VOTE_FAILED")
-            && event.count() >= FAILED_PRE_VOTES
-                && process.last().millis() - event.last().millis() <= RECENT)).orElse(List.of());
+        return node.current().filter(process -> process.ending().isEmpty()).map(process -> beforeAnyLeader(node.events(),
+            event -> event.is("PRE_VOTE_FAILED") && event.count() >= FAILED_PRE_VOTES && lastsToTheEnd(event, node, process)))
+            .orElse(List.of());
+    }
+
+    /** Either it is among the last lines, or the log would show what has ended it since. */
+    private static boolean lastsToTheEnd(LogEvent wait, NodeLog node, KafkaProcess process) {
+        long ago = process.last().millis() - wait.last().millis();
+        return ago <= MOMENT && !node.coverage().wentOnAfter(process.last()) || ago <= RECENT && wouldShowLeader(node, process);
     }
 
     private static List<LogEvent> beforeAnyLeader(List<LogEvent> recent, Predicate<LogEvent> wanted) {
