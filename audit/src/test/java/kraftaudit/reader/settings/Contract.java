@@ -100,7 +100,7 @@ final class Contract {
             fields(path + "[]", node.get("items"), schema, within);
         } else if (node.has("const") || node.has("enum") || node.isEmpty()) {
             lines.add(path + (node.has("const") ? " = " + node.get("const") : ""));
-        } else if (node.has("type") && !node.has("properties") && !node.get("type").asString().equals("null")) {
+        } else if (node.has("type") && !node.has("properties") && !node.get("type").asString("").equals("null")) {
             lines.add(path + " " + node.get("type").toString().replace("\"", ""));
         }
     }

@@ -7,13 +7,16 @@ import java.util.zip.GZIPOutputStream;
 import kraftaudit.audit.cli.CliAccess;
 import kraftaudit.audit.cli.Ran;
 import org.apache.commons.csv.CSVRecord;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What the commands print as JSON and CSV for real captures. A table becomes a list of objects. */
 final class Printed {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** Of a document on each line, the baselines have only the first. */
+    private static final ObjectMapper JSON = JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
     private static final List<String> FURTHER = List.of(
         "recover --plan --voters 1,2 ../samples/lost-voter-change",
         "audit ../samples/mv-4.5-without-cluster-id",

@@ -124,10 +124,10 @@ public final class Deployments {
     private static Stream<Container> inspected(JsonNode document) {
         return Documents.elements(document).stream().filter(container -> container.path("Config").has("Env")).map(container -> {
             JsonNode config = container.get("Config");
-            List<Container.Mount> mounts = container.path("Mounts").findValuesAsString("Destination").stream()
+            List<Container.Mount> mounts = Documents.texts(container.path("Mounts"), "Destination").stream()
                 .map(target -> new Container.Mount(target, inside -> Optional.empty())).toList();
-            return new Container(container.path("Name").asString("").replaceFirst("^/", ""), config.path("Image")
-                .asString("its own"),
+            return new Container(container.path("Name").asString("").replaceFirst("^/", ""),
+                config.path("Image").asString("its own"),
                 EnvFile.assignments(config.get("Env").valueStream().map(JsonNode::asString).toList()),
                 Documents.words(config.path("Entrypoint"), config.path("Cmd")), mounts, Set.of(), 1, Site.UNKNOWN,
                 Container.Origin.PLAIN);

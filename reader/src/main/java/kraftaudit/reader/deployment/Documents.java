@@ -239,4 +239,9 @@ final class Documents {
     static String words(JsonNode... parts) {
         return Stream.of(parts).flatMap(part -> elements(part).stream()).map(JsonNode::asString).collect(Collectors.joining(" "));
     }
+
+    /** The values of a field, at any depth. One that is a list or a mapping gives the empty text. */
+    static List<String> texts(JsonNode tree, String field) {
+        return tree.findValues(field).stream().map(value -> value.asString("")).toList();
+    }
 }

@@ -41,9 +41,9 @@ final class PodSpec {
         if (container.at("/securityContext/readOnlyRootFilesystem").asBoolean(false)) {
             gaps.add("what readOnlyRootFilesystem does");
         }
-        Set<String> mounted = new TreeSet<>(container.path("volumeMounts").findValuesAsString("name"));
+        Set<String> mounted = new TreeSet<>(Documents.texts(container.path("volumeMounts"), "name"));
         if (pod.path("initContainers").findValues("volumeMounts").stream()
-            .flatMap(mounts -> mounts.findValuesAsString("name").stream()).anyMatch(mounted::contains)) {
+            .flatMap(mounts -> Documents.texts(mounts, "name").stream()).anyMatch(mounted::contains)) {
             gaps.add("what an init container does to its volumes");
         }
         pod.path("volumes").forEach(volume -> mounted.remove(volume.path("name").asString("")));
@@ -59,8 +59,8 @@ final class PodSpec {
             JsonNode volume = byName.getOrDefault(mount.path("name"), MissingNode.getInstance());
             Optional<String> claim = Optional.ofNullable(volume.at("/persistentVolumeClaim/claimName").stringValue(null))
                 .filter(name -> !mount.has("subPathExpr"))
-                .map(name -> workload.at("/metadata/namespace").asString("") + "/" + name + "/" + mount.path("subPath")
-                .asString(""));
+                .map(name -> workload.at("/metadata/namespace").asString("") + "/" + name + "/"
+                    + mount.path("subPath").asString(""));
             return new Site.Volume(mount.path("mountPath").asString(""), claim, mount.path("readOnly").asBoolean(false),
                 !volume.has("emptyDir"));
         }).toList();

@@ -25,7 +25,8 @@ class OutdatedFixesTest {
 
     private static String fix(Path capture, String part) throws IOException {
         return new ObjectMapper().readTree(Ran.run("partitions", "--format=json", capture.toString()).out())
-            .findValuesAsString("commands").stream().filter(block -> block.contains(part)).findFirst().orElseThrow();
+            .findValues("commands").stream().map(commands -> commands.asString(""))
+            .filter(block -> block.contains(part)).findFirst().orElseThrow();
     }
 
     private String paste(String commands, String old) throws IOException {

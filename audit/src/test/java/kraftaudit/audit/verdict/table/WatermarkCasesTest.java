@@ -212,8 +212,8 @@ class WatermarkCasesTest {
         throws Exception {
         JsonNode answer = Ran.run("describe", "--format", "json", "--at", time, Samples.folder(sample).toString()).json()
             .at("/clusters/0/answers/0");
-        assertEquals(List.of(leader, highWatermark, committed, current), List.of(answer.get("leaderId").asString(),
-            answer.get("highWatermark").asString(), answer.get("committedVoters").size(), answer.get("currentVoters").size()));
+        assertEquals(List.of(leader, highWatermark, committed, current), List.of(answer.get("leaderId").toString(),
+            answer.get("highWatermark").toString(), answer.get("committedVoters").size(), answer.get("currentVoters").size()));
     }
 
     @ParameterizedTest
