@@ -104,10 +104,10 @@ final class FoundProfile {
         List<Event> beside = new ArrayList<>();
         boolean inTransaction = false;
         for (Event event : segment.events()) {
-            if (event instanceof Event.BeginTransaction) {
-                inTransaction = true;
-            } else if (event instanceof Event.EndTransaction || event instanceof Event.AbortTransaction) {
-                inTransaction = false;
+            switch (event) {
+                case Event.BeginTransaction _ -> inTransaction = true;
+                case Event.EndTransaction _, Event.AbortTransaction _ -> inTransaction = false;
+                case Event.Control _, Event.OfCluster _, Event.OfBroker _, Event.OfController _, Event.Unusable _ -> { }
             }
             if (inTransaction || batchesWithLevel.contains(event.at().baseOffset())) {
                 beside.add(event);

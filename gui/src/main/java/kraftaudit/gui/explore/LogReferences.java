@@ -104,23 +104,36 @@ public final class LogReferences {
     }
 
     private static Optional<String> summary(RaftMessage message) {
-        if (message instanceof RaftMessage.Voters voters) {
-            return Optional.of("read the voters " + English.list(List.copyOf(voters.voters().ids())) + " at offset "
-                + voters.offset());
-        } else if (message instanceof RaftMessage.Truncated truncated) {
-            return Optional.of("truncated its metadata log to offset " + truncated.endOffset());
-        } else if (message instanceof RaftMessage.Committed committed) {
-            return Optional.of("saw the high watermark " + committed.endOffset() + " in epoch " + committed.epoch());
-        } else if (message instanceof RaftMessage.Entered entered) {
-            return Optional.of("became " + (entered.leads() ? "the leader" : "a follower") + " in epoch " + entered.epoch());
-        } else if (message instanceof RaftMessage.Led led) {
-            return Optional.of("led epoch " + led.epoch() + " with the voters " + English.list(led.voters()));
-        } else if (message instanceof RaftMessage.Aborted aborted) {
-            return Optional.of("aborted adding controller " + aborted.voter());
-        } else if (message instanceof RaftMessage.Left left) {
-            return Optional.of("left epoch " + left.epoch() + " with high watermark " + left.highWatermark());
-        } else if (message instanceof RaftMessage.WentBack back) {
-            return Optional.of("saw node " + back.node() + " come back with a shorter log");
+        switch (message) {
+            case RaftMessage.Voters voters -> {
+                return Optional.of("read the voters " + English.list(List.copyOf(voters.voters().ids())) + " at offset "
+                    + voters.offset());
+            }
+            case RaftMessage.Truncated truncated -> {
+                return Optional.of("truncated its metadata log to offset " + truncated.endOffset());
+            }
+            case RaftMessage.Committed committed -> {
+                return Optional.of("saw the high watermark " + committed.endOffset() + " in epoch " + committed.epoch());
+            }
+            case RaftMessage.Entered entered -> {
+                return Optional.of("became " + (entered.leads() ? "the leader" : "a follower") + " in epoch " + entered.epoch());
+            }
+            case RaftMessage.Led led -> {
+                return Optional.of("led epoch " + led.epoch() + " with the voters " + English.list(led.voters()));
+            }
+            case RaftMessage.Aborted aborted -> {
+                return Optional.of("aborted adding controller " + aborted.voter());
+            }
+            case RaftMessage.Left left -> {
+                return Optional.of("left epoch " + left.epoch() + " with high watermark " + left.highWatermark());
+            }
+            case RaftMessage.WentBack back -> {
+                return Optional.of("saw node " + back.node() + " come back with a shorter log");
+            }
+            case RaftMessage.Dynamic _, RaftMessage.LoadsCheckpoint _, RaftMessage.FailedAppend _, RaftMessage.Loads _,
+                RaftMessage.Initialized _, RaftMessage.Followed _, RaftMessage.Wrote _, RaftMessage.Waits _,
+                RaftMessage.LacksMajority _, RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _,
+                RaftMessage.Break _ -> { }
         }
         return Optional.empty();
     }

@@ -18,6 +18,7 @@ import kraftaudit.audit.rules.controllers.Outage;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.timeline.BreakFigure;
 import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.CheckFigure;
 import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Figure;
 import kraftaudit.audit.views.timeline.IncidentFigure;
@@ -41,10 +42,10 @@ public final class QuorumMarks {
 
     private void add(Item item, Figure figure) {
         figures.put(item, figure);
-        if (figure instanceof ChangeFigure mark) {
-            changes.put(mark.change(), item);
-        } else if (figure instanceof StateFigure bar && bar.state().outage().isPresent()) {
-            outages.put(item, bar.state());
+        switch (figure) {
+            case ChangeFigure mark -> changes.put(mark.change(), item);
+            case StateFigure bar when bar.state().outage().isPresent() -> outages.put(item, bar.state());
+            case StateFigure _, LeaderFigure _, CheckFigure _, IncidentFigure _, BreakFigure _ -> { }
         }
     }
 

@@ -112,23 +112,21 @@ public final class FindingsPane extends VBox {
     }
 
     private void show(Entry entry) {
-        if (entry instanceof Entry.Diagnosed diagnosed) {
-            exploration.tell(Story.of(diagnosed.diagnosis()));
-        } else if (entry instanceof Entry.Happened happened) {
-            exploration.tell(Story.of(happened.incident()));
-        } else if (entry instanceof Entry.Overview) {
-            exploration.choose(Scope.ALL);
-        } else if (entry instanceof Entry.Found found) {
-            inspect(new Focus.OfFinding(found.finding()));
-        } else if (entry instanceof Entry.Changed changed) {
-            inspect(new Focus.OfMark(changed.mark()));
-        } else if (entry instanceof Entry.Led led) {
-            inspect(new Focus.OfMark(led.takeover().item()));
-        } else if (entry instanceof Entry.Doubt doubt) {
-            inspect(new Focus.OfText("Undecided: rule " + doubt.outcome().rule().id(), List.of(EntryWords.of(doubt).what())));
-        } else if (entry instanceof Entry.Noted noted) {
-            inspect(new Focus.OfText("Your note", List.of(noted.note().text())));
-            exploration.goTo(noted.note().offset() - 1);
+        switch (entry) {
+            case Entry.Diagnosed diagnosed -> exploration.tell(Story.of(diagnosed.diagnosis()));
+            case Entry.Happened happened -> exploration.tell(Story.of(happened.incident()));
+            case Entry.Overview _ -> exploration.choose(Scope.ALL);
+            case Entry.Found found -> inspect(new Focus.OfFinding(found.finding()));
+            case Entry.Changed changed -> inspect(new Focus.OfMark(changed.mark()));
+            case Entry.Led led -> inspect(new Focus.OfMark(led.takeover().item()));
+            case Entry.Doubt doubt -> {
+                inspect(new Focus.OfText("Undecided: rule " + doubt.outcome().rule().id(), List.of(EntryWords.of(doubt).what())));
+            }
+            case Entry.Noted noted -> {
+                inspect(new Focus.OfText("Your note", List.of(noted.note().text())));
+                exploration.goTo(noted.note().offset() - 1);
+            }
+            case Entry.Heading _, Entry.Folder _ -> { }
         }
     }
 

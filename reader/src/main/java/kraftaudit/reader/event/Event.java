@@ -11,6 +11,30 @@ public sealed interface Event {
     /** Where the record is. */
     RecordAt at();
 
+    /** A control record, which the Raft client writes. */
+    sealed interface Control extends Event {
+    }
+
+    /** A fact about the whole cluster. */
+    sealed interface OfCluster extends Event {
+    }
+
+    /** The beginning or the end of a metadata transaction. */
+    sealed interface OfTransaction extends Event {
+    }
+
+    /** Written for a broker. */
+    sealed interface OfBroker extends Event {
+    }
+
+    /** Written for a controller. */
+    sealed interface OfController extends Event {
+    }
+
+    /** A record that cannot be used as it is. */
+    sealed interface Unusable extends Event {
+    }
+
     // ---- control records ----
 
     /**
@@ -19,21 +43,21 @@ public sealed interface Event {
      * @param grantingVoters in the order of the record
      */
     record LeaderChange(RecordAt at, int version, int leaderId, List<VoterKey> voters, List<VoterKey> grantingVoters)
-        implements Event {
+        implements Control {
     }
 
-    record KRaftVersion(RecordAt at, int level) implements Event {
+    record KRaftVersion(RecordAt at, int level) implements Control {
     }
 
     /** @param voters in the order of the record, including duplicates */
-    record Voters(RecordAt at, List<Voter> voters) implements Event {
+    record Voters(RecordAt at, List<Voter> voters) implements Control {
     }
 
     /** @param lastContainedLogTimestamp milliseconds since 1970, -1 for none */
-    record SnapshotHeader(RecordAt at, int version, long lastContainedLogTimestamp) implements Event {
+    record SnapshotHeader(RecordAt at, int version, long lastContainedLogTimestamp) implements Control {
     }
 
-    record SnapshotFooter(RecordAt at, int version) implements Event {
+    record SnapshotFooter(RecordAt at, int version) implements Control {
     }
 
     /**
@@ -41,31 +65,31 @@ public sealed interface Event {
      *
      * @param length length of its value in bytes
      */
-    record UnknownControl(RecordAt at, int type, int length) implements Event {
+    record UnknownControl(RecordAt at, int type, int length) implements Control {
     }
 
     // ---- data records ----
 
-    record FeatureLevel(RecordAt at, String name, int level) implements Event {
+    record FeatureLevel(RecordAt at, String name, int level) implements OfCluster {
     }
 
     /** A record with the profile's key that the profile's schema can decode. */
-    record ClusterId(RecordAt at, String clusterId) implements Event {
+    record ClusterId(RecordAt at, String clusterId) implements OfCluster {
     }
 
-    record BeginTransaction(RecordAt at, Optional<String> name) implements Event {
+    record BeginTransaction(RecordAt at, Optional<String> name) implements OfTransaction {
     }
 
-    record EndTransaction(RecordAt at) implements Event {
+    record EndTransaction(RecordAt at) implements OfTransaction {
     }
 
-    record AbortTransaction(RecordAt at, Optional<String> reason) implements Event {
+    record AbortTransaction(RecordAt at, Optional<String> reason) implements OfTransaction {
     }
 
     /** @param directories empty before metadata.version 3.7-IV2 */
     record RegisterBroker(RecordAt at, int version, int brokerId, long brokerEpoch, DirectoryId incarnationId,
                           List<Endpoint> endpoints, Map<String, VersionRange> features, boolean fenced,
-                          boolean migratingZkBroker, List<DirectoryId> directories) implements Event {
+                          boolean migratingZkBroker, List<DirectoryId> directories) implements OfBroker {
         public RegisterBroker {
             endpoints = List.copyOf(endpoints);
             features = Map.copyOf(features);
@@ -73,7 +97,7 @@ public sealed interface Event {
         }
     }
 
-    record UnregisterBroker(RecordAt at, int brokerId, long brokerEpoch) implements Event {
+    record UnregisterBroker(RecordAt at, int brokerId, long brokerEpoch) implements OfBroker {
     }
 
     /**
@@ -82,27 +106,27 @@ public sealed interface Event {
      * @param directoriesChanged whether the record has log directories or cordoned log directories
      */
     record BrokerRegistrationChange(RecordAt at, int version, int brokerId, long brokerEpoch, int fenced,
-                                    int controlledShutdown, boolean directoriesChanged) implements Event {
+                                    int controlledShutdown, boolean directoriesChanged) implements OfBroker {
     }
 
-    record FenceBroker(RecordAt at, int brokerId, long brokerEpoch) implements Event {
+    record FenceBroker(RecordAt at, int brokerId, long brokerEpoch) implements OfBroker {
     }
 
-    record UnfenceBroker(RecordAt at, int brokerId, long brokerEpoch) implements Event {
+    record UnfenceBroker(RecordAt at, int brokerId, long brokerEpoch) implements OfBroker {
     }
 
     record RegisterController(RecordAt at, int controllerId, DirectoryId incarnationId, List<Endpoint> endpoints,
-                              Map<String, VersionRange> features) implements Event {
+                              Map<String, VersionRange> features) implements OfController {
         public RegisterController {
             endpoints = List.copyOf(endpoints);
             features = Map.copyOf(features);
         }
     }
 
-    record UnregisterController(RecordAt at, int controllerId) implements Event {
+    record UnregisterController(RecordAt at, int controllerId) implements OfController {
     }
 
-    record ProducerIds(RecordAt at, int brokerId, long brokerEpoch, long nextProducerId) implements Event {
+    record ProducerIds(RecordAt at, int brokerId, long brokerEpoch, long nextProducerId) implements OfBroker {
     }
 
     // ---- records that cannot be used as they are ----
@@ -113,7 +137,7 @@ public sealed interface Event {
      *
      * @param length length in bytes after frame version, key and version
      */
-    record UnknownRecord(RecordAt at, int apiKey, int version, int length) implements Event {
+    record UnknownRecord(RecordAt at, int apiKey, int version, int length) implements Unusable {
     }
 
     /**
@@ -123,20 +147,20 @@ public sealed interface Event {
      * @param expected what the field at fault should be
      * @param found    what is there
      */
-    record Undecodable(RecordAt at, OptionalInt apiKey, OptionalInt version, String expected, String found) implements Event {
+    record Undecodable(RecordAt at, OptionalInt apiKey, OptionalInt version, String expected, String found) implements Unusable {
     }
 
     /**
      * A data record that could also be of another type: it fits the profile's ClusterIdRecord but has another key, or it has
      * the profile's key and fits UnregisterControllerRecord.
      */
-    record Lookalike(RecordAt at, int apiKey, Optional<String> clusterId, OptionalInt controllerId) implements Event {
+    record Lookalike(RecordAt at, int apiKey, Optional<String> clusterId, OptionalInt controllerId) implements Unusable {
     }
 
     /**
      * The first record of its type and version in this file, or since metadata.version last changed in it. Not reported
      * for types and versions without a schema.
      */
-    record FirstOfType(RecordAt at, int apiKey, int version) implements Event {
+    record FirstOfType(RecordAt at, int apiKey, int version) implements Unusable {
     }
 }

@@ -50,16 +50,14 @@ public final class Checkpoints {
         Map<String, Integer> features = new TreeMap<>();
         List<String> clusterIds = new ArrayList<>();
         for (Event event : scan.events()) {
-            if (event instanceof Event.SnapshotHeader header) {
-                timestamp = header.lastContainedLogTimestamp();
-            } else if (event instanceof Event.KRaftVersion version) {
-                kraftVersion = OptionalInt.of(version.level());
-            } else if (event instanceof Event.Voters record) {
-                voters = Optional.of(new VoterSet(record.voters()));
-            } else if (event instanceof Event.FeatureLevel level) {
-                features.put(level.name(), level.level());
-            } else if (event instanceof Event.ClusterId record) {
-                clusterIds.add(record.clusterId());
+            switch (event) {
+                case Event.SnapshotHeader header -> timestamp = header.lastContainedLogTimestamp();
+                case Event.KRaftVersion version -> kraftVersion = OptionalInt.of(version.level());
+                case Event.Voters record -> voters = Optional.of(new VoterSet(record.voters()));
+                case Event.FeatureLevel level -> features.put(level.name(), level.level());
+                case Event.ClusterId record -> clusterIds.add(record.clusterId());
+                case Event.LeaderChange _, Event.SnapshotFooter _, Event.UnknownControl _, Event.OfTransaction _,
+                    Event.OfBroker _, Event.OfController _, Event.Unusable _ -> { }
             }
         }
         String whyNot = whyNot(scan);

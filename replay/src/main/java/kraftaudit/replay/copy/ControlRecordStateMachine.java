@@ -79,16 +79,15 @@ public final class ControlRecordStateMachine {
     /** Other records, such as a LeaderChange, change none of the values. */
     private void handle(Effective record) {
         Event event = record.record().event();
-        if (event instanceof Event.Voters votersRecord) {
-            apply(votersRecord, record);
-        } else if (event instanceof Event.KRaftVersion versionRecord) {
-            apply(versionRecord, record);
-        } else if (event instanceof Event.FeatureLevel levelRecord) {
-            apply(levelRecord, record);
-        } else if (event instanceof Event.ClusterId idRecord) {
-            apply(idRecord, record);
-        } else if (event instanceof Event.Undecodable undecodable) {
-            apply(undecodable, record);
+        switch (event) {
+            case Event.Voters votersRecord -> apply(votersRecord, record);
+            case Event.KRaftVersion versionRecord -> apply(versionRecord, record);
+            case Event.FeatureLevel levelRecord -> apply(levelRecord, record);
+            case Event.ClusterId idRecord -> apply(idRecord, record);
+            case Event.Undecodable undecodable -> apply(undecodable, record);
+            case Event.LeaderChange _, Event.SnapshotHeader _, Event.SnapshotFooter _, Event.UnknownControl _,
+                Event.OfTransaction _, Event.OfBroker _, Event.OfController _, Event.UnknownRecord _, Event.Lookalike _,
+                Event.FirstOfType _ -> { }
         }
     }
 

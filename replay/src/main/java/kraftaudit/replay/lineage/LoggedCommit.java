@@ -26,21 +26,24 @@ record LoggedCommit(long highWatermark, int epoch, long time, List<Integer> vote
                 continue;
             }
             long time = line.time().millis();
-            if (line.message() instanceof RaftMessage.Committed commit) {
-                all.add(new LoggedCommit(commit.endOffset(), commit.epoch(), time, voters.getOrDefault(commit.epoch(), List.of()),
-                    line));
-            } else if (line.message() instanceof RaftMessage.Entered now) {
-                entered.put(now.epoch(), time);
-            } else if (line.message() instanceof RaftMessage.Led led) {
-                voters.put(led.epoch(), led.voters());
-            } else if (line.message() instanceof RaftMessage.Followed followed) {
-                voters.put(followed.epoch(), followed.voters());
-            } else if (line.message() instanceof RaftMessage.Left left && left.highWatermark() != lastLeft) {
-                // A follower can stay in an epoch until it hears of the next leader, and then keeps its high watermark.
-                long since = left.led() ? time : entered.getOrDefault(left.epoch(), time);
-                all.add(new LoggedCommit(left.highWatermark(), left.epoch(), since, voters.getOrDefault(left.epoch(), List.of()),
-                    line));
-                lastLeft = left.highWatermark();
+            switch (line.message()) {
+                case RaftMessage.Committed commit -> all.add(new LoggedCommit(commit.endOffset(), commit.epoch(), time,
+                    voters.getOrDefault(commit.epoch(), List.of()), line));
+                case RaftMessage.Entered now -> entered.put(now.epoch(), time);
+                case RaftMessage.Led led -> voters.put(led.epoch(), led.voters());
+                case RaftMessage.Followed followed -> voters.put(followed.epoch(), followed.voters());
+                case RaftMessage.Left left -> {
+                    // A follower can stay in an epoch until it hears of the next leader, and then keeps its high watermark.
+                    long since = left.led() ? time : entered.getOrDefault(left.epoch(), time);
+                    if (left.highWatermark() != lastLeft) {
+                        all.add(new LoggedCommit(left.highWatermark(), left.epoch(), since,
+                            voters.getOrDefault(left.epoch(), List.of()), line));
+                    }
+                    lastLeft = left.highWatermark();
+                }
+                case RaftMessage.OfLog _, RaftMessage.Initialized _, RaftMessage.Wrote _, RaftMessage.Waits _,
+                    RaftMessage.OfFollowers _, RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _,
+                    RaftMessage.Break _ -> { }
             }
         }
         return all;

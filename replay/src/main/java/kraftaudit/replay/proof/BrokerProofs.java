@@ -149,20 +149,24 @@ final class BrokerProofs {
         Optional<Step<Integer>> level = levelForControllers();
         for (LogState.Sourced sourced : branch.events()) {
             Event event = sourced.event();
-            if (event instanceof Event.RegisterBroker r) {
-                latestEpochs.put(r.brokerId(), r.brokerEpoch());
-                if (r.brokerEpoch() <= r.at().offset() && heldFrom(r.brokerEpoch(), r.at().offset())) {
-                    firstRegistrations.computeIfAbsent(r.brokerId(), id -> new HashMap<>()).putIfAbsent(r.brokerEpoch(), r.at());
+            switch (event) {
+                case Event.RegisterBroker r -> {
+                    latestEpochs.put(r.brokerId(), r.brokerEpoch());
+                    if (r.brokerEpoch() <= r.at().offset() && heldFrom(r.brokerEpoch(), r.at().offset())) {
+                        firstRegistrations.computeIfAbsent(r.brokerId(), id -> new HashMap<>())
+                            .putIfAbsent(r.brokerEpoch(), r.at());
+                    }
                 }
-            } else if (event instanceof Event.UnfenceBroker u) {
-                brokerKnows(u.brokerId(), u.brokerEpoch(), u.at(), sourced.copy(), true);
-            } else if (event instanceof Event.BrokerRegistrationChange c
-                && (c.fenced() == -1 || c.controlledShutdown() == 1 || c.directoriesChanged())) {
-                brokerKnows(c.brokerId(), c.brokerEpoch(), c.at(), sourced.copy(), true);
-            } else if (event instanceof Event.ProducerIds p) {
-                brokerKnows(p.brokerId(), p.brokerEpoch(), p.at(), sourced.copy(), false);
-            } else if (event instanceof Event.RegisterController c && level.isPresent()) {
-                controllerSawLevel(c, sourced.copy(), level.get());
+                case Event.UnfenceBroker u -> brokerKnows(u.brokerId(), u.brokerEpoch(), u.at(), sourced.copy(), true);
+                case Event.BrokerRegistrationChange c
+                    when c.fenced() == -1 || c.controlledShutdown() == 1 || c.directoriesChanged() -> {
+                    brokerKnows(c.brokerId(), c.brokerEpoch(), c.at(), sourced.copy(), true);
+                }
+                case Event.ProducerIds p -> brokerKnows(p.brokerId(), p.brokerEpoch(), p.at(), sourced.copy(), false);
+                case Event.RegisterController c when level.isPresent() -> controllerSawLevel(c, sourced.copy(), level.get());
+                case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.UnregisterBroker _,
+                    Event.BrokerRegistrationChange _, Event.FenceBroker _, Event.RegisterController _,
+                    Event.UnregisterController _, Event.Unusable _ -> { }
             }
         }
     }

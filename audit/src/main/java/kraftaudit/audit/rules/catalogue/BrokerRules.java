@@ -49,18 +49,26 @@ final class BrokerRules {
     }
 
     private static Optional<Said> said(Event event) {
-        if (event instanceof Event.BrokerRegistrationChange c) {
-            return Optional.of(new Said("BrokerRegistrationChangeRecord" + (c.fenced() < 0 ? " (unfences)" : ""), c.brokerId(),
-                c.brokerEpoch()));
-        } else if (event instanceof Event.FenceBroker f) {
-            return Optional.of(new Said("FenceBrokerRecord", f.brokerId(), f.brokerEpoch()));
-        } else if (event instanceof Event.UnfenceBroker u) {
-            return Optional.of(new Said("UnfenceBrokerRecord", u.brokerId(), u.brokerEpoch()));
-        } else if (event instanceof Event.UnregisterBroker u) {
-            return Optional.of(new Said("UnregisterBrokerRecord", u.brokerId(), u.brokerEpoch()));
-        } else if (event instanceof Event.ProducerIds p && p.brokerEpoch() >= 0) {
-            // A migration from ZooKeeper assigns ids that no KRaft broker requested, with epoch -1.
-            return Optional.of(new Said("ProducerIdsRecord", p.brokerId(), p.brokerEpoch()));
+        switch (event) {
+            case Event.BrokerRegistrationChange c -> {
+                return Optional.of(new Said("BrokerRegistrationChangeRecord" + (c.fenced() < 0 ? " (unfences)" : ""),
+                    c.brokerId(), c.brokerEpoch()));
+            }
+            case Event.FenceBroker f -> {
+                return Optional.of(new Said("FenceBrokerRecord", f.brokerId(), f.brokerEpoch()));
+            }
+            case Event.UnfenceBroker u -> {
+                return Optional.of(new Said("UnfenceBrokerRecord", u.brokerId(), u.brokerEpoch()));
+            }
+            case Event.UnregisterBroker u -> {
+                return Optional.of(new Said("UnregisterBrokerRecord", u.brokerId(), u.brokerEpoch()));
+            }
+            case Event.ProducerIds p when p.brokerEpoch() >= 0 -> {
+                // A migration from ZooKeeper assigns ids that no KRaft broker requested, with epoch -1.
+                return Optional.of(new Said("ProducerIdsRecord", p.brokerId(), p.brokerEpoch()));
+            }
+            case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.RegisterBroker _, Event.ProducerIds _,
+                Event.OfController _, Event.Unusable _ -> { }
         }
         return Optional.empty();
     }

@@ -20,6 +20,7 @@ import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.copy.CopyHistory;
 
@@ -44,24 +45,28 @@ final class OffsetRules {
             boolean behindDamage = false;
             for (Scan segment : copy.scan().segments()) {
                 for (Region region : segment.regions()) {
-                    if (region instanceof Run run) {
-                        verdict.examined(run.batches());
-                        Where where = Where.place(copy.id().name(), new Place(segment.file().name(), run.position(), 0))
-                            .atOffset(run.baseOffset()).inEpoch(run.epoch()).foundByPlace();
-                        if (next.isPresent()) {
-                            follows(verdict, where, next.getAsLong(), run.baseOffset());
-                        } else if (lastSound.isPresent() && run.baseOffset() < lastSound.getAsLong()) {
-                            overlap(verdict, where, lastSound.getAsLong(), run.baseOffset());
-                        } else if (behindDamage && lastSound.isPresent()) {
-                            verdict.undecided("how offsets " + lastSound.getAsLong() + " to " + run.baseOffset()
-                                + " follow each other in " + segment.file().name() + ", as there is damage between them");
+                    switch (region) {
+                        case Run run -> {
+                            verdict.examined(run.batches());
+                            Where where = Where.place(copy.id().name(), new Place(segment.file().name(), run.position(), 0))
+                                .atOffset(run.baseOffset()).inEpoch(run.epoch()).foundByPlace();
+                            if (next.isPresent()) {
+                                follows(verdict, where, next.getAsLong(), run.baseOffset());
+                            } else if (lastSound.isPresent() && run.baseOffset() < lastSound.getAsLong()) {
+                                overlap(verdict, where, lastSound.getAsLong(), run.baseOffset());
+                            } else if (behindDamage && lastSound.isPresent()) {
+                                verdict.undecided("how offsets " + lastSound.getAsLong() + " to " + run.baseOffset()
+                                    + " follow each other in " + segment.file().name() + ", as there is damage between them");
+                            }
+                            next = OptionalLong.of(run.endOffset());
+                            lastSound = next;
+                            behindDamage = false;
                         }
-                        next = OptionalLong.of(run.endOffset());
-                        lastSound = next;
-                        behindDamage = false;
-                    } else if (region instanceof Damage damage) {
-                        behindDamage = true;
-                        next = damage.endOffset();
+                        case Damage damage -> {
+                            behindDamage = true;
+                            next = damage.endOffset();
+                        }
+                        case Zeros _ -> { }
                     }
                 }
             }

@@ -76,12 +76,11 @@ public final class Words {
 
     public static Optional<String> why(Outcome outcome) {
         String why = "";
-        if (outcome instanceof Outcome.NotApplicable notApplicable) {
-            why = notApplicable.why();
-        } else if (outcome instanceof Outcome.Undecided undecided) {
-            why = undecided.why();
-        } else if (outcome instanceof Outcome.Broken broken) {
-            why = broken.undecided();
+        switch (outcome) {
+            case Outcome.NotApplicable notApplicable -> why = notApplicable.why();
+            case Outcome.Undecided undecided -> why = undecided.why();
+            case Outcome.Broken broken -> why = broken.undecided();
+            case Outcome.Held _ -> { }
         }
         return Optional.of(why).filter(w -> !w.isEmpty());
     }

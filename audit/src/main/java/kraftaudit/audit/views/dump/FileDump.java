@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
+import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -151,13 +152,15 @@ final class FileDump {
 
     private void region(Region region, OptionalLong expectedOffset) throws OutputFailed {
         JsonText line = dump.line();
-        if (region instanceof Zeros zeros) {
-            dump.lines().zeros(line, zeros);
-        } else if (region instanceof Damage damage) {
-            dump.lines().damage(line, damage, expectedOffset);
-            if (dump.options().hex()) {
-                bytes(line, damage);
+        switch (region) {
+            case Zeros zeros -> dump.lines().zeros(line, zeros);
+            case Damage damage -> {
+                dump.lines().damage(line, damage, expectedOffset);
+                if (dump.options().hex()) {
+                    bytes(line, damage);
+                }
             }
+            case Run _ -> { }
         }
         dump.flushLine();
     }

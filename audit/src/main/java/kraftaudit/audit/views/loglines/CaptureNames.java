@@ -97,13 +97,17 @@ public final class CaptureNames {
     }
 
     private void add(RaftMessage message) {
-        if (message instanceof RaftMessage.Applied applied) {
-            logged.add(applied.topic());
-        } else if (message instanceof RaftMessage.Voters read) {
-            read.voters().voters().forEach(voter ->
-                logged.addAll(List.of(voter.directoryId().toString(), voter.endpoints().toString())));
-        } else if (message instanceof RaftMessage.Aborted aborted) {
-            logged.add(aborted.directoryId().toString());
+        switch (message) {
+            case RaftMessage.Applied applied -> logged.add(applied.topic());
+            case RaftMessage.Voters read -> {
+                read.voters().voters().forEach(voter ->
+                    logged.addAll(List.of(voter.directoryId().toString(), voter.endpoints().toString())));
+            }
+            case RaftMessage.Aborted aborted -> logged.add(aborted.directoryId().toString());
+            case RaftMessage.Dynamic _, RaftMessage.LoadsCheckpoint _, RaftMessage.Truncated _, RaftMessage.FailedAppend _,
+                RaftMessage.Loads _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.LacksMajority _,
+                RaftMessage.WentBack _, RaftMessage.Active _, RaftMessage.Idle _, RaftMessage.Slow _, RaftMessage.Configured _,
+                RaftMessage.LastLine _, RaftMessage.Break _ -> { }
         }
     }
 }

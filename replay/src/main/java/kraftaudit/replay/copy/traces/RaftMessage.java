@@ -8,35 +8,55 @@ import kraftaudit.replay.copy.VoterSet;
 
 /** What a line of a text log says about a node's metadata log and its voters. */
 public sealed interface RaftMessage {
+    /** About the node's own log: what it has read, dropped or failed to append. */
+    sealed interface OfLog extends RaftMessage {
+    }
+
+    /** About the epoch in which it leads or follows. */
+    sealed interface OfRole extends RaftMessage {
+    }
+
+    /** The evidence of commits: a line that has the high watermark. */
+    sealed interface OfWatermark extends RaftMessage {
+    }
+
+    /** What a leader has seen of the other nodes. */
+    sealed interface OfFollowers extends RaftMessage {
+    }
+
+    /** Written by the controller, and not by its Raft client. */
+    sealed interface OfController extends RaftMessage {
+    }
+
     /** The node has read a voters record, in its log or in a checkpoint. The line has no epoch, and shows no commit. */
-    record Voters(VoterSet voters, long offset) implements RaftMessage {
+    record Voters(VoterSet voters, long offset) implements OfLog {
     }
 
     /** It has read a record that sets kraft.version 1. */
-    record Dynamic(long offset) implements RaftMessage {
+    record Dynamic(long offset) implements OfLog {
     }
 
     /**
      * It reads a checkpoint, whose voters it logs with the last offset that the checkpoint covers. If that came from the leader,
      * it has replaced the node's whole log.
      */
-    record LoadsCheckpoint(long endOffset) implements RaftMessage {
+    record LoadsCheckpoint(long endOffset) implements OfLog {
     }
 
     /** It has dropped the records from an offset on, because its leader has others. */
-    record Truncated(long endOffset) implements RaftMessage {
+    record Truncated(long endOffset) implements OfLog {
     }
 
     /** It has seen its log committed up to an offset, in an epoch. */
-    record Committed(long endOffset, int epoch) implements RaftMessage {
+    record Committed(long endOffset, int epoch) implements OfWatermark {
     }
 
     /** It has stopped leading or following in an epoch. A follower can have this high watermark from an earlier epoch. */
-    record Left(int epoch, boolean led, long highWatermark) implements RaftMessage {
+    record Left(int epoch, boolean led, long highWatermark) implements OfWatermark {
     }
 
     /** It has begun to lead or to follow. */
-    record Entered(int epoch, boolean leads) implements RaftMessage {
+    record Entered(int epoch, boolean leads) implements OfRole {
     }
 
     /**
@@ -44,11 +64,11 @@ public sealed interface RaftMessage {
      *
      * @param stored the epoch that it led or followed when it stopped
      */
-    record Initialized(Optional<Entered> stored) implements RaftMessage {
+    record Initialized(Optional<Entered> stored) implements OfRole {
     }
 
     /** It led an epoch with these voters. It logs them when it becomes the leader, and again when it steps down. */
-    record Led(int epoch, List<Integer> voters) implements RaftMessage {
+    record Led(int epoch, List<Integer> voters) implements OfRole {
     }
 
     /**
@@ -56,7 +76,7 @@ public sealed interface RaftMessage {
      *
      * @param fetchTimeout its controller.quorum.fetch.timeout.ms; 0 if the line lacks it
      */
-    record Followed(int epoch, List<Integer> voters, long fetchTimeout) implements RaftMessage {
+    record Followed(int epoch, List<Integer> voters, long fetchTimeout) implements OfRole {
     }
 
     /** It runs with this setting. A short log has such lines in place of the dump of settings. */
@@ -64,7 +84,7 @@ public sealed interface RaftMessage {
     }
 
     /** As a follower, it could not append what it had fetched, and fetches the same again. */
-    record FailedAppend() implements RaftMessage {
+    record FailedAppend() implements OfLog {
     }
 
     /**
@@ -75,7 +95,7 @@ public sealed interface RaftMessage {
      * @param slowest      how many milliseconds the slowest event of those reports took
      * @param committedAgo what it had written this many milliseconds before the line was committed; empty if no report shows that
      */
-    record Active(long millis, long period, long slowest, OptionalLong committedAgo) implements RaftMessage {
+    record Active(long millis, long period, long slowest, OptionalLong committedAgo) implements OfController {
         /** Kafka's default for controller.performance.always.log.threshold.ms. */
         public static final long LOGGED_WAIT_MS = 2000;
         /** A busy controller can report this late. */
@@ -93,7 +113,7 @@ public sealed interface RaftMessage {
     }
 
     /** It has stopped leading an epoch, and its own log had this end. */
-    record Wrote(int epoch, long logEnd) implements RaftMessage {
+    record Wrote(int epoch, long logEnd) implements OfRole {
     }
 
     /**
@@ -102,12 +122,12 @@ public sealed interface RaftMessage {
      * @param topic   empty for a setting of brokers
      * @param setting empty if the topic was created or deleted, or if the key could be a secret
      */
-    record Applied(What what, String topic, String setting) implements RaftMessage {
+    record Applied(What what, String topic, String setting) implements OfController {
         public enum What { CREATED, DELETED, SETTING }
     }
 
     /** It reports that no event was completed in this many milliseconds. */
-    record Idle(long millis) implements RaftMessage {
+    record Idle(long millis) implements OfController {
     }
 
     /**
@@ -115,11 +135,11 @@ public sealed interface RaftMessage {
      *
      * @param committedAgo what it had written this many milliseconds before the line was committed; empty if that is not shown
      */
-    record Slow(long millis, OptionalLong committedAgo) implements RaftMessage {
+    record Slow(long millis, OptionalLong committedAgo) implements OfController {
     }
 
     /** As the leader, it resigns, because only these voters have fetched for this many milliseconds. */
-    record LacksMajority(long millis, List<Integer> fetched) implements RaftMessage {
+    record LacksMajority(long millis, List<Integer> fetched) implements OfFollowers {
     }
 
     /**
@@ -127,20 +147,20 @@ public sealed interface RaftMessage {
      *
      * @param behind ids of the voters that have not
      */
-    record Waits(long highWatermark, List<Integer> behind) implements RaftMessage {
+    record Waits(long highWatermark, List<Integer> behind) implements OfWatermark {
     }
 
     /** At a start, it loads its log up to an offset. The last of these lines has the end of the log. */
-    record Loads(long endOffset) implements RaftMessage {
+    record Loads(long endOffset) implements OfLog {
     }
 
     /** As the leader, it has given up adding a voter before it wrote anything. */
-    record Aborted(int voter, DirectoryId directoryId, Reason reason) implements RaftMessage {
+    record Aborted(int voter, DirectoryId directoryId, Reason reason) implements OfFollowers {
         public enum Reason { NO_ANSWER, BEHIND, UNSUPPORTED }
     }
 
     /** As the leader, it has seen a node come back with a shorter log. */
-    record WentBack(int node) implements RaftMessage {
+    record WentBack(int node) implements OfFollowers {
     }
 
     /** The text logs end here, or go on only after a time that they lack. */

@@ -90,12 +90,17 @@ final class LoggedChanges {
     }
 
     private void note(RaftLine line) {
-        if (line.message() instanceof RaftMessage.Committed commit && !line.mayBeForged()) {
-            commits.computeIfAbsent(commit.epoch(), epoch -> new TreeMap<>()).putIfAbsent(commit.endOffset(), line);
-        } else if (line.message() instanceof RaftMessage.Left left && left.led() && !line.mayBeForged()) {
-            commits.computeIfAbsent(left.epoch(), epoch -> new TreeMap<>()).putIfAbsent(left.highWatermark(), line);
-        } else if (line.message() instanceof RaftMessage.WentBack) {
-            wentBack.add(line);
+        switch (line.message()) {
+            case RaftMessage.Committed commit when !line.mayBeForged() -> {
+                commits.computeIfAbsent(commit.epoch(), epoch -> new TreeMap<>()).putIfAbsent(commit.endOffset(), line);
+            }
+            case RaftMessage.Left left when left.led() && !line.mayBeForged() -> {
+                commits.computeIfAbsent(left.epoch(), epoch -> new TreeMap<>()).putIfAbsent(left.highWatermark(), line);
+            }
+            case RaftMessage.WentBack _ -> wentBack.add(line);
+            case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.Committed _, RaftMessage.Left _, RaftMessage.Waits _,
+                RaftMessage.LacksMajority _, RaftMessage.Aborted _, RaftMessage.OfController _, RaftMessage.Configured _,
+                RaftMessage.LastLine _, RaftMessage.Break _ -> { }
         }
     }
 

@@ -136,25 +136,31 @@ public final class Registry {
     }
 
     private void take(Event event, String copy, boolean logged, long offset) {
-        if (event instanceof Event.RegisterController c) {
-            begin(controllers, new Registration(true, c.controllerId(), copy, c.at(), logged, offset, Registrations.OPEN,
-                c.endpoints(), c.features()), 0, c.incarnationId());
-        } else if (event instanceof Event.RegisterBroker b) {
-            begin(brokers, new Registration(false, b.brokerId(), copy, b.at(), logged, offset, Registrations.OPEN, b.endpoints(),
-                b.features()), b.brokerEpoch(), b.incarnationId());
-            fenced.put(b.brokerId(), b.fenced());
-        } else if (event instanceof Event.UnregisterController c) {
-            end(controllers.remove(c.controllerId()), offset);
-        } else if (event instanceof Event.UnregisterBroker b) {
-            end(brokers.remove(b.brokerId()), offset);
-            fenced.put(b.brokerId(), true);
-        } else if (event instanceof Event.Undecodable bad) {
-            if (bad.apiKey().orElse(REGISTER_BROKER) == REGISTER_BROKER) {
-                doubtedBelow = offset + 1;
+        switch (event) {
+            case Event.RegisterController c -> {
+                begin(controllers, new Registration(true, c.controllerId(), copy, c.at(), logged, offset, Registrations.OPEN,
+                    c.endpoints(), c.features()), 0, c.incarnationId());
             }
-        } else {
-            Fencing.of(event).filter(one -> !knowsAllBrokers() || brokers.containsKey(one.broker()))
-                .ifPresent(one -> fenced.put(one.broker(), one.after()));
+            case Event.RegisterBroker b -> {
+                begin(brokers, new Registration(false, b.brokerId(), copy, b.at(), logged, offset, Registrations.OPEN,
+                    b.endpoints(), b.features()), b.brokerEpoch(), b.incarnationId());
+                fenced.put(b.brokerId(), b.fenced());
+            }
+            case Event.UnregisterController c -> end(controllers.remove(c.controllerId()), offset);
+            case Event.UnregisterBroker b -> {
+                end(brokers.remove(b.brokerId()), offset);
+                fenced.put(b.brokerId(), true);
+            }
+            case Event.Undecodable bad -> {
+                if (bad.apiKey().orElse(REGISTER_BROKER) == REGISTER_BROKER) {
+                    doubtedBelow = offset + 1;
+                }
+            }
+            case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.BrokerRegistrationChange _, Event.FenceBroker _,
+                Event.UnfenceBroker _, Event.ProducerIds _, Event.UnknownRecord _, Event.Lookalike _, Event.FirstOfType _ -> {
+                Fencing.of(event).filter(one -> !knowsAllBrokers() || brokers.containsKey(one.broker()))
+                    .ifPresent(one -> fenced.put(one.broker(), one.after()));
+            }
         }
     }
 
@@ -226,16 +232,16 @@ public final class Registry {
     private record Fencing(int broker, boolean wasUnfenced, boolean after) {
         static Optional<Fencing> of(Event event) {
             Fencing found = null;
-            if (event instanceof Event.RegisterBroker r) {
-                found = new Fencing(r.brokerId(), false, r.fenced());
-            } else if (event instanceof Event.UnregisterBroker u) {
-                found = new Fencing(u.brokerId(), false, true);
-            } else if (event instanceof Event.FenceBroker f) {
-                found = new Fencing(f.brokerId(), true, true);
-            } else if (event instanceof Event.UnfenceBroker u) {
-                found = new Fencing(u.brokerId(), false, false);
-            } else if (event instanceof Event.BrokerRegistrationChange c && (c.fenced() != 0 || c.controlledShutdown() > 0)) {
-                found = new Fencing(c.brokerId(), c.fenced() >= 0, c.fenced() > 0);
+            switch (event) {
+                case Event.RegisterBroker r -> found = new Fencing(r.brokerId(), false, r.fenced());
+                case Event.UnregisterBroker u -> found = new Fencing(u.brokerId(), false, true);
+                case Event.FenceBroker f -> found = new Fencing(f.brokerId(), true, true);
+                case Event.UnfenceBroker u -> found = new Fencing(u.brokerId(), false, false);
+                case Event.BrokerRegistrationChange c when c.fenced() != 0 || c.controlledShutdown() > 0 -> {
+                    found = new Fencing(c.brokerId(), c.fenced() >= 0, c.fenced() > 0);
+                }
+                case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.BrokerRegistrationChange _,
+                    Event.ProducerIds _, Event.OfController _, Event.Unusable _ -> { }
             }
             return Optional.ofNullable(found);
         }

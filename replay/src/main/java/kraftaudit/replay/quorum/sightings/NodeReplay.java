@@ -68,26 +68,29 @@ public final class NodeReplay {
 
     private void accept(RaftLine line) {
         RaftMessage message = line.message();
-        if (message instanceof RaftMessage.Voters voters) {
-            read(line, voters);
-        } else if (message instanceof RaftMessage.Dynamic dynamic) {
-            dynamicAt = dynamic.offset();
-        } else if (message instanceof RaftMessage.LoadsCheckpoint checkpoint) {
-            forget();
-            checkpointEnd = checkpoint.endOffset();
-        } else if (message instanceof RaftMessage.Truncated truncation) {
-            truncate(line, truncation.endOffset());
-        } else if (message instanceof RaftMessage.Committed commit && !line.mayBeForged()) {
-            commit(line, commit);
-        } else if (message instanceof RaftMessage.Entered entered) {
-            enter(line, entered.epoch(), entered.leads());
-        } else if (message instanceof RaftMessage.Aborted aborted) {
-            aborts.add(new Abort(line, aborted, Optional.ofNullable(held.lastEntry()),
-                leads ? OptionalInt.of(epoch) : OptionalInt.empty()));
-        } else if (message instanceof RaftMessage.Break) {
-            resumedAt = message == RaftMessage.Break.GAP ? line.time().written() : Long.MIN_VALUE;
-            forget();
-            enter(line, -1, false);
+        switch (message) {
+            case RaftMessage.Voters voters -> read(line, voters);
+            case RaftMessage.Dynamic dynamic -> dynamicAt = dynamic.offset();
+            case RaftMessage.LoadsCheckpoint checkpoint -> {
+                forget();
+                checkpointEnd = checkpoint.endOffset();
+            }
+            case RaftMessage.Truncated truncation -> truncate(line, truncation.endOffset());
+            case RaftMessage.Committed commit when !line.mayBeForged() -> commit(line, commit);
+            case RaftMessage.Entered entered -> enter(line, entered.epoch(), entered.leads());
+            case RaftMessage.Aborted aborted -> {
+                aborts.add(new Abort(line, aborted, Optional.ofNullable(held.lastEntry()),
+                    leads ? OptionalInt.of(epoch) : OptionalInt.empty()));
+            }
+            case RaftMessage.Break _ -> {
+                resumedAt = message == RaftMessage.Break.GAP ? line.time().written() : Long.MIN_VALUE;
+                forget();
+                enter(line, -1, false);
+            }
+            case RaftMessage.FailedAppend _, RaftMessage.Loads _, RaftMessage.Initialized _, RaftMessage.Led _,
+                RaftMessage.Followed _, RaftMessage.Wrote _, RaftMessage.Committed _, RaftMessage.Left _, RaftMessage.Waits _,
+                RaftMessage.LacksMajority _, RaftMessage.WentBack _, RaftMessage.OfController _, RaftMessage.Configured _,
+                RaftMessage.LastLine _ -> { }
         }
     }
 

@@ -50,16 +50,20 @@ final class LoggedWaits {
             long time = line.time().millis();
             long latest = time + line.time().inexact();
             times.add(time);
-            if (line.message() instanceof RaftMessage.Slow slow) {
-                waits.add(new Wait(time - slow.millis(), latest));
-                slow.committedAgo()
-                    .ifPresent(ago -> commits.add(new Committed(time - slow.millis(), time - ago - LATE_LINE_MS, time)));
-            } else if (line.message() instanceof RaftMessage.Idle report) {
-                idle.add(new Wait(time - report.millis(), time));
-            } else if (line.message() instanceof Active active) {
-                add(new Activity(latest - active.millis(), latest, active.period()));
-                long since = time - active.millis() - active.period();
-                active.committedAgo().ifPresent(ago -> commits.add(new Committed(since, time - ago, time)));
+            switch (line.message()) {
+                case RaftMessage.Slow slow -> {
+                    waits.add(new Wait(time - slow.millis(), latest));
+                    slow.committedAgo()
+                        .ifPresent(ago -> commits.add(new Committed(time - slow.millis(), time - ago - LATE_LINE_MS, time)));
+                }
+                case RaftMessage.Idle report -> idle.add(new Wait(time - report.millis(), time));
+                case Active active -> {
+                    add(new Activity(latest - active.millis(), latest, active.period()));
+                    long since = time - active.millis() - active.period();
+                    active.committedAgo().ifPresent(ago -> commits.add(new Committed(since, time - ago, time)));
+                }
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.Applied _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
             }
         }
     }

@@ -30,12 +30,15 @@ final class PromptLines {
     private static boolean sawElection(List<RaftLine> lines, int epoch) {
         boolean wasEarlier = false;
         for (RaftLine line : lines) {
-            if (line.message() instanceof RaftMessage.Entered entered && entered.epoch() == epoch) {
-                return wasEarlier;
-            } else if (line.message() instanceof RaftMessage.Left left) {
-                wasEarlier = left.epoch() < epoch;
-            } else if (line.message() instanceof RaftMessage.Break) {
-                wasEarlier = false;
+            switch (line.message()) {
+                case RaftMessage.Entered entered when entered.epoch() == epoch -> {
+                    return wasEarlier;
+                }
+                case RaftMessage.Left left -> wasEarlier = left.epoch() < epoch;
+                case RaftMessage.Break _ -> wasEarlier = false;
+                case RaftMessage.OfLog _, RaftMessage.Entered _, RaftMessage.Initialized _, RaftMessage.Led _,
+                    RaftMessage.Followed _, RaftMessage.Wrote _, RaftMessage.Committed _, RaftMessage.Waits _,
+                    RaftMessage.OfFollowers _, RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _ -> { }
             }
         }
         return false;

@@ -71,23 +71,31 @@ final class Witness {
         int current = -1;
         Set<RaftLine> ofLaterLeader = new HashSet<>();
         for (RaftLine line : lines.stream().filter(Witness::isDated).toList()) {
-            if (line.message() instanceof RaftMessage.Committed commit) {
-                highWatermarks.add(new HighWatermarkLine(commit.endOffset(), commit.epoch(), line));
-                addEcho(commit.epoch(), line);
-                if (commit.epoch() < current) {
-                    ofLaterLeader.add(line);
+            switch (line.message()) {
+                case RaftMessage.Committed commit -> {
+                    highWatermarks.add(new HighWatermarkLine(commit.endOffset(), commit.epoch(), line));
+                    addEcho(commit.epoch(), line);
+                    if (commit.epoch() < current) {
+                        ofLaterLeader.add(line);
+                    }
                 }
-            } else if (line.message() instanceof RaftMessage.Entered entered) {
-                current = entered.epoch();
-                if (!entered.leads()) {
-                    addEcho(entered.epoch(), line);
+                case RaftMessage.Entered entered -> {
+                    current = entered.epoch();
+                    if (!entered.leads()) {
+                        addEcho(entered.epoch(), line);
+                    }
                 }
-            } else if (line.message() instanceof RaftMessage.Left left) {
-                highWatermarks.add(new HighWatermarkLine(left.highWatermark(), left.epoch(), line));
-            } else if (line.message() instanceof RaftMessage.Waits waits && waits.highWatermark() != waitedAt) {
-                waitedAt = waits.highWatermark();
-                // A leader's high watermark lies within its own epoch.
-                highWatermarks.add(new HighWatermarkLine(waitedAt, branch.held().epochAt(waitedAt - 1).orElse(0), line));
+                case RaftMessage.Left left -> highWatermarks.add(new HighWatermarkLine(left.highWatermark(), left.epoch(), line));
+                case RaftMessage.Waits waits -> {
+                    if (waits.highWatermark() != waitedAt) {
+                        waitedAt = waits.highWatermark();
+                        // A leader's high watermark lies within its own epoch.
+                        highWatermarks.add(new HighWatermarkLine(waitedAt, branch.held().epochAt(waitedAt - 1).orElse(0), line));
+                    }
+                }
+                case RaftMessage.OfLog _, RaftMessage.Initialized _, RaftMessage.Led _, RaftMessage.Followed _,
+                    RaftMessage.Wrote _, RaftMessage.OfFollowers _, RaftMessage.OfController _,
+                    RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
             }
         }
         all.stream().filter(one -> isDated(one.line())).forEach(one -> addEcho(one.epoch(), one.line()));

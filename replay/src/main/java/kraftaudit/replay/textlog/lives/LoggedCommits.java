@@ -71,35 +71,39 @@ public final class LoggedCommits {
 
     private void accept(NodeLog.RaftLine line) {
         RaftMessage message = line.message();
-        if (message instanceof RaftMessage.Voters voters) {
-            read(line, voters);
-        } else if (message instanceof RaftMessage.Break || message instanceof RaftMessage.Truncated) {
-            latest = Optional.empty();
-            isStarting = message == RaftMessage.Break.START;
-            leads = false;
-            epoch = -1;
-        } else if (message instanceof RaftMessage.LoadsCheckpoint) {
-            latest = Optional.empty();
-        } else if (message instanceof RaftMessage.Entered entered) {
-            isStarting = false;
-            leads = entered.leads();
-            epoch = entered.epoch();
-        } else if (message instanceof RaftMessage.LacksMajority lacks) {
-            complaint = Optional.of(lacks);
-        } else if (message instanceof RaftMessage.Committed commit) {
-            passed(line, commit.endOffset());
-        } else if (message instanceof RaftMessage.Waits waits) {
-            behind = waits.behind();
-            passed(line, waits.highWatermark());
-            if (isOfItsEpoch()) {
-                heldUp(line, waits.highWatermark(), false);
-            }
-        } else if (message instanceof RaftMessage.Left left) {
-            passed(line, left.highWatermark());
-            if (left.led()) {
-                steppedDown(line, left);
+        switch (message) {
+            case RaftMessage.Voters voters -> read(line, voters);
+            case RaftMessage.Break _, RaftMessage.Truncated _ -> {
+                latest = Optional.empty();
+                isStarting = message == RaftMessage.Break.START;
                 leads = false;
+                epoch = -1;
             }
+            case RaftMessage.LoadsCheckpoint _ -> latest = Optional.empty();
+            case RaftMessage.Entered entered -> {
+                isStarting = false;
+                leads = entered.leads();
+                epoch = entered.epoch();
+            }
+            case RaftMessage.LacksMajority lacks -> complaint = Optional.of(lacks);
+            case RaftMessage.Committed commit -> passed(line, commit.endOffset());
+            case RaftMessage.Waits waits -> {
+                behind = waits.behind();
+                passed(line, waits.highWatermark());
+                if (isOfItsEpoch()) {
+                    heldUp(line, waits.highWatermark(), false);
+                }
+            }
+            case RaftMessage.Left left -> {
+                passed(line, left.highWatermark());
+                if (left.led()) {
+                    steppedDown(line, left);
+                    leads = false;
+                }
+            }
+            case RaftMessage.Dynamic _, RaftMessage.FailedAppend _, RaftMessage.Loads _, RaftMessage.Initialized _,
+                RaftMessage.Led _, RaftMessage.Followed _, RaftMessage.Wrote _, RaftMessage.Aborted _, RaftMessage.WentBack _,
+                RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _ -> { }
         }
     }
 

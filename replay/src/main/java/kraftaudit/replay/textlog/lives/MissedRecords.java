@@ -54,12 +54,14 @@ final class MissedRecords {
 
         void add(Run run, NodeClock clock) {
             run.raft.messages().forEach(message -> {
-                if (message instanceof RaftMessage.Entered entered) {
-                    epochs.add((long) entered.epoch());
-                } else if (message instanceof RaftMessage.Voters voters) {
-                    voterOffsets.add(voters.offset());
-                } else if (message instanceof RaftMessage.Truncated truncation) {
-                    truncatedTo = Math.min(truncatedTo, truncation.endOffset());
+                switch (message) {
+                    case RaftMessage.Entered entered -> epochs.add((long) entered.epoch());
+                    case RaftMessage.Voters voters -> voterOffsets.add(voters.offset());
+                    case RaftMessage.Truncated truncation -> truncatedTo = Math.min(truncatedTo, truncation.endOffset());
+                    case RaftMessage.Dynamic _, RaftMessage.LoadsCheckpoint _, RaftMessage.FailedAppend _, RaftMessage.Loads _,
+                        RaftMessage.Initialized _, RaftMessage.Led _, RaftMessage.Followed _, RaftMessage.Wrote _,
+                        RaftMessage.OfWatermark _, RaftMessage.OfFollowers _, RaftMessage.OfController _,
+                        RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
                 }
             });
             if (run.lastTransition != null) {
@@ -107,13 +109,18 @@ final class MissedRecords {
     private static boolean followsWithUnloggedVoters(Run run) {
         Set<Integer> logged = Set.of();
         for (RaftMessage message : run.raft.messages().toList()) {
-            if (message instanceof RaftMessage.Voters read) {
-                logged = Set.copyOf(read.voters().ids());
-            } else if (message instanceof RaftMessage.Truncated || message instanceof RaftMessage.Break) {
-                logged = Set.of();
-            } else if (message instanceof RaftMessage.Followed next && !logged.isEmpty()
-                && !logged.equals(Set.copyOf(next.voters()))) {
-                return true;
+            switch (message) {
+                case RaftMessage.Voters read -> logged = Set.copyOf(read.voters().ids());
+                case RaftMessage.Truncated _, RaftMessage.Break _ -> logged = Set.of();
+                case RaftMessage.Followed next -> {
+                    if (!logged.isEmpty() && !logged.equals(Set.copyOf(next.voters()))) {
+                        return true;
+                    }
+                }
+                case RaftMessage.Dynamic _, RaftMessage.LoadsCheckpoint _, RaftMessage.FailedAppend _, RaftMessage.Loads _,
+                    RaftMessage.Entered _, RaftMessage.Initialized _, RaftMessage.Led _, RaftMessage.Wrote _,
+                    RaftMessage.OfWatermark _, RaftMessage.OfFollowers _, RaftMessage.OfController _, RaftMessage.Configured _,
+                    RaftMessage.LastLine _ -> { }
             }
         }
         return false;

@@ -65,14 +65,16 @@ public final class RecordedTimes {
 
     private void add(Event event) {
         long time = event.at().timestamp();
-        if (event instanceof Event.RegisterBroker registered) {
-            registrations.merge(registered.incarnationId().toString(), time, Math::min);
-        } else if (event instanceof Event.RegisterController registered) {
-            startsByController.computeIfAbsent(registered.controllerId(), first -> new HashSet<>()).add(time);
-        } else if (event instanceof Event.Voters) {
-            votersByOffset.computeIfAbsent(event.at().offset(), first -> new HashSet<>()).add(time);
-        } else if (event instanceof Event.LeaderChange) {
-            electionsByEpoch.computeIfAbsent(event.at().epoch(), first -> new HashSet<>()).add(time);
+        switch (event) {
+            case Event.RegisterBroker registered -> registrations.merge(registered.incarnationId().toString(), time, Math::min);
+            case Event.RegisterController registered -> {
+                startsByController.computeIfAbsent(registered.controllerId(), first -> new HashSet<>()).add(time);
+            }
+            case Event.Voters _ -> votersByOffset.computeIfAbsent(event.at().offset(), first -> new HashSet<>()).add(time);
+            case Event.LeaderChange _ -> electionsByEpoch.computeIfAbsent(event.at().epoch(), first -> new HashSet<>()).add(time);
+            case Event.KRaftVersion _, Event.SnapshotHeader _, Event.SnapshotFooter _, Event.UnknownControl _, Event.OfCluster _,
+                Event.OfTransaction _, Event.UnregisterBroker _, Event.BrokerRegistrationChange _, Event.FenceBroker _,
+                Event.UnfenceBroker _, Event.ProducerIds _, Event.UnregisterController _, Event.Unusable _ -> { }
         }
     }
 

@@ -15,6 +15,7 @@ import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.batch.Zeros;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -151,12 +152,14 @@ final class CopyLanes {
         for (Scan segment : copy.scan().segments()) {
             long next = copy.held().startOffset();
             for (Region region : segment.regions()) {
-                if (region instanceof Run run) {
-                    next = run.endOffset();
-                } else if (region instanceof Damage damage) {
-                    long from = Math.max(0, damage.baseOffset().orElse(next));
-                    long to = Math.max(from, damage.endOffset().orElse(from));
-                    items.add(damage(copy, segment, damage, from, to));
+                switch (region) {
+                    case Run run -> next = run.endOffset();
+                    case Damage damage -> {
+                        long from = Math.max(0, damage.baseOffset().orElse(next));
+                        long to = Math.max(from, damage.endOffset().orElse(from));
+                        items.add(damage(copy, segment, damage, from, to));
+                    }
+                    case Zeros _ -> { }
                 }
             }
         }

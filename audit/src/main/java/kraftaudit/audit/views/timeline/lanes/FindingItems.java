@@ -17,6 +17,7 @@ import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -89,10 +90,10 @@ public final class FindingItems {
             if (region.position() > position) {
                 break;
             }
-            if (region instanceof Run run) {
-                next = position < run.position() + run.length() ? run.baseOffset() : run.endOffset();
-            } else if (region instanceof Damage damage) {
-                next = damage.baseOffset().orElse(next);
+            switch (region) {
+                case Run run -> next = position < run.position() + run.length() ? run.baseOffset() : run.endOffset();
+                case Damage damage -> next = damage.baseOffset().orElse(next);
+                case Zeros _ -> { }
             }
         }
         return Math.max(0, next);
