@@ -1,6 +1,7 @@
 package kraftaudit.audit.rules.catalogue;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -75,6 +76,17 @@ public final class BreakFindings {
                 .filter(incident -> BreakIncidents.isReturnFrom(event, incident)).map(RootCause::of).toList());
         String evidence = "Evidence: " + BreakWords.evidence(event) + ".";
         if (event.basis() == Break.Basis.UNORDERED_COPIES) {
+            return assessment.as(Assessment.Role.CAUSE_OF_ALL)
+                .because("The files do not show which of the two logs is in use now, or whether both are.").because(evidence)
+                .needs(Action.of(Action.Type.CHECK, "Do not stop or start any node because of these files. Copy all controllers "
+                    + "of the cluster that you mean again, and audit those copies by themselves.")).needs(Action.COMPARE_SIDES);
+        }
+        List<String> why = new ArrayList<>(UndoneChanges.sentences(event, analysis));
+        if (!event.holders().isEmpty()) {
+            why.add(stillHeld(event));
+        }
+        assessment = assessment.because(why).because(evidence);
+        if (event.doubt() == Break.Doubt.NOT_STARTED) {
             String search = event.basis() != Break.Basis.TEXT_LOG ? ""
                 : "add the brokers' log directories and any later backup, which can have the lost records. Then ";
             return assessment.as(Assessment.Role.CAUSE_OF_ALL).needs(Action.HOLD_ALL)
