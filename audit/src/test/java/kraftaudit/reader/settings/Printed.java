@@ -63,6 +63,6 @@ final class Printed {
         if (commandLine.contains("--format csv")) {
             return JSON.valueToTree(ran.csv().stream().map(CSVRecord::toMap).toList());
         }
-        return ran.json();
+        return JSON.readTree(ran.out());
     }
 }
