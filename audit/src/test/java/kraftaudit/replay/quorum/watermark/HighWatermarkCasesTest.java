@@ -116,17 +116,17 @@ class HighWatermarkCasesTest {
         assertTrue(quorum(Samples.folder("unclean-stop").toString()).get("asOf").isNull());
     }
 
-    /** The last live answer was 77, just before both followers hung with 78 records. */
+    /** The last live answer was 77. Both followers hung with 78 records, five seconds before the leader's last one. */
     @Test
-    void theFollowersLogsShowHowFarThePresentHasGot() throws Exception {
+    void followersThatEndEarlyMayHaveBeenSlow() throws Exception {
         JsonNode answer = Ran.run("describe", "--format=json", "--stopped", Samples.folder("unclean-stop").toString()).json()
             .at("/clusters/0/answers/0");
         long atLeast = answer.at("/quorum/highWatermarkAtLeast").asLong();
 
-        // The sample has ten records a second, and a last fetch can bring those of two seconds.
-        assertTrue(55 <= atLeast && atLeast <= 77, answer::toString);
+        // A last fetch of three fetch timeouts can have brought all their records after the last proof.
+        assertEquals(13, atLeast);
         assertEquals(78, answer.at("/quorum/highWatermarkAtMost").asLong());
-        assertEquals("ACKNOWLEDGEMENTS", answer.at("/quorum/highWatermarkBasis").asString());
+        assertEquals("PROOF", answer.at("/quorum/highWatermarkBasis").asString());
         assertEquals(List.of(atLeast, 13L), List.of(answer.get("highWatermark").asLong(), answer.get("exposedEnd").asLong()));
     }
 

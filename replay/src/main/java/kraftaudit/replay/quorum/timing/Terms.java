@@ -130,14 +130,15 @@ final class Terms {
     }
 
     /**
-     * A fetch brings the records of a whole round trip. A follower whose copy ends well before its leader's log can have been
+     * A fetch brings the records of a whole round trip. A follower whose copy ends before its leader's log can have been
      * slow, and have got more with its last fetch.
      */
     private long beforeLastFetch(CopyHistory follower, int epoch) {
         long held = follower.held().sharedEnd(branch.held());
         long slowFetch = Math.max(Bounds.SLOWEST_FETCH_MS, TIMEOUTS_OF_A_SLOW_FETCH * evidence.waits().timeout(epoch));
+        long end = evidence.lastRecordOf(epoch);
         return records.at(held - 1, epoch).stream()
-            .map(last -> last - (evidence.lastRecordOf(epoch) - last <= slowFetch ? Bounds.SLOWEST_FETCH_MS : slowFetch))
+            .map(last -> last - (end - last <= Bounds.SLOWEST_FETCH_MS ? Bounds.SLOWEST_FETCH_MS : slowFetch))
             .map(fetched -> Math.min(held - 1, watermarks.logEnds().orZero(fetched))).findFirst().orElse(0);
     }
 
