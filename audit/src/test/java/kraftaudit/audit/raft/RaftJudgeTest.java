@@ -90,6 +90,8 @@ class RaftJudgeTest {
      * <li>A static quorum becomes dynamic and loses a voter within one term.
      * <li>Only a late checkpoint shows that the followers were stuck.
      * <li>An idle leader raises kraft.version while its majority is behind.
+     * <li>A follower gets 24 s of records with its last fetch, less than three fetch timeouts before the end.
+     * <li>A leader has missed a voter change, and commits its own change with the older voters.
      * </ol>
      */
     @Slow
@@ -97,7 +99,7 @@ class RaftJudgeTest {
     @CsvSource({"38, CLOCKS_SLIGHTLY_OFF", "720260, BACKLOG", "721053, USUAL", "721191, WHOLE_SECONDS", "721678, IDLE_STALLS",
         "721241, BACKLOG", "722027, CLOCKS_SLIGHTLY_OFF", "722121, MAJORITY_BEHIND", "722563, LOST_CHANGES",
         "722650, IDLE_STALLS", "722778, MAJORITY_BEHIND", "723866, ONE_COPY", "723982, IDLE_STALLS", "724602, WHOLE_SECONDS",
-        "723822, MAJORITY_BEHIND", "2001, LATE_RETURN"})
+        "723822, MAJORITY_BEHIND", "2001, LATE_RETURN", "728074, MAJORITY_BEHIND", "728976, MAJORITY_BEHIND"})
     void noBoundIsTooHighWhileACommitWaits(long seed, Kind kind) throws Exception {
         Score score = RaftCampaign.judge(seed, 1, any -> kind);
         assertEquals(List.of(), score.cases(Result.WRONG));

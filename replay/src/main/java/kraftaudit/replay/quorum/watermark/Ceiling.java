@@ -2,10 +2,12 @@ package kraftaudit.replay.quorum.watermark;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.branch.MinorityLeader;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
@@ -28,7 +30,8 @@ public final class Ceiling {
      * @param reached a high watermark that a leader is known to have had
      */
     long above(long reached) {
-        long highest = reached;
+        long highest = epochsWithOlderVoters().mapToLong(epoch -> main.held().endOfEpoch(epoch, Long.MAX_VALUE - 1))
+            .reduce(reached, Math::max);
         for (VoterSpan span : main.spans()) {
             if (span.to() > highest) {
                 long since = span.record().map(Cause::timestamp).orElseGet(this::firstTimestamp);
@@ -37,6 +40,11 @@ public final class Ceiling {
             }
         }
         return highest;
+    }
+
+    /** A leader that has missed a voter change commits with the older voters, and can even miss a change that it writes. */
+    IntStream epochsWithOlderVoters() {
+        return MinorityLeader.all(main.state()).stream().mapToInt(leader -> leader.at().event().at().epoch());
     }
 
     /** The ids of the voters that were stopped without a record. */

@@ -41,7 +41,8 @@ final class StallSigns {
 
     Optional<Stall> ongoing(Change change) {
         Cause record = change.record();
-        if (before(record).isEmpty() || cluster.status(record.offset(), record.epoch()) == Status.LOST) {
+        if (before(record).isEmpty() || cluster.status(record.offset(), record.epoch()) == Status.LOST
+            || ceiling.epochsWithOlderVoters().anyMatch(epoch -> epoch == record.epoch())) {
             return Optional.empty();
         }
         boolean majorityLacksIt = byStoppedVoters <= record.offset();
