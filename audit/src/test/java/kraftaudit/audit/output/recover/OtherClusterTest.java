@@ -157,6 +157,17 @@ class OtherClusterTest {
             "keep the files that you copied from controller 1 and controller 2 > --from=node1", "of controller 1 to the audit");
     }
 
+    /**
+     * Controller 1 stepped down from epoch 2 of the old log with high watermark 55. As the only voter of the new log, it then
+     * wrote up to offset 92 in another epoch 2, and an only voter commits what it has flushed.
+     */
+    @Test
+    void aResignationInTheOldLogDoesNotHoldUpTheNewOne() throws Exception {
+        String capture = PackedCaptures.ofScreens("standalone-beside-majority").toString();
+        assertEquals(92, Ran.run("describe", "--format", "json", capture).json()
+            .at("/clusters/0/answers/0/quorum/highWatermarkAtMost").asLong());
+    }
+
     /** Nothing of the kept log is undone, and the broker of the other log has the same default as the other broker. */
     @Test
     void thePlanNamesTheTopicsThatItGivesUpAndCorrectsTheSettingsOfBothSides() {

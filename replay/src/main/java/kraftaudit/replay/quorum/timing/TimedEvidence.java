@@ -30,6 +30,7 @@ import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.quorum.watermark.Watermarks;
+import kraftaudit.replay.textlog.LogTime;
 import kraftaudit.replay.textlog.NodeLog;
 
 /**
@@ -58,7 +59,7 @@ final class TimedEvidence {
         for (NodeLog log : cluster.conflict() ? List.<NodeLog>of() : quorum.textLogs().nodes()) {
             if (log.nodeId().isPresent()) {
                 int node = log.nodeId().getAsInt();
-                List<NodeLog.RaftLine> lines = linesOfThisLog(log, clock);
+                List<NodeLog.RaftLine> lines = sinceOtherLog(linesOfThisLog(log, clock));
                 NextFetches nextFetches = new NextFetches(lines, cluster.series().of(node), branch, records);
                 witnesses.add(new Witness(node, lines, branch, records, nextFetches));
             }
@@ -73,6 +74,18 @@ final class TimedEvidence {
             .toList();
         return CheckedZones.of(log, branch, clock).stream().filter(line -> line.message() instanceof RaftMessage.Break
             || breaks.stream().noneMatch(event -> isUndone(line, event))).toList();
+    }
+
+    /** A node that stepped down before this log had that election was leading another log, whose epochs have the same numbers. */
+    private List<NodeLog.RaftLine> sinceOtherLog(List<NodeLog.RaftLine> lines) {
+        for (int i = lines.size() - 1; i >= 0; i--) {
+            LogTime time = lines.get(i).time();
+            if (lines.get(i).message() instanceof RaftMessage.Left left && left.led() && time.utc().isPresent()
+                && time.millis() + time.inexact() < records.electionOf(left.epoch()).orElse(Long.MIN_VALUE)) {
+                return lines.subList(i + 1, lines.size());
+            }
+        }
+        return lines;
     }
 
     private static boolean isUndone(NodeLog.RaftLine line, Break event) {
