@@ -86,14 +86,19 @@ public final class Shortener {
         }
         latest = line;
         isLatestKept = isKept || isFatal || applied.isPresent();
+        hold(line, isKept, applied);
+        if (isFirst) {
+            keepLatest();
+        }
+    }
+
+    private void hold(String line, boolean isKept, Optional<String> applied) {
         if (isFatal) {
             held.add(cut(line, "ERROR", part(ShortLog.FATAL, line).orElseThrow() + " "));
         } else if (isKept) {
             held.add(line);
-        } else if (applied.isPresent()) {
-            held.add(cut(line, "INFO", applied.get() + " "));
-        } else if (isFirst) {
-            keepLatest();
+        } else {
+            applied.ifPresent(record -> held.add(cut(line, "INFO", record + " ")));
         }
     }
 
