@@ -24,6 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Mappings implements AutoCloseable {
     /** For files that belong to no capture. It is never closed. */
     public static final Mappings UNOWNED = new Mappings();
+    /** A buffer of an arena ends 8 bytes before the longest segment. Only the garbage collector frees a longer mapping. */
+    private static final int LONGEST_IN_ARENA = Integer.MAX_VALUE - 8;
     private static final Cleaner UNUSED = Cleaner.create();
 
     private final Map<Version, WeakReference<MemorySegment>> latest = new ConcurrentHashMap<>();
@@ -36,6 +38,9 @@ public final class Mappings implements AutoCloseable {
 
     /** The first bytes of a file. A file that is opened again gets the mapping that it still has. */
     public ByteBuffer map(Path file, FileChannel channel, long length) throws IOException {
+        if (length > LONGEST_IN_ARENA) {
+            return channel.map(FileChannel.MapMode.READ_ONLY, 0, length);
+        }
         BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
         Version version = new Version(file, Optional.ofNullable(now.fileKey()), now.lastModifiedTime(), length);
         WeakReference<MemorySegment> known = latest.get(version);
