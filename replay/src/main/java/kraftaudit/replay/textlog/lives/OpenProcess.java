@@ -21,7 +21,8 @@ import kraftaudit.replay.textlog.Startup;
 
 /** Collects the lines of one process, and decides how it ended. */
 final class OpenProcess {
-
+    /** From the first line of a start to that of its controller, its broker or its Raft client. */
+    private static final long UNTIL_FIRST_PART = 30_000;
     private static final long AT_ONCE = 1_000;
     private static final int RETRIES_A_SECOND = 5;
     /** Other threads can still log while one halts the process. A later line shows that it did not end. */
@@ -124,13 +125,29 @@ final class OpenProcess {
         return halt;
     }
 
+    /** When it may have started. Without its first line, what came just before its other lines can be its own. */
+    long startedFrom() {
+        return has(Life.START) ? first.millis() : first.millis() - UNTIL_FIRST_PART;
+    }
+
+    /** @param next the later process that has replaced it */
+    KafkaProcess closeBefore(OpenProcess next) {
+        return close(Optional.of(next.first), Math.min(last.millis(), next.startedFrom()));
+    }
+
     /** @param next when a later process has replaced it */
     KafkaProcess close(Optional<LogTime> next) {
+        return close(next, last.millis());
+    }
+
+    /** @param ended from when on the log would have to show its end */
+    private KafkaProcess close(Optional<LogTime> next, long ended) {
         boolean succeeded = next.isPresent();
         Optional<String> release = firstOf(Life.RELEASE).flatMap(event -> event.field(Field.RELEASE)).or(() -> jarRelease);
         Optional<Ending> ending = statedEnding();
         if (ending.isEmpty() && succeeded) {
-            Ending.Kind kind = isCovered(last, next.get()) ? Ending.Kind.VANISHED : Ending.Kind.NOT_SHOWN;
+            Ending.Kind kind = coverage.covers(LogCoverage.Lines.LIFE, Math.max(first.millis(), ended), next.get().millis())
+                && (startSeen() || ended >= first.millis()) ? Ending.Kind.VANISHED : Ending.Kind.NOT_SHOWN;
             ending = Optional.of(new Ending(kind, last, lastLine, Optional.empty(), Optional.empty()));
         }
         return new KafkaProcess(startSeen(), first, line, last, firstOf(Life.READY).map(LogEvent::first), release,

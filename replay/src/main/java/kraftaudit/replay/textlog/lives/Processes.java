@@ -87,7 +87,7 @@ final class Processes {
             if (previous == survivor && previous.statedEnding().isEmpty()) {
                 current.releaseOutlivedHalt().ifPresent(halt -> previous.add(new Mark.Event(halt)));
             }
-            closed.add(previous.close(previous.isWrittenAfter(current) ? Optional.empty() : Optional.of(current.first())));
+            closed.add(previous.isWrittenAfter(current) ? previous.close(Optional.empty()) : previous.closeBefore(current));
         }
         if (loser != null) {
             closed.add(loser.close(Optional.empty()));

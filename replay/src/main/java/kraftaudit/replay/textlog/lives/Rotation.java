@@ -66,7 +66,7 @@ final class Rotation {
             return true;
         }
         if (one.group(2) != null) {
-            return next.matches() && number(next) > 1;
+            return next.matches() && number(next) > 1 || silence.compareTo(AT_ONCE) > 0;
         }
         // The newest rotated file has the number 1 in Log4j 1. In Log4j 2 it has the highest, so no name shows that it is there.
         List<Integer> others = all.stream().map(BY_SIZE::matcher).filter(Matcher::matches)

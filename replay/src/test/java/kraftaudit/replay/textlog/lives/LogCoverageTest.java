@@ -70,6 +70,15 @@ class LogCoverageTest {
     }
 
     @Test
+    void aFileThatBeginsInTheMiddleOfAStartShowsNoKill() {
+        String midStart = line(3590, "[RaftManager id=1] Attempting durable transition", "org.apache.kafka.raft.QuorumState")
+            + transition(3591, FOLLOWER, "null")
+            + line(3592, "[KafkaRaftServer nodeId=1] Kafka Server started", "kafka.server.KafkaRaftServer");
+        NodeLog log = read(Map.of("server.log.1", start(0) + idle(20), "server.log", midStart));
+        assertEquals(List.of(Ending.Kind.NOT_SHOWN), endings(log));
+    }
+
+    @Test
     void aProcessWasKilledIfAWholeLogShowsNoShutdown() {
         NodeLog log = read(Map.of("server.log", start(0) + idle(20) + start(60)));
         assertEquals(List.of("0-62", "0-62", "0-62", ""), Stream.of(Lines.values()).map(kind -> covered(log, kind)).toList());

@@ -33,7 +33,8 @@ class RotationTest {
         server.log.2027-01-01.1 server.log.2027-01-01.2, 3601, false
         server.log.2027-01-01.1 server.log.2027-01-01.3, 5,    true
         server.log.2027-01-01.4 server.log.2027-01-02.2, 5,    true
-        server.log.2027-01-01.4 server.log,              3601, false
+        server.log.2027-01-01.4 server.log,              1,    false
+        server.log.2027-01-01.4 server.log,              21,   true
         server.log.2027-01-01.4 server.log,              9000, true
         """)
     void aFileMayBeMissing(String files, int seconds, boolean expected) {
