@@ -40,6 +40,13 @@ class PlannedShutdownTest {
         assertEquals(List.of("OVER NOT_SHOWN [1,2,3]"), causes(copies));
     }
 
+    /** Another cluster logged at WARN through two rolling restarts. Its logs end with the warnings of the last one. */
+    @Test
+    void theLastWarningsOfAQuietLogAreNoLastingProblem() throws Exception {
+        Path copies = Inputs.unpack("roll-at-warn", folder);
+        assertEquals(List.of(), causes(copies).stream().filter(cause -> !cause.startsWith("OVER")).toList());
+    }
+
     /** Controller 3 of another cluster got SIGTERM at 10:47:11. These are the short logs of release 0.8.0. */
     @Test
     void aLoggedSignalMakesARestartPlanned() throws Exception {

@@ -16,6 +16,7 @@ public record LogCoverage(Map<Lines, List<Stretch>> stretches, long ranUntil) {
     public static final LogCoverage NONE = new LogCoverage(Map.of(), -1);
     /** A node that waits for the quorum logs that more often. This also allows for the difference between two clocks. */
     private static final long WAITING_MS = 3_000;
+    private static final long SMALLEST_ZONE_STEP_MS = 15 * 60_000;
 
     public LogCoverage {
         stretches = Map.copyOf(stretches);
@@ -43,7 +44,16 @@ public record LogCoverage(Map<Lines, List<Stretch>> stretches, long ranUntil) {
 
     /** Whether the node fetched records well after a line. If that is its last one, it was not waiting for the quorum since. */
     public boolean wentOnAfter(LogTime line) {
-        return line.utc().stream().anyMatch(time -> ranUntil > time + WAITING_MS);
+        return ranOnAfter(line) > WAITING_MS;
+    }
+
+    /**
+     * For how long the node is known to have run after a line. A time without a zone that is less than a step between two zones
+     * before the last record is in UTC, or a zone apart by pure chance.
+     */
+    public long ranOnAfter(LogTime line) {
+        long after = Math.max(0, ranUntil - line.millis());
+        return line.isKnown() && (line.utc().isPresent() || after < SMALLEST_ZONE_STEP_MS) ? after : 0;
     }
 
     /** Whether no such line is missing between two times, which are given as {@link LogTime#millis}. */

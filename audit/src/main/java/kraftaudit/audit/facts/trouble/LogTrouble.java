@@ -1,6 +1,5 @@
 package kraftaudit.audit.facts.trouble;
 
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -43,8 +42,6 @@ import kraftaudit.replay.textlog.NodeLog;
  */
 public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events, Blame blame,
                          Optional<Remedy> ended, Optional<Missing> missing, Optional<FailedCalls> calls) {
-    private static final Duration SMALLEST_ZONE_STEP = Duration.ofMinutes(15);
-
     public LogTrouble {
         endings = List.copyOf(endings);
         events = List.copyOf(events);
@@ -198,14 +195,9 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         boolean beforeCluster = log.clusterId().isEmpty() && !all.isEmpty()
             && all.stream().allMatch(epoch -> epoch.firstTimestamp() > end);
         boolean startedAgain = log.nodeId().stream().anyMatch(node -> registeredAfter(end, node, cluster));
-        long ranUntil = own.stream().mapToLong(EpochSpan::lastTimestamp).max().orElse(-1);
-        return last.isKnown() && (beforeCluster || startedAgain || ranUntil > end || endsEarlyInUtc(last, ranUntil));
-    }
-
-    /** A time without a zone that is this close to the node's last record is in UTC, or a zone apart by pure chance. */
-    private static boolean endsEarlyInUtc(LogTime last, long ranUntil) {
-        long early = ranUntil - last.written();
-        return last.utc().isEmpty() && early > Absences.SLACK_MS && early < SMALLEST_ZONE_STEP.toMillis();
+        boolean wentOn = own.stream().anyMatch(epoch -> epoch.lastTimestamp() > end)
+            || last.utc().isEmpty() && log.coverage().ranOnAfter(last) > Absences.SLACK_MS;
+        return last.isKnown() && (beforeCluster || startedAgain || wentOn);
     }
 
     private static boolean registeredAfter(long time, int node, CaptureHistory cluster) {

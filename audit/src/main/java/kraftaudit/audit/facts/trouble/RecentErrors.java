@@ -12,6 +12,7 @@ import kraftaudit.replay.account.nodes.Remedies;
 import kraftaudit.replay.account.nodes.Rhythm;
 import kraftaudit.replay.textlog.Field;
 import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogCoverage;
 import kraftaudit.replay.textlog.LogEvent;
 import kraftaudit.replay.textlog.LogLevel;
 import kraftaudit.replay.textlog.NodeLog;
@@ -49,7 +50,13 @@ public final class RecentErrors {
         long since = process.map(running -> running.ready().orElse(running.first()).millis()).orElse(Long.MIN_VALUE);
         return new RecentErrors(node.events().stream().filter(event -> event.last().millis() >= since).toList(),
             process.map(KafkaProcess::reported).orElse(List.of()).stream().filter(event -> event.last().millis() >= since)
-                .toList(), node.last().millis());
+                .toList(), endOf(node));
+    }
+
+    /** A log without INFO lines ends with its last complaint, however long the node has run since. */
+    private static long endOf(NodeLog node) {
+        boolean isQuiet = node.coverage().of(LogCoverage.Lines.LIFE).isEmpty();
+        return node.last().millis() + (isQuiet ? node.coverage().ranOnAfter(node.last()) : 0);
     }
 
     /** Known errors that still stand, by kind, the most frequent first. */
