@@ -26,7 +26,9 @@ public record MajorityWords(Analysis analysis) {
         Reconfiguration change = lost.change();
         List<String> sentences = new ArrayList<>(List.of("The change" + Times.ifKnown(" of ", change.timestamp().orElse(-1))
             + " (metadata offset " + change.offset().orElseThrow() + ") " + majority(lost) + "."));
-        if (lost.missedBy().isEmpty()) {
+        if (lost.reached().size() >= lost.needed()) {
+            sentences.add("Kafka keeps what a majority has, so something else took it away, such as a restore from a backup.");
+        } else if (lost.missedBy().isEmpty()) {
             sentences.add("The files do not show which voters missed it.");
         } else {
             sentences.addAll(why(lost.tail().orElseThrow(), lost.missedBy()));
@@ -46,7 +48,7 @@ public record MajorityWords(Analysis analysis) {
         if (lost.reached().isEmpty()) {
             return needed + ", and none is shown to have had it";
         }
-        boolean allAreShown = lost.reached().size() + lost.missedBy().size() == voters;
+        boolean allAreShown = lost.reached().size() + lost.missedBy().size() == voters && lost.reached().size() < lost.needed();
         String only = lost.reached().containsAll(lost.holders()) ? ", but only " : ", but of those only ";
         return allAreShown ? needed + only + name(lost.reached()) + " had it"
             : needed + ", and " + name(lost.reached()) + Names.verb(lost.reached().size(), "is", "are") + " shown to have had it";

@@ -52,8 +52,9 @@ record WitnessWords(TextLogs logs) {
 
     private static String whyNoFile(List<RiskyMoment> moments) {
         if (moments.getFirst() instanceof RiskyMoment.Blackout) {
-            return "No other text log can show it, because each node was restarted or out of touch. Only collectors that ran "
-                + "beside the controllers then can.";
+            return "No text log can rule a restore out, because each node was restarted or out of touch. Only collectors that "
+                + "ran beside the controllers then can. But a controller's text log can reveal a restore, so first add any that "
+                + "you have left out.";
         }
         List<Integer> leaders = moments.stream().flatMap(WitnessWords::spotsOf).map(BlindSpot::node).distinct().sorted().toList();
         return "The old leader (" + Names.controllers(leaders) + ") has not been seen since. If its disk still exists, copy it "
