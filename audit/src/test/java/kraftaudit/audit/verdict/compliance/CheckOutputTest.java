@@ -48,7 +48,7 @@ class CheckOutputTest {
         assertEquals(1, ran.code());
         assertTrue(ran.flat().startsWith("FAIL") && ran.flat().contains("--accept add-4-at-54=REASON"), ran.out());
         assertEquals(Set.of("report.html", "controls.csv", "quorum-history.csv", "evidence.csv", "evidence.sha256",
-            "manifest.json", "manifest.sha256"), Set.of(report().toFile().list()));
+            "witnesses.csv", "manifest.json", "manifest.sha256"), Set.of(report().toFile().list()));
         assertTrue(read("quorum-history.csv").contains(",\"1;2;3\","));
         Files.createFile(report().resolve(".~lock.controls.csv#"));
         assertEquals(0, Ran.run("verify", report().toString(), COPIES).code());

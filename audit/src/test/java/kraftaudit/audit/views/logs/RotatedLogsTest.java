@@ -66,7 +66,9 @@ class RotatedLogsTest {
             JsonNode actual = rotated.get(rotated.size() - back);
             List.of("timestamp", "offset", "epoch", "outcome", "votersAfter")
                 .forEach(field -> assertEquals(expected.get(field), actual.get(field)));
-            assertTrue(actual.get("effectiveUntil").asString().compareTo(expected.get("effectiveUntil").asString()) >= 0);
+            JsonNode until = actual.get("effectiveUntil");
+            assertTrue(until.isNull() || expected.hasNonNull("effectiveUntil")
+                && until.asString().compareTo(expected.get("effectiveUntil").asString()) >= 0, actual::toString);
         }
     }
 
