@@ -12,8 +12,8 @@ public enum ShortLog {
         + "(Z|[+-][0-9][0-9]:?[0-9][0-9])?"),
     /** The first line of an entry, up to the end of its time. */
     ENTRY("^(\\[|\\[?[A-Z]+ *\\]? +\\[?|[{](.*,)? *\"(@?timestamp|time)\": ?\")?" + TIME.regex),
-    /** An entry with a context or a complaint. It shows that Kafka was running, while an agent can log before Kafka starts. */
-    OF_KAFKA("[ \"]\\[[A-Za-z]|WARN|ERROR|FATAL"),
+    /** An entry with a context, a complaint or a logger of the storage. An agent can log before Kafka starts, but not so. */
+    OF_KAFKA("[ \"]\\[[A-Za-z]|WARN|ERROR|FATAL| \\(org\\.apache\\.kafka\\.(snapshot|storage)\\."),
     /** A context that names the node. That of a coordinator must not be kept, because it casts doubt on the next lines. */
     NODE("\\[((Raft|Quorum|Controller|Broker|Snapshot|Metadata|Shared|Kafka)[A-Za-z]* (id|nodeId)=|Controller )[0-9]+\\]"),
     LOGGER(" \\([a-z]+\\.[A-Za-z0-9.$]+\\)$"),

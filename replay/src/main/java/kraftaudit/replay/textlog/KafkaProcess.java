@@ -8,6 +8,7 @@ import kraftaudit.reader.identity.ServerSettings;
  * One run of Kafka on a node, as far as the text logs cover it.
  *
  * @param startSeen    whether the logs include its start; otherwise it was already running at {@code first}
+ * @param startsController whether the logs show that it started a controller. Short logs have no settings that would
  * @param line         its first line
  * @param last         the time of its last line
  * @param ready        when it had finished starting
@@ -19,7 +20,7 @@ import kraftaudit.reader.identity.ServerSettings;
  * @param reported     its own events that are not fatal, and the complaints that it repeated at any level; empty if a later
  *                     process has replaced it
  */
-public record KafkaProcess(boolean startSeen, LogTime first, LogLine line, LogTime last, Optional<LogTime> ready,
-    Optional<String> release, List<String> incarnations, Optional<ServerSettings> settings, Optional<Ending> ending,
-    Optional<Startup> startup, List<LogEvent> reported) {
+public record KafkaProcess(boolean startSeen, boolean startsController, LogTime first, LogLine line, LogTime last,
+    Optional<LogTime> ready, Optional<String> release, List<String> incarnations, Optional<ServerSettings> settings,
+    Optional<Ending> ending, Optional<Startup> startup, List<LogEvent> reported) {
 }

@@ -96,9 +96,9 @@ final class WrittenLineage {
             boolean starts = words[1].endsWith("start");
             Optional<KafkaProcess> running = starts || processes.isEmpty() ? Optional.empty()
                 : Optional.of(processes.remove(processes.size() - 1));
-            processes.add(new KafkaProcess(running.map(KafkaProcess::startSeen).orElse(starts), running.map(KafkaProcess::first)
-                .orElse(time), place, time, Optional.empty(), Optional.empty(), List.of(), Optional.empty(), Optional.empty(),
-                Optional.empty(), List.of()));
+            processes.add(new KafkaProcess(running.map(KafkaProcess::startSeen).orElse(starts), false,
+                running.map(KafkaProcess::first).orElse(time), place, time, Optional.empty(), Optional.empty(), List.of(),
+                Optional.empty(), Optional.empty(), Optional.empty(), List.of()));
         }
         return new NodeLog(OptionalInt.of(Integer.parseInt(node.split(":")[0].strip())), Optional.of(WrittenCopies.CLUSTER),
                 List.of("server.log"), NodeLog.ZoneSource.LINES, List.of(ZoneOffset.UTC), processes, List.of(), List.of(), lines,

@@ -19,12 +19,13 @@ import kraftaudit.replay.textlog.NodeLog;
 public record Comeback(CauseKind cause, LogEvent shownBy) {
     /** Kafka logs two lines for a damaged segment. A kill can tear the one write that is under way. */
     private static final int LINES_OF_ONE_TORN_WRITE = 2;
+    private static final String CORRUPT_SEGMENT = "CORRUPT_SEGMENT";
     private static final String UNCLEAN_START = "UNCLEAN_START";
 
     /** All of a node, by the end of the process before. */
     public static Map<Ending, Comeback> in(NodeLog log) {
         TimeIndex<LogEvent> events = new TimeIndex<>();
-        log.events().stream().filter(event -> showsLostWrites(event) || event.is(UNCLEAN_START) || mayLeaveDiskOpen(event))
+        log.events().stream().filter(event -> mayShowLostWrites(event) || event.is(UNCLEAN_START) || mayLeaveDiskOpen(event))
             .forEach(event -> events.add(event, event.first().millis(), event.last().millis()));
         Map<Ending, Comeback> found = new HashMap<>();
         for (int i = 1; i < log.processes().size(); i++) {
@@ -42,18 +43,22 @@ public record Comeback(CauseKind cause, LogEvent shownBy) {
 
     private static Optional<Comeback> of(Ending ending, List<LogEvent> before, List<LogEvent> after) {
         if (ending.kind() == Ending.Kind.VANISHED) {
-            return after.stream().filter(Comeback::showsLostWrites).findFirst()
+            long lines = after.stream().filter(event -> event.is(CORRUPT_SEGMENT)).mapToLong(LogEvent::count).sum();
+            return after.stream().filter(Comeback::mayShowLostWrites)
+                .filter(event -> !event.is(CORRUPT_SEGMENT) || lines > LINES_OF_ONE_TORN_WRITE).findFirst()
                 .map(event -> new Comeback(CauseKind.POWER_LOSS, event));
         }
-        if (ending.isFailure() || before.stream().anyMatch(Comeback::mayLeaveDiskOpen)) {
+        // Without the end of the process, an unclean start can follow a kill as well as a restore.
+        if (ending.isFailure() || ending.kind() == Ending.Kind.NOT_SHOWN
+            || before.stream().anyMatch(Comeback::mayLeaveDiskOpen)) {
             return Optional.empty();
         }
         CauseKind cause = ending.kind() == Ending.Kind.STOPPED ? CauseKind.DISK_RESTORED : CauseKind.KILLED;
         return after.stream().filter(event -> event.is(UNCLEAN_START)).findFirst().map(event -> new Comeback(cause, event));
     }
 
-    private static boolean showsLostWrites(LogEvent event) {
-        return event.is("RECOVERED_SHORT") || event.is("CORRUPT_SEGMENT") && event.count() > LINES_OF_ONE_TORN_WRITE;
+    private static boolean mayShowLostWrites(LogEvent event) {
+        return event.is("RECOVERED_SHORT") || event.is(CORRUPT_SEGMENT);
     }
 
     /** An event can fold the lines of an earlier and a later process, and then this one may not have written any. */

@@ -46,15 +46,18 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
             .or(() -> silentThroughout(open, log)).orElse(open);
     }
 
-    /** A broker was fenced while its bootstrap servers refused connections, and it came back with other ones. */
+    /**
+     * A broker was fenced while its bootstrap servers refused connections, and it came back with other ones. Without its
+     * settings, those refusals show no cause.
+     */
     Optional<Absence> withoutBootstrapServer(Absence open, NodeLog log) {
         long fenced = open.notice().time();
         long lists = Stream.of(fenced, open.notice().back().orElseThrow() + WAKING_MS)
             .flatMap(time -> Ends.lastServing(log, time).flatMap(KafkaProcess::settings).stream())
             .map(settings -> settings.list("controller.quorum.bootstrap.servers")).distinct().count();
-        return log.failedCalls().stream().filter(calls -> lists > 1 && calls.peer() < 0 && !calls.timedOut())
+        return log.failedCalls().stream().filter(calls -> lists != 1 && calls.peer() < 0 && !calls.timedOut())
             .filter(calls -> calls.first().millis() < fenced && fenced < calls.last().millis()).findFirst()
-            .map(calls -> open.shownAs(CauseKind.SETTING, calls));
+            .map(calls -> lists == 0 ? open : open.shownAs(CauseKind.SETTING, calls));
     }
 
     /** The term of a leader broke off, and the same process noticed that. */

@@ -85,8 +85,9 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
 
     /** A node that has given up its controller role no longer listens on that port, which says nothing about its broker. */
     public static boolean wentToFormerController(LogTime call, NodeLog caller, NodeLog called) {
-        boolean isOnlyBroker = called.current().flatMap(KafkaProcess::settings)
-            .filter(settings -> settings.isBroker() && !settings.isController()).isPresent();
+        boolean isOnlyBroker = called.current().filter(process -> process.settings()
+            .map(settings -> settings.isBroker() && !settings.isController())
+            .orElseGet(() -> process.startSeen() && !process.startsController())).isPresent();
         List<FailedCalls.Purpose> purposes = caller.failedCalls().stream()
             .filter(failed -> failed.peer() == called.nodeId().orElseThrow())
             .filter(failed -> Math.abs(failed.last().millis() - call.millis()) <= RETRY_MS)

@@ -150,8 +150,9 @@ final class OpenProcess {
                 && (startSeen() || ended >= first.millis()) ? Ending.Kind.VANISHED : Ending.Kind.NOT_SHOWN;
             ending = Optional.of(new Ending(kind, last, lastLine, Optional.empty(), Optional.empty()));
         }
-        return new KafkaProcess(startSeen(), first, line, last, firstOf(Life.READY).map(LogEvent::first), release,
-            List.copyOf(incarnations), settings, ending, startup(ending), succeeded ? List.of() : reported());
+        return new KafkaProcess(startSeen(), has(Life.CONTROLLER_STARTS), first, line, last,
+            firstOf(Life.READY).map(LogEvent::first), release, List.copyOf(incarnations), settings, ending, startup(ending),
+            succeeded ? List.of() : reported());
     }
 
     /** Empty unless the log would show the end of the start. */
