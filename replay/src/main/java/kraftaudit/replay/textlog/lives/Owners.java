@@ -111,7 +111,7 @@ final class Owners {
                 between.add(start);
                 continue;
             }
-            if (start.node == previous || previous != Context.NO_NODE && ofFolder.equals(Optional.of(start.node))) {
+            if (start.node == previous || ofFolder.equals(Optional.of(start.node))) {
                 between.forEach(run -> run.node = start.node);
             }
             between.clear();
