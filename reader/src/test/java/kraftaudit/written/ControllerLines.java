@@ -38,6 +38,14 @@ public final class ControllerLines {
             + ", voters=[1, 2, 3], highWatermark=Optional.empty) (org.apache.kafka.raft.QuorumState)");
     }
 
+    /** A follower hears of a later epoch. */
+    public static List<String> detached(int node, int leader, int epoch) {
+        return List.of("[RaftManager id=" + node + "] Completed transition to UnattachedState(epoch=" + (epoch + 1)
+            + ", voters=[1, 2, 3], highWatermark=Optional.empty) from FollowerState(fetchTimeoutMs=2000, epoch=" + epoch
+            + ", leader=" + leader + ", votedKey=Optional.empty, voters=[1, 2, 3], highWatermark=Optional.empty, "
+            + "fetchingSnapshot=Optional.empty) (org.apache.kafka.raft.QuorumState)");
+    }
+
     /** A leader hears of a later epoch. */
     public static List<String> deposed(int node, int epoch, int laterEpoch) {
         return List.of("[RaftManager id=" + node + "] Completed transition to UnattachedState(epoch=" + laterEpoch

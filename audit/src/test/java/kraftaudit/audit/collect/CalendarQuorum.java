@@ -80,7 +80,10 @@ final class CalendarQuorum implements AutoCloseable {
 
     void elect() throws IOException {
         now = now.plusSeconds(3);
-        say(leader, ControllerLines.deposed(leader, log.lastEpoch(), log.lastEpoch() + 1));
+        for (int node : NODES) {
+            say(node, node == leader ? ControllerLines.deposed(leader, log.lastEpoch(), log.lastEpoch() + 1)
+                : ControllerLines.detached(node, leader, log.lastEpoch()));
+        }
         leader = leader % NODES.size() + 1;
         append("lead " + leader + "; noop 2");
         sayRoles();

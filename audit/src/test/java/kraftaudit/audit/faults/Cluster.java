@@ -182,6 +182,8 @@ final class Cluster {
 
     private void ready(Node node) {
         if (node.phase == Node.Phase.JOINING) {
+            // Without any line of that logger, a frozen node could also be one whose timeouts are not logged.
+            node.log(Line.RECONNECTS, node.id, node.id);
             node.log(Line.RELEASE);
             node.log(Line.CLOCK, agenda.now());
             node.log(Line.READY, node.id);

@@ -39,6 +39,8 @@ enum Line {
     UNFENCES("INFO [QuorumController id={}] The request from broker {} to unfence has been granted because it has caught up ...",
         "org.apache.kafka.controller.BrokerHeartbeatManager"),
 
+    RECONNECTS("INFO [NodeToControllerChannelManager id={} name=heartbeat] Client requested disconnect from node {}",
+        Logger.NETWORK),
     RAFT_REFUSED("WARN [RaftManager id={}] " + Call.REFUSED, Logger.NETWORK),
     RAFT_TIMED_OUT("INFO [RaftManager id={}] " + Call.TIMED_OUT, Logger.NETWORK),
     FETCH_CANCELLED("INFO [RaftManager id={}] Cancelled in-flight FETCH request with correlation id {} due to node {} being "

@@ -68,7 +68,8 @@ class CaseReportTest {
         for (String part : List.of("Case Case 42", "Examiner Platform team", "Date 2026-12-31",
             "Verdict: ■ FAIL A voter change was lost", "FAIL No voter change was left unfinished",
             "Period 2026-11-29 20:06:40Z to 2026-11-29 20:07:53Z", "The voters were 1, 2, 3 at the end",
-            "NOT APPLICABLE The cluster id is recorded", "An auditor needs only this page, controls.csv and quorum-history.csv",
+            "NOT APPLICABLE The cluster id is recorded",
+            "An auditor needs only this page, controls.csv", "quorum-history.csv and witnesses.csv",
             "47 to 69 1, 2, 3 added controller 3 committed",
             "2026-11-29 20:06:59Z adding controller 4 LOST", "kraft-audit verify",
             "signature Examined by Platform team")) {
