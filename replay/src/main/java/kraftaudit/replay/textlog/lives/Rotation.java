@@ -40,7 +40,7 @@ final class Rotation {
         }
         Matcher numbered = BY_SIZE.matcher(earlier);
         if (numbered.matches()) {
-            return skipsNumber(numbered, BY_SIZE.matcher(later), silence);
+            return skipsNumber(numbered, later, silence);
         }
         // By default, Kafka begins a new server.log every hour.
         Matcher dated = BY_TIME.matcher(earlier);
@@ -58,7 +58,8 @@ final class Rotation {
         return BY_SIZE.matcher(file).matches() || BY_TIME.matcher(file).find();
     }
 
-    private boolean skipsNumber(Matcher one, Matcher next, Duration silence) {
+    private boolean skipsNumber(Matcher one, String later, Duration silence) {
+        Matcher next = BY_SIZE.matcher(later);
         if (next.matches() && Objects.equals(one.group(2), next.group(2))) {
             return Math.abs(number(one) - number(next)) > 1;
         }
@@ -66,7 +67,8 @@ final class Rotation {
             return true;
         }
         if (one.group(2) != null) {
-            return next.matches() && number(next) > 1 || silence.compareTo(AT_ONCE) > 0;
+            // Whether a file is missing before the current one only shows at the next rotation.
+            return wasRotated(later) ? next.matches() && number(next) > 1 : silence.compareTo(AT_ONCE) > 0;
         }
         // The newest rotated file has the number 1 in Log4j 1. In Log4j 2 it has the highest, so no name shows that it is there.
         List<Integer> others = all.stream().map(BY_SIZE::matcher).filter(Matcher::matches)
