@@ -34,7 +34,8 @@ class RaftJudgeTest {
             for (Question question : List.of(Question.VOTERS_AT_A_TIME, Question.RANGE_OF_THE_HIGH_WATERMARK)) {
                 assertEquals(0, score.count(question, logs, Result.WRONG_AS_ASSUMED), score::toString);
             }
-            assertTrue(RaftCampaign.isNarrow(score, logs), score::toString);
+            // One history with a wide range is a fifth of the seconds of the quick tier, so only the slow one can judge a share.
+            assertTrue(!Sweep.isThorough() || RaftCampaign.isNarrow(score, logs), score::toString);
             assertTrue(score.count(Question.VOTERS_AT_A_TIME, logs, Result.RIGHT) * 2 > seconds, score::toString);
             assertTrue(score.count(Question.OUTCOME_OF_A_CHANGE, logs, Result.RIGHT) > 0, score::toString);
         }
