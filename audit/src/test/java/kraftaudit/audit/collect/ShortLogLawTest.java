@@ -36,7 +36,8 @@ class ShortLogLawTest {
     private static final Pattern OF_QUORUM = Pattern.compile("(server|controller)\\.log.*|kafkaServer\\.out.*");
     private static final Pattern OTHER_LOG =
         Pattern.compile("(sta[tg]e-change|log-cleaner|kafka-authorizer|kafka-request|kafkaServer-gc)\\.log.*");
-    private static final Pattern USER = Pattern.compile("User:|[Pp]rincipal|(?<!for topic )password|\\bCN=");
+    /** Short logs name topics, and password_resets is one. */
+    private static final Pattern USER = Pattern.compile("User:|[Pp]rincipal|password(?!_resets)|\\bCN=");
     private static final Pattern RESULT = Pattern.compile("^[0-9]+|\"(verdict|result|outcome)\":\"\\w+\"");
     private static final List<String> WORDS = List.of("summary", "details", "evidence", "next", "line");
     /**

@@ -24,7 +24,7 @@ record Requests(Screen screen, ClusterReport cluster) {
         Analysis analysis = cluster.analysis();
         for (Examined source : screen.answers().triage().examined()) {
             boolean isOwn = screen.report().clusters().size() == 1;
-            if (isOwn && !source.toAdd().isEmpty() && askedOf(source).anyMatch(node -> wasGiven(source.source(), node))) {
+            if (isOwn && !source.toAdd().isEmpty() && askedOf(source).anyMatch(node -> wasGiven(source, node))) {
                 needless.add(source.toAdd());
             }
         }
@@ -47,6 +47,12 @@ record Requests(Screen screen, ClusterReport cluster) {
         // Of many nodes, only the number is given.
         return source.toAdd().matches(".* of \\d+ \\w+") ? Stream.empty()
             : NUMBER.matcher(source.toAdd()).results().map(MatchResult::group).map(Integer::valueOf);
+    }
+
+    /** A short log is not the whole one. */
+    private boolean wasGiven(Examined asked, int id) {
+        return asked.toAdd().contains("whole server.log") ? !cluster.analysis().textLogs().whole().ofNode(id).isEmpty()
+            : wasGiven(asked.source(), id);
     }
 
     private boolean wasGiven(Examined.Source source, int id) {
