@@ -53,6 +53,7 @@ import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.StateFold;
@@ -195,7 +196,7 @@ public final class KraftAudit implements AutoCloseable {
 
     /** Every change of the voters with its outcome, the oldest first. Truncated and aborted ones show only in text logs. */
     public List<Reconfiguration> voterChanges(CaptureHistory cluster) {
-        return Reconfigurations.of(capture().analysis(cluster)).all();
+        return Reconfigurations.of(QuorumChanges.of(capture().analysis(cluster).quorum()).all());
     }
 
     /**

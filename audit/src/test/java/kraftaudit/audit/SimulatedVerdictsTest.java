@@ -15,7 +15,6 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.verdict.compliance.ClusterVerdict;
@@ -28,6 +27,7 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.simulation.SimulatedCapture;
 import kraftaudit.written.Sampled;
@@ -126,7 +126,7 @@ class SimulatedVerdictsTest {
                 if (!truth.equals(claimed.ids())) {
                     wrong.add("voters " + claimed.ids() + " instead of " + truth + " at " + high);
                 }
-                if (before.isPresent() && !before.equals(truth) && history.changes().stream().filter(Reconfiguration::isProven)
+                if (before.isPresent() && !before.equals(truth) && history.voterChanges().stream().filter(QuorumChange::isProven)
                     .noneMatch(change -> change.offset().orElseThrow() >= offset && change.after().equals(truth.get()))) {
                     wrong.add("no change to " + truth + " at " + high);
                 }

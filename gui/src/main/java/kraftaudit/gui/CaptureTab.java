@@ -25,12 +25,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.lineage.Generations;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.answers.PartitionLeaders;
 import kraftaudit.audit.verdict.compliance.LostChanges;
@@ -46,6 +44,8 @@ import kraftaudit.gui.widgets.CanvasPen;
 import kraftaudit.gui.widgets.Controls;
 import kraftaudit.gui.widgets.Problem;
 import kraftaudit.gui.widgets.WindowServices;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 
 /** The tab of one capture. It shows the progress of loading, then one of the clusters or why loading failed. */
 final class CaptureTab extends Tab implements SheetHost.Tab {
@@ -240,8 +240,8 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
         }
         String copies = cluster.cluster().copies().stream().map(copy -> copy.id().name()).collect(Collectors.joining(", "));
         List<String> found = new ArrayList<>();
-        if (Reconfigurations.of(cluster.analysis()).all().stream()
-            .anyMatch(change -> change.outcome() == Reconfiguration.Outcome.LOST)) {
+        if (QuorumChanges.of(cluster.analysis().quorum()).all().stream()
+            .anyMatch(QuorumChange::isLost)) {
             found.add("lost voter change");
         }
         if (PartitionLeaders.of(cluster.analysis()).isMissing()) {

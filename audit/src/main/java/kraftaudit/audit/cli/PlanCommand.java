@@ -142,7 +142,7 @@ final class PlanCommand extends CaptureCommand {
             TriageText.plan(page, triage, NextCommand.paths(input().paths(), readingOptions()));
             print(page.toString());
         } else {
-            print(new Answers(usual.headline(), usual.worst(), usual.clusters(), usual.shared(), usual.told(), triage,
+            print(new Answers(usual.headline(), usual.worst(), usual.clusters(), usual.shared(), triage,
                 List.of(), usual.isOfRedactedCopy()), "");
         }
         return plan.isPossible() ? ExitCode.NOTHING : ExitCode.FINDINGS;

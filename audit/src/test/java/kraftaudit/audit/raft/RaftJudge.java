@@ -14,11 +14,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.voters.EffectWords;
-import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.raft.Score.Logs;
 import kraftaudit.audit.raft.Score.Question;
@@ -31,6 +30,8 @@ import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.quorum.Proviso;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.timing.TimeBasis;
 import kraftaudit.replay.quorum.timing.TookEffect;
@@ -111,8 +112,8 @@ final class RaftJudge {
         for (long time = history.began() + FIRST_QUESTION_MS; time < history.lastCopied(); time += step) {
             judgeTime(time, answers.atTime(time).get(0));
         }
-        List<Reconfiguration> written = Reconfigurations.of(report.analysis()).all().stream()
-            .filter(change -> change.offset().isPresent() && change.source() != Reconfiguration.Source.CHECKPOINT).toList();
+        List<QuorumChange> written = QuorumChanges.of(report.analysis().quorum()).all().stream()
+            .filter(change -> change.offset().isPresent() && change.source() != QuorumChange.Source.CHECKPOINT).toList();
         written.forEach(this::judgeChange);
         Stalls.of(report.analysis().quorum()).all().forEach(this::judgeStall);
         judgePresent();
@@ -196,13 +197,13 @@ final class RaftJudge {
         add(question, result, () -> range + " " + detail.get());
     }
 
-    private void judgeChange(Reconfiguration change) {
+    private void judgeChange(QuorumChange change) {
         OptionalLong commit = truth.commitOf(change.offset().orElseThrow(), change.after());
-        Supplier<String> detail = () -> change.outcome() + " " + change.summary() + ": " + change.evidence() + "; true commit: "
-            + (commit.isPresent() ? Instant.ofEpochMilli(commit.getAsLong()) : "none");
+        Supplier<String> detail = () -> change.outcome() + " " + FateWords.summary(change) + ": " + FateWords.evidence(change)
+            + "; true commit: " + (commit.isPresent() ? Instant.ofEpochMilli(commit.getAsLong()) : "none");
         add(Question.OUTCOME_OF_A_CHANGE, resultOf(change, commit), detail);
 
-        Optional<TookEffect> effect = Reconfigurations.effectOf(change, report.analysis());
+        Optional<TookEffect> effect = QuorumChanges.effectOf(change, report.analysis().quorum());
         if (effect.isPresent() && commit.isPresent()) {
             // The same difference between the clocks, in the other direction.
             Interval meant = meantBy(commit.getAsLong());
@@ -215,7 +216,7 @@ final class RaftJudge {
         }
     }
 
-    private Result resultOf(Reconfiguration change, OptionalLong commit) {
+    private Result resultOf(QuorumChange change, OptionalLong commit) {
         if (change.outcome().isPending()) {
             if (commit.isEmpty()) {
                 return Result.RIGHT;
@@ -223,9 +224,9 @@ final class RaftJudge {
             return commit.getAsLong() < history.firstCopied() - LONG_AFTER_COMMIT_MS ? Result.OPEN_IN_A_WORKING_QUORUM
                 : Result.OPEN;
         }
-        boolean isCalledCommitted = change.outcome() == Reconfiguration.Outcome.COMMITTED;
+        boolean isCalledCommitted = change.isCommitted();
         // The repetition of a lost change can get its offset.
-        boolean isRepeated = Reconfigurations.of(report.analysis()).retryOf(change)
+        boolean isRepeated = QuorumChanges.of(report.analysis().quorum()).retryOf(change)
             .filter(retry -> !isCalledCommitted && retry.offset().equals(change.offset())).isPresent();
         if (isCalledCommitted == commit.isPresent() || isRepeated) {
             return Result.RIGHT;

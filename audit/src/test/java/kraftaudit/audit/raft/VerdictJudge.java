@@ -19,6 +19,7 @@ import kraftaudit.audit.raft.Score.Question;
 import kraftaudit.audit.raft.Score.Result;
 import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** Looks for a PASS that a history does not deserve. No assumption excuses one. */
 record VerdictJudge(RaftHistory.Played history, Logs logs, Score score) {
@@ -36,7 +37,7 @@ record VerdictJudge(RaftHistory.Played history, Logs logs, Score score) {
      * @param written the changes that the copies show
      * @param present the earliest time that the end of the copies can stand for
      */
-    void judge(List<Reconfiguration> written, long present) throws IOException {
+    void judge(List<QuorumChange> written, long present) throws IOException {
         Set<List<Integer>> truths = history.truth().votersBetween(present, history.lastCopied());
         List<List<Integer>> wrong = written.stream().skip(Math.max(0, written.size() - 2))
             .flatMap(change -> Stream.of(change.before(), change.after())).distinct()

@@ -124,7 +124,7 @@ class ScreenRulesTest {
         Triage triage = new Triage(diagnoses, plan, right.triage().examined(), List.of(), Optional.empty(), List.of(), Map.of(),
                 Map.of(), Optional.empty());
         return new Screen(screen.copies(), screen.options(), screen.input(), screen.report(),
-            new Answers(right.headline(), right.worst(), right.clusters(), right.shared(), right.told(), triage, List.of(),
+            new Answers(right.headline(), right.worst(), right.clusters(), right.shared(), triage, List.of(),
                     false));
     }
 }

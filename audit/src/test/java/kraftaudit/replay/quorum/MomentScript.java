@@ -15,9 +15,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.answers.QuorumAt;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Finding;
@@ -27,6 +25,8 @@ import kraftaudit.audit.views.audit.Documents;
 import kraftaudit.audit.views.describe.DescribeDocuments;
 import kraftaudit.audit.views.describe.Described;
 import kraftaudit.replay.branch.ReplayOptions;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
@@ -125,7 +125,7 @@ final class MomentScript {
             case "present" -> Stream.of(printed(history.present()));
             case "at" -> (words[1].endsWith("s") ? history.atTime(time(words[1]))
                 : history.atHighWatermark(Long.parseLong(words[1]))).stream().map(MomentScript::printed);
-            case "changes" -> Reconfigurations.of(report.analysis()).all().stream().map(change -> printed(change, report));
+            case "changes" -> QuorumChanges.of(report.analysis().quorum()).all().stream().map(change -> printed(change, report));
             case "describe" -> described(report, words);
             case "check" -> Stream.concat(QuorumTable.of(report).clusterIdCheck().stream()
                     .map(span -> span.first() + ".." + span.last() + " " + span.result()),
@@ -150,8 +150,8 @@ final class MomentScript {
             .flatMap(Optional::stream).filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
     }
 
-    private static String printed(Reconfiguration change, ClusterReport report) {
-        return joined(change.after()) + " " + change.outcome() + Reconfigurations.effectOf(change, report.analysis())
+    private static String printed(QuorumChange change, ClusterReport report) {
+        return joined(change.after()) + " " + change.outcome() + QuorumChanges.effectOf(change, report.analysis().quorum())
             .map(effect -> " " + seconds(effect.from()) + ".." + seconds(effect.until())
                 + effect.by().map(commit -> " by " + commit.basis()).orElse("")
                 + (effect.probablyBy().isPresent() ? " probably " + seconds(effect.probablyBy()) : "")).orElse("");

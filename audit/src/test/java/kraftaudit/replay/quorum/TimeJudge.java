@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.voters.AnswerWords;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.timing.Commit;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.TookEffect;
@@ -130,8 +130,8 @@ public final class TimeJudge {
     }
 
     private void countIntervals(ClusterReport report, LivePolls live) {
-        for (Reconfiguration change : Reconfigurations.of(report.analysis()).all()) {
-            Optional<TookEffect> effect = Reconfigurations.effectOf(change, report.analysis());
+        for (QuorumChange change : QuorumChanges.of(report.analysis().quorum()).all()) {
+            Optional<TookEffect> effect = QuorumChanges.effectOf(change, report.analysis().quorum());
             if (effect.isEmpty()) {
                 continue;
             }

@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.trouble.LogWords;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.logs.LogRow;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.textlog.LogEvent;
 import kraftaudit.replay.textlog.LogLevel;
 import kraftaudit.replay.textlog.NodeLog;
@@ -76,16 +77,16 @@ public final class LogReferences {
      * The lines that show a voter change: those that its evidence cites. If a copy still holds a lost change, the evidence needs
      * none. These are then the lines in which a node read its record and later truncated it.
      */
-    public List<LogEntry> showing(Reconfiguration change) {
-        if (change.outcome() != Reconfiguration.Outcome.LOST || change.line().isPresent()) {
-            return citedIn(change.evidence());
+    public List<LogEntry> showing(QuorumChange change) {
+        if (!change.isLost() || change.line().isPresent()) {
+            return citedIn(FateWords.evidence(change));
         }
         return logs.nodes().stream().flatMap(node -> readAndTruncated(change, node).stream())
             .flatMap(line -> citedIn(line.line().toString()).stream()).toList();
     }
 
     /** Without the truncation, the first line could be about a later change with the same offset and voters. */
-    private static List<NodeLog.RaftLine> readAndTruncated(Reconfiguration change, NodeLog node) {
+    private static List<NodeLog.RaftLine> readAndTruncated(QuorumChange change, NodeLog node) {
         long offset = change.offset().orElse(-1);
         List<NodeLog.RaftLine> sinceRead = node.raftLines().stream().filter(line -> !line.mayBeForged())
             .dropWhile(line -> !line.showsVoters(offset, change.after())).toList();

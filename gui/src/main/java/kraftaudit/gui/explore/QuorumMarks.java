@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.Finding;
@@ -28,11 +27,12 @@ import kraftaudit.audit.views.timeline.LeaderFigure;
 import kraftaudit.audit.views.timeline.StateFigure;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** Connects the marks and bars of the controllers' lanes with voter changes, diagnoses and incidents. */
 public final class QuorumMarks {
     private final Map<Item, Figure> figures = new HashMap<>();
-    private final Map<Reconfiguration, Item> changes = new LinkedHashMap<>();
+    private final Map<QuorumChange, Item> changes = new LinkedHashMap<>();
     private final Map<Item, ControllerState> outages = new LinkedHashMap<>();
 
     QuorumMarks(Timeline timeline) {
@@ -53,11 +53,11 @@ public final class QuorumMarks {
         return Optional.ofNullable(figures.get(item));
     }
 
-    public Optional<Reconfiguration> change(Item item) {
+    public Optional<QuorumChange> change(Item item) {
         return figures.get(item) instanceof ChangeFigure mark ? Optional.of(mark.change()) : Optional.empty();
     }
 
-    public Optional<Item> markOf(Reconfiguration change) {
+    public Optional<Item> markOf(QuorumChange change) {
         return Optional.ofNullable(changes.get(change));
     }
 
@@ -99,7 +99,7 @@ public final class QuorumMarks {
     }
 
     public boolean isPartOf(Story story, Item item) {
-        Optional<Reconfiguration> change = change(item);
+        Optional<QuorumChange> change = change(item);
         if (change.isPresent()) {
             return story.diagnosis().filter(diagnosis -> reports(diagnosis, change.get())).isPresent();
         }
@@ -132,8 +132,8 @@ public final class QuorumMarks {
             && diagnosis.rules().stream().anyMatch(Subject.WORKING_QUORUM::includes);
     }
 
-    private static boolean reports(Diagnosis diagnosis, Reconfiguration change) {
-        if (change.outcome() == Reconfiguration.Outcome.COMMITTED) {
+    private static boolean reports(Diagnosis diagnosis, QuorumChange change) {
+        if (change.isCommitted()) {
             return false;
         }
         if (diagnosis.findings().isEmpty()) {

@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import javafx.scene.layout.HBox;
 import kraftaudit.audit.PlanStep;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.words.ChangeSentences;
@@ -42,6 +41,7 @@ import kraftaudit.gui.widgets.Links;
 import kraftaudit.gui.widgets.Paragraphs;
 import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 
@@ -247,15 +247,15 @@ public record StorySummary(Exploration exploration, Triage triage, List<NodeFact
         out.list(diagnosis.findings(), this::finding);
     }
 
-    private Optional<Reconfiguration> changeOf(Diagnosis diagnosis) {
+    private Optional<QuorumChange> changeOf(Diagnosis diagnosis) {
         QuorumMarks marks = exploration.explorer().quorumMarks();
         return marks.changeOf(diagnosis).flatMap(marks::change);
     }
 
     /** Whether a place has the offset of a lost change that only text logs show. */
     private boolean isReplacement(String place, Diagnosis diagnosis) {
-        return changeOf(diagnosis).filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
-            .filter(change -> change.source() != Reconfiguration.Source.METADATA_LOG)
+        return changeOf(diagnosis).filter(QuorumChange::isLost)
+            .filter(change -> change.source() != QuorumChange.Source.METADATA_LOG)
             .flatMap(change -> Locator.parse(place).filter(locator -> change.offset().equals(OptionalLong.of(locator.offset()))))
             .isPresent();
     }

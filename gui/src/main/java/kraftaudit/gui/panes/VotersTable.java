@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.table.QuorumLine;
@@ -25,6 +24,7 @@ import kraftaudit.gui.widgets.Column;
 import kraftaudit.gui.widgets.RowTable;
 import kraftaudit.gui.widgets.WindowServices;
 import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** The central table as a page of the drawer. The row at the cursor is selected, and choosing a row moves the cursor there. */
 public final class VotersTable {
@@ -45,13 +45,13 @@ public final class VotersTable {
         }
         if (quorum.filter(QuorumTable::hasLoggedChanges).isPresent()) {
             columns.add(Column.text("Logged at",
-                line -> line.cause().flatMap(Reconfiguration::line).map(Object::toString).orElse("")));
+                line -> line.cause().flatMap(QuorumChange::line).map(Object::toString).orElse("")));
         }
         RowTable<QuorumLine> table = new RowTable<>("voters", "row", columns, services.queries(), services);
         QuorumMarks marks = exploration.explorer().quorumMarks();
         Consumer<QuorumLine> go = line -> line.cause().flatMap(marks::markOf).ifPresentOrElse(exploration.model()::show,
             () -> momentOf(line, exploration).ifPresent(exploration::goTo));
-        Consumer<QuorumLine> open = line -> line.cause().flatMap(Reconfiguration::line).stream()
+        Consumer<QuorumLine> open = line -> line.cause().flatMap(QuorumChange::line).stream()
             .flatMap(cited -> exploration.explorer().references().citedIn(cited.toString()).stream()).findFirst()
             .ifPresentOrElse(entry -> exploration.inspect(new Focus.OfLog(entry)), () -> go.accept(line));
         table.onRow(go, open, QuorumLine::isTrouble);

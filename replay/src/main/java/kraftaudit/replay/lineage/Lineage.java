@@ -48,6 +48,12 @@ public record Lineage(List<Generation> generations) {
             .sorted(Comparator.comparingLong(Break::time)).toList();
     }
 
+    /** The restore or wipe with which the copies of one generation begin. */
+    public Optional<Break> beginningOf(CaptureHistory history) {
+        return generations.stream().takeWhile(one -> one.history() != history).filter(one -> !one.isSideOfSplit())
+            .flatMap(one -> one.endedBy().stream()).reduce((earlier, later) -> later);
+    }
+
     /** The number of the generation that wrote at a time, from 1. It also counts those that only a text log shows. */
     public int numberAt(long time) {
         return 1 + (int) breaks().stream().filter(event -> event.kind().isSuccession() && event.time() <= time).count();

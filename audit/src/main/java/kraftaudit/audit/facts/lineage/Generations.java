@@ -61,8 +61,7 @@ public final class Generations {
 
     /** The restore or wipe with which a generation's copies begin. */
     public static Optional<Break> beginningOf(Analysis analysis) {
-        return analysis.lineage().generations().stream().takeWhile(one -> one.history() != analysis.cluster())
-            .filter(one -> !one.isSideOfSplit()).flatMap(one -> one.endedBy().stream()).reduce((earlier, later) -> later);
+        return analysis.lineage().beginningOf(analysis.cluster());
     }
 
     /** Names a generation by its beginning, which later copies do not change. It is empty if the cluster has only one. */

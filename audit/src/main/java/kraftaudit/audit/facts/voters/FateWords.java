@@ -6,17 +6,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.answers.Reconfiguration.Outcome;
-import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.facts.words.SignWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
-import kraftaudit.audit.print.Times;
-import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.proof.Assumption;
 import kraftaudit.replay.proof.Evidence;
@@ -28,45 +23,14 @@ import kraftaudit.replay.quorum.changes.SeenIn;
 import kraftaudit.replay.textlog.LogLine;
 
 /** Says in words what a voter change does, what became of it, and how we know. */
-final class FateWords {
+public final class FateWords {
     private FateWords() {
     }
 
-    static Reconfiguration listed(QuorumChange change) {
+    /** What it changes in a few words, such as {@code added controller 3}. */
+    public static String summary(QuorumChange change) {
         Effect effect = change.effect();
-        String address = effect.voter().filter(voter -> effect.kind() == Effect.Kind.NEW_ADDRESS)
-            .map(voter -> "; the new address is " + English.and(voter.endpoints())).orElse("");
-        return new Reconfiguration(change.timestamp().stream().filter(Times::isTime).findFirst(), change.offset(),
-            change.epoch(), Reconfiguration.Kind.valueOf(effect.kind().name()),
-            effect.voter().stream().mapToInt(Voter::id).findFirst(),
-            effect.voter().map(Voter::directoryId).filter(id -> !id.isZero()), effect.before(), effect.after(), outcome(change),
-            source(change.seenIn()), summary(effect, change.isCommitted()), reason(change.fate()),
-            where(change) + evidence(change) + address,
-            change.seenIn() instanceof SeenIn.Lines lines ? Optional.of(lines.best()) : Optional.empty());
-    }
-
-    private static Outcome outcome(QuorumChange change) {
-        if (change.isCommitted()) {
-            return Outcome.COMMITTED;
-        } else if (change.isLost()) {
-            return Outcome.LOST;
-        }
-        if (change.fate() instanceof Fate.Stalled) {
-            return Outcome.STALLED;
-        }
-        return change.fate() instanceof Fate.Aborted ? Outcome.ABORTED : Outcome.UNDECIDED;
-    }
-
-    private static Source source(SeenIn seen) {
-        return switch (seen) {
-            case SeenIn.Lines _ -> Source.TEXT_LOG;
-            case SeenIn.Checkpoint _ -> Source.CHECKPOINT;
-            case SeenIn.VotersRecord _, SeenIn.Election _, SeenIn.ListOfEpoch _ -> Source.METADATA_LOG;
-        };
-    }
-
-    /** @param done whether to tell it as something that took effect */
-    private static String summary(Effect effect, boolean done) {
+        boolean done = change.isCommitted();
         String controller = effect.voter().map(one -> "controller " + one.id()).orElse("");
         return switch (effect.kind()) {
             case ADD -> (done ? "added " : "adding ") + controller;
@@ -80,8 +44,9 @@ final class FateWords {
         };
     }
 
-    private static String reason(Fate fate) {
-        return switch (fate) {
+    /** A clause about an outcome that is not a proven commit; otherwise empty. */
+    public static String reason(QuorumChange change) {
+        return switch (change.fate()) {
             case Fate.Proven _, Fate.Signed _ -> "";
             case Fate.LoggedCommit _ -> "by the text logs";
             case Fate.Stalled stalled -> "stalled; " + StallWords.outlook(stalled.stall());
@@ -100,6 +65,13 @@ final class FateWords {
             case BEHIND -> "it had not caught up";
             case UNSUPPORTED -> "it does not support the kraft.version";
         };
+    }
+
+    /** The proof or the lines that show the outcome, and what they assume. */
+    public static String evidence(QuorumChange change) {
+        boolean hasAddress = change.kind() == Effect.Kind.NEW_ADDRESS && change.effect().voter().isPresent();
+        return where(change) + grounds(change)
+            + (hasAddress ? "; the new address is " + English.and(change.effect().voter().get().endpoints()) : "");
     }
 
     private static String where(QuorumChange change) {
@@ -122,7 +94,7 @@ final class FateWords {
     }
 
     /** Clauses that follow {@link #where}. */
-    private static String evidence(QuorumChange change) {
+    private static String grounds(QuorumChange change) {
         return switch (change.fate()) {
             case Fate.Proven proven -> proof(proven);
             case Fate.Signed signed -> finality(signed.proofs()) + "; " + SignWords.evidence(signed.sign());

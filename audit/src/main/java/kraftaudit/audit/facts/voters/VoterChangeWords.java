@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -14,6 +13,8 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.quorum.changes.Effect;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.changes.Transition;
 import kraftaudit.replay.quorum.changes.VoterDifference;
 import kraftaudit.replay.quorum.watermark.Leader;
@@ -25,14 +26,14 @@ public final class VoterChangeWords {
     }
 
     /** Sentences on what the change does, who wrote it, and when. */
-    public static String written(Reconfiguration change, Transition record) {
+    public static String written(QuorumChange change, Transition record) {
         return "The change " + effect(change, record) + ". "
             + (record.leader().isPresent() ? "Controller " + record.leader().getAsInt() : "A leader") + " wrote it"
             + Times.ifKnown(" at ", record.appended().timestamp()) + " (metadata offset " + record.offset() + ").";
     }
 
-    private static String effect(Reconfiguration change, Transition record) {
-        if (change.kind() == Reconfiguration.Kind.TO_DYNAMIC) {
+    private static String effect(QuorumChange change, Transition record) {
+        if (change.kind() == Effect.Kind.TO_DYNAMIC) {
             return "turns the static quorum into a dynamic one";
         }
         String recorded = what(record, "updates the details (address or kraft.version range) of ",
@@ -41,8 +42,8 @@ public final class VoterChangeWords {
     }
 
     /** Such as {@code adds 4, removes 3}, where the copies do not hold both the old and the new record. */
-    public static String what(Reconfiguration change) {
-        if (change.kind() == Reconfiguration.Kind.TO_DYNAMIC) {
+    public static String what(QuorumChange change) {
+        if (change.kind() == Effect.Kind.TO_DYNAMIC) {
             return "static to dynamic";
         }
         if (change.before().isEmpty() || change.before().equals(change.after())) {
@@ -58,7 +59,7 @@ public final class VoterChangeWords {
     }
 
     /** Such as {@code lost at offset 41}, for a change that was written. */
-    public static String outcome(Reconfiguration change, Optional<Break> undoing) {
+    public static String outcome(QuorumChange change, Optional<Break> undoing) {
         return change.outcome().name().toLowerCase(Locale.ROOT) + " at offset " + change.offset().orElseThrow()
             + BreakWords.undone(undoing);
     }

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.voters.EffectWords;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.print.HtmlPage;
 import kraftaudit.audit.print.Names;
@@ -26,6 +26,7 @@ import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** The sections of the HTML report about what happened in the period. */
 record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
@@ -76,7 +77,7 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
             List<QuorumLine> lines = QuorumLines.all(cluster.table());
             lines(page, lines.subList(0, Math.min(TABLE_ROWS, lines.size())));
             more(lines.size() - TABLE_ROWS, "quorum.csv has them all");
-            List<Reconfiguration> changes = cluster.table().allChanges();
+            List<QuorumChange> changes = cluster.table().allChanges();
             changes(page, cluster.table(), changes.subList(0, Math.min(TABLE_ROWS, changes.size())));
             more(changes.size() - TABLE_ROWS, "voter-changes.csv has them all");
             CoverageSentences.all(cluster.table()).forEach(page::prose);
@@ -84,12 +85,13 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
         page.close("section");
     }
 
-    static void changes(HtmlPage page, QuorumTable history, List<Reconfiguration> changes) {
+    static void changes(HtmlPage page, QuorumTable history, List<QuorumChange> changes) {
         if (!changes.isEmpty()) {
             List<List<String>> rows = new ArrayList<>(List.of(List.of("time", "change", "voters", "outcome", "evidence")));
             changes.forEach(one -> rows.add(List.of(Times.ifKnown(one.timestamp().orElse(-1)),
-                one.summary(), QuorumWords.voters(one), QuorumWords.outcome(one) + BreakWords.undone(history.undoing(one)),
-                one.evidence() + history.effectOf(one)
+                FateWords.summary(one), QuorumWords.voters(one),
+                QuorumWords.outcome(one) + BreakWords.undone(history.undoing(one)),
+                FateWords.evidence(one) + history.effectOf(one)
                     .map(effect -> ". It took effect " + EffectWords.withEvidence(effect, one.timestamp().orElse(-1)))
                     .orElse(""))));
             page.element("h3", "Every change of the voters");

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import kraftaudit.audit.Profiles;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Lookalikes;
 import kraftaudit.audit.facts.voters.EffectWords;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.facts.words.SignWords;
@@ -29,6 +29,7 @@ import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
@@ -154,13 +155,13 @@ public final class QuorumSentences {
     }
 
     private String outcomes() {
-        List<Reconfiguration> changes = table.allChanges();
+        List<QuorumChange> changes = table.allChanges();
         if (changes.isEmpty()) {
             return "";
         }
-        String lastLost = changes.stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
+        String lastLost = changes.stream().filter(QuorumChange::isLost)
             .reduce((earlier, later) -> later)
-            .map(lost -> " The last lost change was " + lost.summary() + ": " + lost.reason() + ".").orElse("");
+            .map(lost -> " The last lost change was " + FateWords.summary(lost) + ": " + FateWords.reason(lost) + ".").orElse("");
         return " " + QuorumWords.outcomes(table) + lastLost;
     }
 

@@ -14,7 +14,6 @@ import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.nodes.Nodes;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.facts.voters.VoterChangeWords;
 import kraftaudit.audit.print.Names;
@@ -39,6 +38,7 @@ import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.plan.crash.RepairBatch;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.changes.Transition;
 
 /** Assessments for findings about branches that the quorum lost, or that split from it. */
@@ -253,7 +253,7 @@ final class LostBranches {
     /** It is over once the voters have changed again. */
     static Assessment voterChange(Analysis analysis, Branch branch, Transition change) {
         CaptureHistory history = analysis.cluster();
-        boolean open = Reconfigurations.of(analysis).lastRecord().map(Transition::appended)
+        boolean open = QuorumChanges.of(analysis.quorum()).lastRecord().map(Transition::appended)
             .equals(Optional.of(change.appended()));
         RootCause cause = incident(analysis, branch, Incident.Type.LOST_CHANGES).map(RootCause::of)
             .orElse(RootCause.own(LostBranches.class, change));

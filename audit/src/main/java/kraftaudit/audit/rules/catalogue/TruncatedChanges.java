@@ -4,12 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.history.QuorumSigns;
-import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Verdict;
@@ -18,6 +17,8 @@ import kraftaudit.audit.rules.controllers.MajorityWords;
 import kraftaudit.audit.rules.controllers.Shortfall;
 import kraftaudit.audit.rules.start.MemberAdvice;
 import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 
 /** V10 for the lost changes whose loss only the text logs show. */
 final class TruncatedChanges {
@@ -28,41 +29,41 @@ final class TruncatedChanges {
         if (analysis.textLogs().nodes().isEmpty()) {
             return;
         }
-        List<Reconfiguration> written = Reconfigurations.of(analysis).all().stream().filter(one -> one.offset().isPresent())
+        List<QuorumChange> written = QuorumChanges.of(analysis.quorum()).all().stream().filter(one -> one.offset().isPresent())
             .toList();
         for (int i = 0; i < written.size(); i++) {
-            Reconfiguration change = written.get(i);
-            if (change.source() != Reconfiguration.Source.TEXT_LOG) {
+            QuorumChange change = written.get(i);
+            if (!change.isOnlyLogged()) {
                 continue;
             }
             verdict.examined();
             String subject = "the voter change at offset " + change.offset().getAsLong();
-            if (change.outcome() == Reconfiguration.Outcome.LOST) {
+            if (change.isLost()) {
                 // Its offset now belongs to another record, so only its time places it.
                 Where when = new Where("", OptionalLong.empty(), change.epoch(), change.timestamp(), Optional.empty(), false);
                 verdict.broken(Severity.NOTE, when, subject, "",
-                    "was lost: " + change.summary() + "; " + change.evidence(),
+                    "was lost: " + FateWords.summary(change) + "; " + FateWords.evidence(change),
                     assessed ? List.of(assess(analysis, change, written.subList(i + 1, written.size()))) : List.of());
             } else if (change.outcome().isPending()
-                    && Reconfigurations.undoing(change, analysis).isEmpty()) {
+                    && QuorumChanges.undoing(change, analysis.quorum()).isEmpty()) {
                 verdict.undecided("what became of " + subject + ", which only a text log shows");
             }
         }
     }
 
     /** Whoever changed the voters afterwards has seen what they were. */
-    private static Assessment assess(Analysis analysis, Reconfiguration change, List<Reconfiguration> later) {
-        boolean repeated = Reconfigurations.of(analysis).retryOf(change).map(Reconfiguration::outcome)
-            .equals(Optional.of(Reconfiguration.Outcome.COMMITTED));
+    private static Assessment assess(Analysis analysis, QuorumChange change, List<QuorumChange> later) {
+        boolean repeated = QuorumChanges.of(analysis.quorum()).retryOf(change).map(QuorumChange::outcome)
+            .equals(Optional.of(QuorumChange.Outcome.COMMITTED));
         // A voter asks for an update of its own entry until it has one.
         boolean open = !change.before().equals(change.after())
             && later.stream().allMatch(next -> next.before().equals(next.after()));
         Optional<Shortfall> shortfall = LostRecords.of(analysis).shortfallOf(change);
-        String reason = shortfall.flatMap(MajorityWords::neverReached).orElse(change.reason());
+        String reason = shortfall.flatMap(MajorityWords::neverReached).orElse(FateWords.reason(change));
         Assessment assessment = Assessment.of(open ? Urgency.LOST : Urgency.OVER, RootCause.own(TruncatedChanges.class, change),
-                "A voter change (" + change.summary() + ") was lost: " + reason + "."
+                "A voter change (" + FateWords.summary(change) + ") was lost: " + reason + "."
                     + (repeated ? " It was later repeated with success." : ""));
-        String source = Reconfigurations.of(analysis).recordOf(change).isPresent()
+        String source = QuorumChanges.of(analysis.quorum()).recordOf(change).isPresent()
             ? "A copied metadata log still has the change, but the text logs show its loss"
             : "No copied metadata log has the change any more, but the text logs do";
         assessment = LostBranches.explained(assessment, analysis, shortfall)

@@ -10,12 +10,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.lineage.SecondLogs;
-import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -25,6 +24,8 @@ import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
@@ -36,7 +37,7 @@ import kraftaudit.replay.state.Kind;
  * @param unproven such changes at the end of the lost log, whose commit the files do not show
  * @param isWhole  whether the copies have the lost log from its first own record on
  */
-public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>> others, List<Change> unproven,
+public record UndoneChanges(List<QuorumChange> voters, Optional<List<Change>> others, List<Change> unproven,
     boolean isWhole) {
     private static final int NAMED = 6;
     private static final Set<Kind> MADE_BY_PEOPLE = EnumSet.of(Kind.TOPIC, Kind.CONFIG, Kind.ACL, Kind.QUOTA, Kind.USER,
@@ -46,9 +47,9 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
     public static UndoneChanges by(Break event, Analysis any) {
         Analysis lost = any.generations().stream().filter(one -> Generations.of(one).endedBy().equals(Optional.of(event))
             || Generations.of(one).breaks().contains(event)).findFirst().orElseThrow();
-        List<Reconfiguration> voters = Reconfigurations.of(lost).all().stream()
-            .filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED)
-            .filter(change -> Reconfigurations.undoing(change, lost).equals(Optional.of(event))).toList();
+        List<QuorumChange> voters = QuorumChanges.of(lost.quorum()).all().stream()
+            .filter(QuorumChange::isCommitted)
+            .filter(change -> QuorumChanges.undoing(change, lost.quorum()).equals(Optional.of(event))).toList();
         Optional<Journal> journal = SecondLogs.family(lost).filter(one -> event.fork().isPresent())
             .flatMap(one -> lostBranch(event, one.cluster()).flatMap(one::journalOf).stream()).findFirst();
         if (journal.isEmpty()) {
@@ -114,7 +115,7 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
     public static List<String> sentences(Break event, Analysis any) {
         UndoneChanges undone = by(event, any);
         List<Change> others = undone.others.orElse(List.of());
-        List<String> named = Stream.concat(undone.voters.stream().map(Reconfiguration::summary),
+        List<String> named = Stream.concat(undone.voters.stream().map(FateWords::summary),
             others.stream().map(ChangeSentences::of)).limit(NAMED).toList();
         int more = undone.voters.size() + others.size() - named.size();
         List<String> sentences = new ArrayList<>();

@@ -18,7 +18,6 @@ import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.facts.voters.DifferenceWords;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
@@ -41,6 +40,7 @@ import kraftaudit.replay.copy.traces.QueuedChange;
 import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.plan.members.Member;
 import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.changes.Transition;
 import kraftaudit.replay.quorum.changes.Transitions;
 import kraftaudit.replay.quorum.changes.VoterDifference;
@@ -327,7 +327,7 @@ final class VoterChangeRules {
     private static Optional<Assessment> rejoined(int id, Cause added, Analysis analysis) {
         List<Integer> voters = Members.of(analysis).quorum().map(quorum -> quorum.voters().contains(id)
             && quorum.member(id).has(Member.Trait.AUTO_JOIN) ? quorum.voters() : List.<Integer>of()).orElse(List.of());
-        boolean isLast = !voters.isEmpty() && Reconfigurations.of(analysis).all().stream()
+        boolean isLast = !voters.isEmpty() && QuorumChanges.of(analysis.quorum()).all().stream()
             .filter(later -> later.offset().orElse(-1) > added.offset()).allMatch(later -> later.before().equals(later.after()));
         if (!isLast) {
             return Optional.empty();

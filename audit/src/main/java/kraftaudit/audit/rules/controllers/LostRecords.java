@@ -10,10 +10,8 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.nodes.Nodes;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
@@ -22,6 +20,8 @@ import kraftaudit.replay.LogClock;
 import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.copy.traces.EmptiedVoters;
 import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 
@@ -44,12 +44,12 @@ public final class LostRecords {
     private LostRecords(Analysis analysis) {
         this.analysis = analysis;
         cluster = analysis.cluster();
-        List<Reconfiguration> lost = Reconfigurations.of(analysis).all().stream()
-            .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST && !change.after().isEmpty()).toList();
+        List<QuorumChange> lost = QuorumChanges.of(analysis.quorum()).all().stream()
+            .filter(change -> change.isLost() && !change.after().isEmpty()).toList();
         if (!cluster.conflict() && (!lost.isEmpty() || cluster.branches().size() > 1)) {
             findTails(lost.stream().collect(Collectors.groupingBy(this::epochOf)));
         }
-        for (Reconfiguration change : lost) {
+        for (QuorumChange change : lost) {
             Optional<LostTail> tail = tailOf(epochOf(change)).filter(one -> one.offset() <= change.offset().orElseThrow());
             shortfalls.add(new Shortfall(change, holders(change), tail));
         }
@@ -74,17 +74,17 @@ public final class LostRecords {
     }
 
     /** Empty unless the change was lost. */
-    public Optional<Shortfall> shortfallOf(Reconfiguration change) {
+    public Optional<Shortfall> shortfallOf(QuorumChange change) {
         return shortfalls.stream().filter(one -> one.change().equals(change)).findFirst();
     }
 
     /** Negative if it is unknown. */
-    private int epochOf(Reconfiguration change) {
+    private int epochOf(QuorumChange change) {
         return change.epoch().orElseGet(() -> change.line().map(line -> EpochLines.epochAt(analysis.textLogs(), line).orElse(-1))
             .orElse(-1));
     }
 
-    private void findTails(Map<Integer, List<Reconfiguration>> lostByEpoch) {
+    private void findTails(Map<Integer, List<QuorumChange>> lostByEpoch) {
         Branch main = cluster.main().orElseThrow();
         try {
             for (Event.LeaderChange election : main.state().elections().toList()) {
@@ -99,7 +99,7 @@ public final class LostRecords {
         }
     }
 
-    private void findTail(int epoch, Event.LeaderChange election, List<Reconfiguration> changes) throws IOException {
+    private void findTail(int epoch, Event.LeaderChange election, List<QuorumChange> changes) throws IOException {
         long offset = election.at().offset();
         if (changes.isEmpty() && copiesWith(offset, epoch).isEmpty()) {
             return;
@@ -125,7 +125,7 @@ public final class LostRecords {
     }
 
     /** By offset: the first and the last that each copy holds, and the voter changes. */
-    private NavigableMap<Long, Long> timesOfLostRecords(int epoch, long offset, List<Reconfiguration> changes)
+    private NavigableMap<Long, Long> timesOfLostRecords(int epoch, long offset, List<QuorumChange> changes)
         throws IOException {
         NavigableMap<Long, Long> written = new TreeMap<>();
         changes.forEach(change -> change.timestamp().ifPresent(time -> written.put(change.offset().orElseThrow(), time)));
@@ -149,7 +149,7 @@ public final class LostRecords {
         return written.lastEntry().getValue() - (followsAtOnce ? lastKept : written.firstEntry().getValue()) >= LAG_MS;
     }
 
-    private List<Integer> holders(Reconfiguration change) {
+    private List<Integer> holders(QuorumChange change) {
         long offset = change.offset().orElseThrow();
         int epoch = epochOf(change);
         if (epoch < 0) {

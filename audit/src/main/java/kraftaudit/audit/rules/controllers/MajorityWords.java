@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.words.AbsenceWords;
@@ -18,12 +17,13 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** Says why a voter change was lost, or why a leader lost its majority. */
 public record MajorityWords(Analysis analysis) {
     /** At most three sentences: the majority that it needed, who missed it, and why they did. */
     public List<String> why(Shortfall lost) {
-        Reconfiguration change = lost.change();
+        QuorumChange change = lost.change();
         List<String> sentences = new ArrayList<>(List.of("The change" + Times.ifKnown(" of ", change.timestamp().orElse(-1))
             + " (metadata offset " + change.offset().orElseThrow() + ") " + majority(lost) + "."));
         if (lost.reached().size() >= lost.needed()) {

@@ -2,11 +2,12 @@ package kraftaudit.audit.rules.controllers;
 
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.quorum.changes.Effect;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 
 /** Says how the absence of a controller ended if that controller never came back. */
 public final class Replacements {
@@ -21,8 +22,8 @@ public final class Replacements {
 
     private static String sentence(Absence fault, Analysis analysis) {
         long removed = fault.notice().back().orElseThrow();
-        Optional<Reconfiguration> added = Reconfigurations.of(analysis).all().stream()
-            .filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED && change.kind() == Reconfiguration.Kind.ADD)
+        Optional<QuorumChange> added = QuorumChanges.of(analysis.quorum()).all().stream()
+            .filter(change -> change.isCommitted() && change.kind() == Effect.Kind.ADD)
             .filter(change -> change.timestamp().orElse(-1) > fault.from()).findFirst();
         return "Controller " + fault.node() + " was removed from the voters at " + Times.second(removed, fault.from())
             + added.map(change -> ", and controller " + change.voterId().orElseThrow() + " was added at "

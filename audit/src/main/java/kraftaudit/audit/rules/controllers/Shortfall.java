@@ -2,9 +2,9 @@ package kraftaudit.audit.rules.controllers;
 
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.plan.members.Quorum;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /**
  * How a lost voter change fell short of a majority. Kafka counts that majority among the new voters.
@@ -12,7 +12,7 @@ import kraftaudit.replay.plan.members.Quorum;
  * @param holders the nodes that are shown to have had its record
  * @param tail    the lost records that include it; empty if the copies no longer hold the next election
  */
-public record Shortfall(Reconfiguration change, List<Integer> holders, Optional<LostTail> tail) {
+public record Shortfall(QuorumChange change, List<Integer> holders, Optional<LostTail> tail) {
     public int needed() {
         return Quorum.majorityOf(change.after());
     }

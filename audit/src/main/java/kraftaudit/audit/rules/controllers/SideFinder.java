@@ -18,13 +18,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.nodes.Nodes;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.controllers.ControllerState.Role;
 import kraftaudit.audit.rules.start.MemberRows;
@@ -38,6 +36,8 @@ import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.account.nodes.NodeSigns;
 import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 
 /** Finds the controllers of each side, with their terms and the other signs of life in the metadata log. */
 final class SideFinder {
@@ -69,7 +69,7 @@ final class SideFinder {
                 alive(onMain.get(i).leader()).add(onMain.get(i - 1).last());
             }
         }
-        Reconfigurations.of(analysis).all().forEach(this::attempted);
+        QuorumChanges.of(analysis.quorum()).all().forEach(this::attempted);
         controllers.addAll(Nodes.of(analysis).controllers());
     }
 
@@ -84,9 +84,9 @@ final class SideFinder {
     }
 
     /** A leader that wrote a lost change, or aborted one, led for longer than the surviving records show. */
-    private void attempted(Reconfiguration change) {
+    private void attempted(QuorumChange change) {
         change.voterId().ifPresent(controllers::add);
-        if (change.source() == Reconfiguration.Source.CHECKPOINT || change.timestamp().isEmpty()) {
+        if (change.source() == QuorumChange.Source.CHECKPOINT || change.timestamp().isEmpty()) {
             return;
         }
         long acted = change.timestamp().getAsLong();
@@ -203,7 +203,7 @@ final class SideFinder {
     /** The first record, or an earlier outage or voter change in the text logs. */
     private long start(List<Outage> outages) {
         return LongStream.concat(outages.stream().filter(outage -> outage.line().isPresent()).mapToLong(Outage::from),
-                Reconfigurations.of(analysis).all().stream().flatMapToLong(change -> change.timestamp().stream()))
+                QuorumChanges.of(analysis.quorum()).all().stream().flatMapToLong(change -> change.timestamp().stream()))
             .filter(LogClock::isTime).reduce(recorded.getMin(), Math::min);
     }
 

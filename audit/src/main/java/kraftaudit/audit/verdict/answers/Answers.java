@@ -31,8 +31,6 @@ import kraftaudit.audit.verdict.diagnosis.ScriptFolder;
 import kraftaudit.audit.verdict.diagnosis.Sources;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.reader.collect.RedactedCopy;
-import kraftaudit.replay.Status;
-import kraftaudit.replay.quorum.changes.Transition;
 
 /**
  * What people want to know first, in the words that every output uses: the text report, {@code report.html}, JSON and the window.
@@ -41,17 +39,15 @@ import kraftaudit.replay.quorum.changes.Transition;
  * @param worst    the highest severity found; empty if nothing was found
  * @param clusters the answers for each cluster, with its findings
  * @param shared   findings about the capture as a whole; if it holds only one cluster, they are listed with the cluster
- * @param told     the changes of the voters that a diagnosis names
  * @param triage   the diagnoses, the plan, and what was examined
  * @param nodeFacts what the files show about the nodes in trouble, whether or not a rule knows the cause
  * @param isOfRedactedCopy whether the files are a copy that {@code redact} wrote
  */
 public record Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared,
-                      List<Transition> told, Triage triage, List<NodeFact> nodeFacts, boolean isOfRedactedCopy) {
+                      Triage triage, List<NodeFact> nodeFacts, boolean isOfRedactedCopy) {
     public Answers {
         clusters = List.copyOf(clusters);
         shared = List.copyOf(shared);
-        told = List.copyOf(told);
         nodeFacts = List.copyOf(nodeFacts);
     }
 
@@ -81,14 +77,12 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         for (int i = 0; i < clusters.size(); i++) {
             clusters.set(i, clusters.get(i).under(triage, report.clusters().get(i), recoveries.get(i), reformatted));
         }
-        List<Transition> told = clusters.stream().flatMap(cluster -> cluster.lastChange().change().stream())
-            .filter(change -> change.status() != Status.PROVEN).toList();
         Set<String> sentences = new LinkedHashSet<>(List.of(lead(triage, clusters)));
         Unread.sentence(report.findings()).ifPresent(sentences::add);
         clusters.forEach(cluster -> CoverageWords.sentence(cluster.overview().coverage()).ifPresent(sentences::add));
         RedactedCopy.notice(report.capture()).ifPresent(sentences::add);
         String headline = String.join(" ", sentences);
-        return new Answers(headline, report.worst(), clusters, alone ? List.of() : FindingLine.of(report.sharedFindings()), told,
+        return new Answers(headline, report.worst(), clusters, alone ? List.of() : FindingLine.of(report.sharedFindings()),
             triage, report.clusters().stream().flatMap(cluster -> nodeFacts(cluster, triage).stream()).distinct().toList(),
             RedactedCopy.is(report.capture()));
     }
@@ -152,7 +146,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
     private Answers withCommands(UnaryOperator<Stream<String>> change) {
         List<PlanStep> plan = triage.plan().stream().map(step -> new PlanStep(step.number(), step.action(), step.clusterId(),
             step.nodes(), step.text(), change.apply(step.commands().stream()).toList())).toList();
-        return new Answers(headline, worst, clusters, shared, told,
+        return new Answers(headline, worst, clusters, shared,
             new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
                 triage.effects(), triage.recoveries(), triage.question()), nodeFacts, isOfRedactedCopy);
     }

@@ -11,12 +11,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.nodes.Lag;
 import kraftaudit.audit.facts.nodes.Nodes;
-import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.ClusterReport;
@@ -26,6 +25,9 @@ import kraftaudit.audit.verdict.diagnosis.FindingWords;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.quorum.changes.Effect;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.watermark.Stall;
@@ -42,26 +44,27 @@ final class CalmFacts {
 
     /** The latest first. Updates of a voter's supported versions are routine. */
     static Optional<NodeAnswer> voterChanges(Analysis analysis) {
-        List<Reconfiguration> changes = new ArrayList<>(Reconfigurations.of(analysis).all());
-        changes.removeIf(change -> change.kind() == Reconfiguration.Kind.NEW_VERSIONS);
+        List<QuorumChange> changes = new ArrayList<>(QuorumChanges.of(analysis.quorum()).all());
+        changes.removeIf(change -> change.kind() == Effect.Kind.NEW_VERSIONS);
         Collections.reverse(changes);
         return row("Voter changes", changes, change -> dated(change, analysis), MOST,
             rest -> rest + " earlier, see `kraft-audit voters --changes`");
     }
 
     /** New voters have the time by which they had taken effect, as in the table of {@code voters}. */
-    private static String dated(Reconfiguration change, Analysis analysis) {
+    private static String dated(QuorumChange change, Analysis analysis) {
         OptionalLong effective = change.before().equals(change.after()) ? OptionalLong.empty()
-            : Reconfigurations.effectOf(change, analysis).map(TookEffect::until).orElse(OptionalLong.empty());
+            : QuorumChanges.effectOf(change, analysis.quorum()).map(TookEffect::until).orElse(OptionalLong.empty());
         String preposition = effective.isPresent() ? " by " : " at ";
         String time = (effective.isPresent() ? effective : change.timestamp()).stream().filter(Times::isTime)
             .mapToObj(at -> preposition + Times.second(at, analysis.last().timestamp())).findFirst().orElse("");
-        if (change.outcome() == Reconfiguration.Outcome.COMMITTED) {
-            return change.summary() + time;
+        if (change.isCommitted()) {
+            return FateWords.summary(change) + time;
         }
         boolean hasStalled = Stalls.of(analysis.quorum()).of(change.offset(), change.epoch()).filter(Stall::isOngoing)
             .isPresent();
-        return change.summary() + time + " (" + (hasStalled ? "stalled" : change.outcome().name().toLowerCase(Locale.ROOT)) + ")";
+        return FateWords.summary(change) + time
+            + " (" + (hasStalled ? "stalled" : change.outcome().name().toLowerCase(Locale.ROOT)) + ")";
     }
 
     static Optional<NodeAnswer> behind(Analysis analysis) {

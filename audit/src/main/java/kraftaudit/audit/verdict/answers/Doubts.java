@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.BeyondCopies;
 import kraftaudit.audit.facts.copies.Recovery;
@@ -12,7 +11,6 @@ import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.nodes.QuorumEnd;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.voters.VoterChangeWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.StallWords;
@@ -42,6 +40,8 @@ import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.plan.crash.Liveness;
 import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.quorum.watermark.SpanRows;
 import kraftaudit.replay.quorum.watermark.Stall;
@@ -139,12 +139,12 @@ final class Doubts {
         CaptureHistory history = analysis.cluster();
         boolean sameNodes = history.main().flatMap(main -> Watermarks.of(analysis.quorum(), main).evenIfLost(main.knownEnd()))
             .filter(VoterAnswer::nodesAreKnown).isPresent();
-        Reconfigurations changes = Reconfigurations.of(analysis);
+        QuorumChanges changes = QuorumChanges.of(analysis.quorum());
         return changes.lastRecord().flatMap(changes::changeOf)
             .filter(change -> change.outcome().isPending())
             .filter(change -> !change.before().equals(change.after()) || !sameNodes)
             .filter(change -> SpanRows.supersededAt(history, change.offset().orElseThrow()).isEmpty())
-            .map(change -> Assessment.of(Urgency.UNCERTAIN, Reconfiguration.class,
+            .map(change -> Assessment.of(Urgency.UNCERTAIN, QuorumChange.class,
                     "The last voter change may not have been committed.")
                 .because(VoterChangeWords.written(change, changes.recordOf(change).orElseThrow()))
                 .at(change.timestamp().orElse(-1)));

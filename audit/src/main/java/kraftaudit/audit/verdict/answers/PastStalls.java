@@ -3,14 +3,14 @@ package kraftaudit.audit.verdict.answers;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.history.StallOutages;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.watermark.Stall;
 
 /** Makes a diagnosis of each stall that has ended. */
@@ -36,9 +36,9 @@ final class PastStalls {
         Stream<RootCause> faults = histories.chronicle().unrecorded().stream()
             .filter(fault -> !fault.lasts() && stall.waitsFor().contains(fault.node()))
             .filter(fault -> histories.interval(fault).overlaps(StallOutages.during(stall))).map(RootCause.OfFault::new);
-        boolean isOver = Reconfigurations.of(analysis).all().stream().noneMatch(change -> change.outcome().isPending()
+        boolean isOver = QuorumChanges.of(analysis.quorum()).all().stream().noneMatch(change -> change.outcome().isPending()
             && stall.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)));
-        RootCause own = isOver ? RootCause.own(PastStalls.class, stall.record().offset()) : RootCause.own(Reconfiguration.class);
+        RootCause own = isOver ? RootCause.own(PastStalls.class, stall.record().offset()) : RootCause.own(QuorumChange.class);
         return Assessment.of(isOver ? Urgency.OVER : Urgency.UNCERTAIN, own, StallWords.outage(stall))
             .joining(Stream.concat(incidents, faults).toList()).as(Assessment.Role.CAUSE).at(stall.record().timestamp())
             .about(stall.waitsFor()).because(StallWords.why(stall)).shownBy(stall.line().stream().toList());

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.quorum.LaterChange;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 
 /**
@@ -59,7 +59,7 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
             .map(QuorumAnswer::committed).allMatch(committed -> committed.voters().equals(answer.ids()));
     }
 
-    private boolean isInProgress(Reconfiguration change) {
+    private boolean isInProgress(QuorumChange change) {
         boolean isAhead = change.offset().orElse(-1) >= end.highWatermark();
         return switch (change.outcome()) {
             case ABORTED, UNDECIDED, STALLED -> false;
@@ -84,7 +84,7 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
                 + " already ran with another list.", step));
     }
 
-    private Stream<Reconfiguration> changes() {
-        return Reconfigurations.of(end.analysis()).all().stream();
+    private Stream<QuorumChange> changes() {
+        return QuorumChanges.of(end.analysis().quorum()).all().stream();
     }
 }

@@ -5,10 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.words.SignWords;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.Extent;
@@ -17,6 +15,9 @@ import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.verdict.table.QuorumWords;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChange.Outcome;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 
 /** The control {@code changes-completed}: no change is open, and each lost one was repeated or accepted. */
 final class ChangesCompleted implements PeriodControl {
@@ -32,7 +33,7 @@ final class ChangesCompleted implements PeriodControl {
         this.request = request;
         this.log = log;
         analysis = whole.cluster().analysis();
-        places = log.of(whole.changes());
+        places = log.of(whole.voterChanges());
         open = OpenChanges.of(whole, places, log);
     }
 
@@ -45,17 +46,17 @@ final class ChangesCompleted implements PeriodControl {
         List<Ruling> objections = new ArrayList<>(open);
         for (int i = 0; i < places.size(); i++) {
             Extent place = places.get(i);
-            unrepaired(whole.changes().get(i)).ifPresent(judgement -> objections.add(judgement.during(place)));
+            unrepaired(whole.voterChanges().get(i)).ifPresent(judgement -> objections.add(judgement.during(place)));
         }
         objections.addAll(UnreadableText.in(whole.cluster().textLogs(), analysis, log));
         return objections;
     }
 
-    private Optional<Judgement> unrepaired(Reconfiguration change) {
+    private Optional<Judgement> unrepaired(QuorumChange change) {
         if (change.outcome() != Outcome.LOST || LostChanges.acceptance(change, request).isPresent()) {
             return Optional.empty();
         }
-        Optional<Reconfiguration> retry = Reconfigurations.of(analysis).retryOf(change);
+        Optional<QuorumChange> retry = QuorumChanges.of(analysis.quorum()).retryOf(change);
         if (retry.isPresent()) {
             return retry.filter(one -> one.outcome().isPending()).map(one -> OpenChanges.undecided(one, analysis));
         }
@@ -63,7 +64,7 @@ final class ChangesCompleted implements PeriodControl {
         return Optional.of(Judgement.fail("A voter change was lost, and the copies show no successful retry: "
             + OpenChanges.describe(change) + ".", NextStep.of("Repeat the change, and copy the controllers again. If it was "
                 + "given up on purpose, record that with --accept " + accept + ".", "--accept", accept))
-            .shownBy(change.reason(), change.evidence()));
+            .shownBy(FateWords.reason(change), FateWords.evidence(change)));
     }
 
     /** A dynamic quorum records each change. A static one does not, so unknown voters mean that a change is possible. */
@@ -79,9 +80,9 @@ final class ChangesCompleted implements PeriodControl {
     @Override
     public String passed(QuorumTable period) {
         List<String> sentences = new ArrayList<>(List.of(QuorumWords.outcomes(period)));
-        LostChanges.of(period).forEach(lost -> Reconfigurations.of(analysis).retryOf(lost)
+        LostChanges.of(period).forEach(lost -> QuorumChanges.of(analysis.quorum()).retryOf(lost)
             .filter(retry -> retry.outcome() == Outcome.COMMITTED).ifPresent(retry -> sentences.add("The lost change ("
-                + lost.summary() + ") was repeated successfully" + Times.ifKnown(" at ", retry.timestamp().orElse(-1))
+                + FateWords.summary(lost) + ") was repeated successfully" + Times.ifKnown(" at ", retry.timestamp().orElse(-1))
                 + (period.allChanges().contains(retry) ? "." : ", outside the period."))));
         UnfinishedChange.of(period).ifPresent(change -> sentences.add(change.sentence()));
         period.coverage().last().facts().flatMap(facts -> SignWords.sentence(facts.voters().verdict())).ifPresent(sentences::add);

@@ -4,21 +4,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.table.QuorumTable;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** Names the lost voter changes for {@code --accept}. */
 public final class LostChanges {
     private LostChanges() {
     }
 
-    public static Stream<Reconfiguration> of(QuorumTable table) {
-        return table.allChanges().stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST);
+    public static Stream<QuorumChange> of(QuorumTable table) {
+        return table.allChanges().stream().filter(QuorumChange::isLost);
     }
 
     /** Such as {@code add-4-at-54}, with the offset. It stays the same when only a text log still shows the change. */
-    public static String id(Reconfiguration change) {
+    public static String id(QuorumChange change) {
         String what = switch (change.kind()) {
             case ADD, NEW_DISK -> "add";
             case REMOVE -> "remove";
@@ -31,8 +31,8 @@ public final class LostChanges {
     }
 
     /** The operator's reason for giving a change up. */
-    public static Optional<String> acceptance(Reconfiguration change, ComplianceRequest request) {
-        return Optional.of(change).filter(one -> one.outcome() == Reconfiguration.Outcome.LOST)
+    public static Optional<String> acceptance(QuorumChange change, ComplianceRequest request) {
+        return Optional.of(change).filter(one -> one.isLost())
             .map(lost -> request.accepted().get(id(lost)));
     }
 

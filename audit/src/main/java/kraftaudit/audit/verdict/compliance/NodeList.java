@@ -12,14 +12,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.verdict.table.Extents;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.traces.RaftMessage;
+import kraftaudit.replay.quorum.changes.Effect;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.textlog.KafkaProcess;
@@ -48,8 +48,8 @@ record NodeList(Analysis analysis, int node) {
 
     /** The high watermarks at which it led, or was copied, with another list. */
     LongStream seenWithOtherThan(List<Integer> voters) {
-        LongStream led = Reconfigurations.of(analysis).all().stream()
-            .filter(change -> change.kind() == Reconfiguration.Kind.STATIC_LIST && differ(change.after(), voters))
+        LongStream led = QuorumChanges.of(analysis.quorum()).all().stream()
+            .filter(change -> change.kind() == Effect.Kind.STATIC_LIST && differ(change.after(), voters))
             .flatMapToInt(change -> change.epoch().stream())
             .filter(epoch -> Leaders.of(analysis.cluster(), main(), epoch).filter(leader -> leader.id() == node).isPresent())
             .mapToLong(this::endOf);

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
@@ -20,6 +19,7 @@ import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.copy.traces.Silences;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 
 /** The control {@code one-history}: a majority of the voters has every stretch, and nothing shows a second history. */
@@ -55,7 +55,7 @@ record OneHistory(QuorumTable whole, Majorities majorities, Extents log) impleme
         List<Integer> missing = majorities.votersWithout(majority.voters(), needed);
         int voters = majority.voters().voters().size();
         String tooFew = (voters - missing.size()) + " of " + Names.count(voters, "voter") + ", which is not a majority.";
-        Optional<Reconfiguration> open = whole.changes().stream()
+        Optional<QuorumChange> open = whole.voterChanges().stream()
             .filter(change -> change.outcome().isPending())
             .filter(change -> change.offset().equals(OptionalLong.of(answer.span().from() - 1))).findFirst();
         if (open.isPresent() && majorities.votersWithout(majority.voters(), 0).isEmpty()) {

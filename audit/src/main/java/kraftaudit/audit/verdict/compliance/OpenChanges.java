@@ -10,11 +10,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.history.QuorumSigns;
-import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -35,6 +34,7 @@ import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.plan.members.Concern;
 import kraftaudit.replay.plan.members.Ids;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
@@ -69,7 +69,7 @@ final class OpenChanges {
         OpenChanges open = new OpenChanges(whole, log);
         List<Ruling> all = new ArrayList<>();
         for (int i = 0; i < places.size(); i++) {
-            open.undecided(whole.changes().get(i), places.get(i)).ifPresent(all::add);
+            open.undecided(whole.voterChanges().get(i), places.get(i)).ifPresent(all::add);
         }
         if (QuorumSigns.isStatic(open.cluster)) {
             open.unreadableLists().ifPresent(all::add);
@@ -82,12 +82,12 @@ final class OpenChanges {
     }
 
     /** A text log can reach further back than the metadata log, and then does not decide every old change. */
-    private Optional<Ruling> undecided(Reconfiguration change, Extent written) {
+    private Optional<Ruling> undecided(QuorumChange change, Extent written) {
         if (!change.outcome().isPending()) {
             return Optional.empty();
         }
         long start = whole.coverage().rows().getFirst().first().orElse(0);
-        boolean isBeforeLog = change.source() == Reconfiguration.Source.TEXT_LOG
+        boolean isBeforeLog = change.isOnlyLogged()
             && (change.offset().orElse(start) + 1 < start || written.last() < start && isReplaced(change));
         if (isBeforeLog) {
             return Optional.empty();
@@ -97,21 +97,21 @@ final class OpenChanges {
     }
 
     /** The log can have committed another record at its offset, even if no file shows the restore. */
-    private boolean isReplaced(Reconfiguration change) {
+    private boolean isReplaced(QuorumChange change) {
         return undoing(change, analysis).isPresent()
             || change.offset().stream().anyMatch(offset -> log.holds(offset) && cluster.main().orElseThrow().isProven(offset));
     }
 
     /** The high watermark after which later voters or a rollback have replaced a change; empty if it is still open. */
-    private static OptionalLong lastOpen(Reconfiguration change, Analysis analysis) {
+    private static OptionalLong lastOpen(QuorumChange change, Analysis analysis) {
         LongStream superseded = SpanRows.supersededAt(analysis.cluster(), change.offset().orElseThrow()).stream()
             .map(first -> first - 1);
         LongStream undone = undoing(change, analysis).flatMap(Break::fork).stream().mapToLong(Break.Fork::offset);
         return LongStream.concat(superseded, undone).min();
     }
 
-    private static Optional<Break> undoing(Reconfiguration change, Analysis analysis) {
-        return Reconfigurations.undoing(change, analysis).filter(event -> event.basis() == Break.Basis.TEXT_LOG);
+    private static Optional<Break> undoing(QuorumChange change, Analysis analysis) {
+        return QuorumChanges.undoing(change, analysis.quorum()).filter(event -> event.basis() == Break.Basis.TEXT_LOG);
     }
 
     static Judgement stalled(Stall stall) {
@@ -120,17 +120,17 @@ final class OpenChanges {
             .by(Way.FOLLOW_PLAN, Way.CHANGE_FILES));
     }
 
-    static Judgement undecided(Reconfiguration change, Analysis analysis) {
+    static Judgement undecided(QuorumChange change, Analysis analysis) {
         Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis.quorum())
             .filter(one -> one.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)));
         if (stall.isPresent()) {
-            return stalled(stall.get()).shownBy(change.evidence());
+            return stalled(stall.get()).shownBy(FateWords.evidence(change));
         }
         return Judgement.incomplete("The copies do not show whether a voter change was completed: " + describe(change) + ".",
-            howToDecide(change, analysis)).shownBy(change.evidence());
+            howToDecide(change, analysis)).shownBy(FateWords.evidence(change));
     }
 
-    private static NextStep howToDecide(Reconfiguration change, Analysis analysis) {
+    private static NextStep howToDecide(QuorumChange change, Analysis analysis) {
         record IfStopped(QuorumChanges changes) {
         }
 
@@ -143,8 +143,8 @@ final class OpenChanges {
             .noneMatch(same -> same.offset().equals(change.offset()) && !same.isCommitted() && !same.isLost()));
     }
 
-    static String describe(Reconfiguration change) {
-        return change.summary() + Times.ifKnown(" at ", change.timestamp().orElse(-1));
+    static String describe(QuorumChange change) {
+        return FateWords.summary(change) + Times.ifKnown(" at ", change.timestamp().orElse(-1));
     }
 
     /** Whether a finding only says that the static lists of today differ from each other, or from the last election. */

@@ -6,8 +6,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.verdict.compliance.NextStep.Way;
@@ -22,6 +20,8 @@ import kraftaudit.replay.copy.traces.EmptiedVoters;
 import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.plan.members.Concern;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.textlog.LogEvent;
 import kraftaudit.replay.textlog.NodeLog;
 
@@ -51,7 +51,7 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
     }
 
     private boolean isAddedWithOtherDisk(Voter voter) {
-        return !voter.directoryId().isZero() && Reconfigurations.of(end.analysis()).all().stream()
+        return !voter.directoryId().isZero() && QuorumChanges.of(end.analysis().quorum()).all().stream()
             .filter(change -> change.voterId().equals(OptionalInt.of(voter.id())))
             .filter(change -> change.offset().orElse(-1) >= end.highWatermark())
             .flatMap(change -> change.directoryId().stream()).anyMatch(disk -> !disk.equals(voter.directoryId()));
@@ -78,8 +78,8 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
         LongStream voted = state.elections()
             .filter(election -> election.grantingVoters().stream().anyMatch(key -> key.id() == voter.id()))
             .mapToLong(election -> election.at().offset());
-        LongStream added = Reconfigurations.of(end.analysis()).all().stream()
-            .filter(change -> change.source() == Reconfiguration.Source.METADATA_LOG && change.isProven())
+        LongStream added = QuorumChanges.of(end.analysis().quorum()).all().stream()
+            .filter(change -> change.source() == QuorumChange.Source.METADATA_LOG && change.isProven())
             .filter(change -> change.voterId().equals(OptionalInt.of(voter.id()))).flatMapToLong(one -> one.offset().stream());
         return LongStream.concat(voted, added).filter(offset -> state.voters().at(offset).value().stream()
             .flatMap(listed -> listed.voters().stream()).anyMatch(voter::sameVoter)).reduce(majorities.reach(voter), Math::max);
@@ -90,7 +90,7 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
         Interval lately = new Interval(end.time() - REPEATED_MS, end.time());
         boolean followed = end.loggedBy(log).filter(line -> line.time().millis() <= lately.first())
             .anyMatch(line -> line.message() instanceof RaftMessage.Entered entered && entered.epoch() == end.epoch());
-        boolean isWhole = Reconfigurations.of(end.analysis()).blindSpots().stream()
+        boolean isWhole = QuorumChanges.of(end.analysis().quorum()).blindSpots().stream()
             .noneMatch(spot -> log.nodeId().equals(OptionalInt.of(spot.node())) && spot.time().overlaps(lately));
         return followed && isWhole && log.processes().stream()
             .map(process -> new Interval(process.first().millis(), process.last().millis()))

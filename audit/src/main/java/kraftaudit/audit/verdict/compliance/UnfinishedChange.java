@@ -1,24 +1,24 @@
 package kraftaudit.audit.verdict.compliance;
 
 import java.util.Optional;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.voters.EffectWords;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.verdict.table.QuorumTable;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.watermark.Stall;
 
 /** A voter change that was written by the end of a period, and is only known to have been committed after it. */
-record UnfinishedChange(Reconfiguration change, TookEffect effect, Optional<Stall> stall, long end) {
+record UnfinishedChange(QuorumChange change, TookEffect effect, Optional<Stall> stall, long end) {
     /** A change that was taking effect can have been written before the period began. */
     static Optional<UnfinishedChange> of(QuorumTable period) {
         if (period.period().lastTime().isEmpty()) {
             return Optional.empty();
         }
         long end = period.period().lastTime().getAsLong();
-        return Reconfigurations.of(period.cluster().analysis()).all().stream()
+        return QuorumChanges.of(period.cluster().analysis().quorum()).all().stream()
             .filter(change -> change.timestamp().orElse(Long.MAX_VALUE) <= end && period.outlastsPeriod(change)).findFirst()
             .map(change -> new UnfinishedChange(change, period.effectOf(change).orElseThrow(), period.stallOf(change), end));
     }

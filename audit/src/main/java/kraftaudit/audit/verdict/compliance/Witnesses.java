@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.witness.Blackouts;
 import kraftaudit.replay.quorum.witness.Elections;
 import kraftaudit.replay.quorum.witness.Handover;
@@ -64,7 +64,7 @@ final class Witnesses {
         record Found(List<RiskyMoment.Election> all) {
         }
         return analysis.derived(Found.class, whole -> new Found(Elections.of(whole.quorum(),
-            Reconfigurations.of(whole).blindSpots())))
+            QuorumChanges.of(whole.quorum()).blindSpots())))
             .all();
     }
 

@@ -3,10 +3,10 @@ package kraftaudit.audit.verdict.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** Puts a line for each break among the lines of the generations, and marks the changes that it undid. */
 final class BreakLines {
@@ -50,7 +50,7 @@ final class BreakLines {
         return Optional.empty();
     }
 
-    private static QuorumLine with(QuorumLine line, long from, QuorumRow row, Optional<Reconfiguration> cause, String change) {
+    private static QuorumLine with(QuorumLine line, long from, QuorumRow row, Optional<QuorumChange> cause, String change) {
         return new QuorumLine(from, Optional.of(row), cause, line.voters(), change, line.standing(), line.outcome(),
             line.level(), line.check());
     }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** Places times and voter changes on the main branch. Periods and faults are both placed here, so that they can be compared. */
 public final class Extents {
@@ -92,9 +92,9 @@ public final class Extents {
     }
 
     /** One for each of a cluster's changes, in their order. A logged change without a time lies between its neighbours. */
-    public List<Extent> of(List<Reconfiguration> changes) throws IOException {
+    public List<Extent> of(List<QuorumChange> changes) throws IOException {
         List<Optional<Extent>> placed = new ArrayList<>();
-        for (Reconfiguration change : changes) {
+        for (QuorumChange change : changes) {
             placed.add(of(change));
         }
         return IntStream.range(0, placed.size()).mapToObj(i -> placed.get(i).orElseGet(() -> {
@@ -105,9 +105,9 @@ public final class Extents {
     }
 
     /** The offset of a change that failed belongs to another record, so its time places it. */
-    private Optional<Extent> of(Reconfiguration change) throws IOException {
+    private Optional<Extent> of(QuorumChange change) throws IOException {
         long offset = change.offset().orElse(-1);
-        boolean isOnMain = change.source() != Reconfiguration.Source.TEXT_LOG && holds(offset)
+        boolean isOnMain = !change.isOnlyLogged() && holds(offset)
             && held.epochAt(offset).equals(change.epoch());
         if (change.timestamp().isPresent() && !isOnMain) {
             long written = change.timestamp().getAsLong();
@@ -123,8 +123,8 @@ public final class Extents {
      * A lost change was open until the next leader took over without it. Only the leader's text log names the epoch of a change;
      * without it, the next leader is the first one elected after the change. Returns -1 if the log does not show such a time.
      */
-    private long lostAt(Reconfiguration change) throws IOException {
-        if (change.outcome() != Reconfiguration.Outcome.LOST) {
+    private long lostAt(QuorumChange change) throws IOException {
+        if (!change.isLost()) {
             return -1;
         }
         for (EpochRange range : held.ranges()) {

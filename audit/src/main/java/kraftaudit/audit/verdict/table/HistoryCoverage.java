@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
 
 /**
@@ -47,7 +47,8 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
         List<QuorumRow> examined = table.hasNoSegment() ? List.of()
             : rows.stream().filter(row -> row.facts().isPresent()).toList();
         return new HistoryCoverage(table.period(), rows, examined, leftOut,
-            Reconfigurations.of(table.cluster().analysis()).blindSpots().stream().filter(spot -> spot.time().overlaps(period))
+            QuorumChanges.of(table.cluster().analysis().quorum()).blindSpots().stream()
+                .filter(spot -> spot.time().overlaps(period))
                 .toList());
     }
 
@@ -92,7 +93,7 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
     private static List<QuorumRow> withoutLateCheckpoints(List<QuorumRow> rows, QuorumTable table) {
         long end = table.cluster().cluster().main().map(main -> main.held().endOffset()).orElse(0L);
         List<QuorumRow> inLog = rows.stream().takeWhile(row -> row.first().orElse(end) <= end).toList();
-        if (end == 0 || inLog.isEmpty() || table.changes().stream().anyMatch(change -> change.offset().orElse(-1) >= end)) {
+        if (end == 0 || inLog.isEmpty() || table.voterChanges().stream().anyMatch(change -> change.offset().orElse(-1) >= end)) {
             return rows;
         }
         long delay = rows.getLast().until() - inLog.getLast().until();

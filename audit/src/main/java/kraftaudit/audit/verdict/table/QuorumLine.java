@@ -1,10 +1,10 @@
 package kraftaudit.audit.verdict.table;
 
 import java.util.Optional;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.print.Names;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /**
  * A line of the central table as people read it: rows with the same voters, or a change that begins no row. Words that do not
@@ -15,9 +15,9 @@ import kraftaudit.replay.lineage.Break;
  * @param change what is new in this line, and anything else that a reader has to know about it
  * @param event  the break that it shows instead
  */
-public record QuorumLine(long from, Optional<QuorumRow> row, Optional<Reconfiguration> cause, String voters, String change,
+public record QuorumLine(long from, Optional<QuorumRow> row, Optional<QuorumChange> cause, String voters, String change,
     Standing standing, String outcome, String level, String check, Optional<Break> event) {
-    QuorumLine(long from, Optional<QuorumRow> row, Optional<Reconfiguration> cause, String voters, String change,
+    QuorumLine(long from, Optional<QuorumRow> row, Optional<QuorumChange> cause, String voters, String change,
         Standing standing, String outcome, String level, String check) {
         this(from, row, cause, voters, change, standing, outcome, level, check, Optional.empty());
     }

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Times;
@@ -23,6 +23,7 @@ import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.verdict.table.QuorumRow.Facts;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.watermark.Rivalry;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 
@@ -33,18 +34,18 @@ public final class QuorumLines {
     private final QuorumTable table;
     private final AskedFor asked;
     /** The changes that can begin a row, by the high watermark at which they take effect. */
-    private final Map<Long, List<Reconfiguration>> recorded;
-    private final List<Reconfiguration> lostByTextLogs;
+    private final Map<Long, List<QuorumChange>> recorded;
+    private final List<QuorumChange> lostByTextLogs;
     /** What is in force at the first and at the last high watermark of each row. The main branch comes first. */
     private final Map<Long, List<Facts>> atBounds = new HashMap<>();
 
     private QuorumLines(QuorumTable table, AskedFor asked) {
         this.table = table;
         this.asked = asked;
-        recorded = table.changes().stream().filter(change -> change.source() != Reconfiguration.Source.TEXT_LOG)
+        recorded = table.voterChanges().stream().filter(change -> !change.isOnlyLogged())
             .collect(Collectors.groupingBy(change -> change.offset().orElseThrow() + 1));
-        lostByTextLogs = table.changes().stream().filter(change -> change.source() == Reconfiguration.Source.TEXT_LOG
-            && change.outcome() == Reconfiguration.Outcome.LOST).toList();
+        lostByTextLogs = table.voterChanges().stream().filter(change -> change.isOnlyLogged()
+            && change.isLost()).toList();
         for (QuorumRow row : table.allRows()) {
             row.facts().ifPresent(facts -> LongStream.of(row.first().orElseThrow(), row.last().orElseThrow())
                 .forEach(bound -> atBounds.computeIfAbsent(bound, first -> new ArrayList<>()).add(facts)));
@@ -79,10 +80,10 @@ public final class QuorumLines {
 
     private List<QuorumLine> withOtherChanges(List<QuorumRow> rows) {
         List<QuorumLine> ofRows = rows.stream().filter(row -> !isLostByTextLogs(row)).map(this::line).toList();
-        Map<Reconfiguration, Integer> places = new IdentityHashMap<>();
-        table.changes().forEach(change -> places.put(change, places.size()));
+        Map<QuorumChange, Integer> places = new IdentityHashMap<>();
+        table.voterChanges().forEach(change -> places.put(change, places.size()));
         Set<Integer> shown = ofRows.stream().flatMap(line -> line.cause().stream()).map(places::get).collect(Collectors.toSet());
-        Deque<Reconfiguration> others = table.changes().stream().filter(change -> !shown.contains(places.get(change)))
+        Deque<QuorumChange> others = table.voterChanges().stream().filter(change -> !shown.contains(places.get(change)))
             .collect(Collectors.toCollection(ArrayDeque::new));
         List<QuorumLine> lines = new ArrayList<>();
         for (QuorumLine line : ofRows) {
@@ -103,7 +104,7 @@ public final class QuorumLines {
             .isPresent();
     }
 
-    private static boolean isBefore(Reconfiguration change, QuorumRow row) {
+    private static boolean isBefore(QuorumChange change, QuorumRow row) {
         if (change.timestamp().isPresent()) {
             return change.timestamp().getAsLong() < row.from();
         }
@@ -127,14 +128,14 @@ public final class QuorumLines {
         }
         Facts facts = row.facts().get();
         long first = row.first().orElseThrow();
-        Optional<Reconfiguration> cause = recorded.getOrDefault(first, List.of()).stream().filter(change ->
+        Optional<QuorumChange> cause = recorded.getOrDefault(first, List.of()).stream().filter(change ->
             change.epoch().isEmpty() || change.epoch().equals(epochBelow(facts.voters(), first))).findFirst();
         boolean isChanging = standing == Standing.COMMITTED && table.period().lastTime().stream()
             .anyMatch(end -> row.settled() > end);
         standing = isChanging ? Standing.CHANGING : standing;
         // Voters that never took effect are dated by their record.
         long from = standing == Standing.COMMITTED || cause.isEmpty() && !isChanging ? row.settled()
-            : cause.map(Reconfiguration::timestamp).orElse(OptionalLong.empty()).orElse(row.from());
+            : cause.map(QuorumChange::timestamp).orElse(OptionalLong.empty()).orElse(row.from());
         String outcome = standing.word();
         if (standing == Standing.FAILS) {
             outcome += " " + English.list(Stream.of(Family.E, Family.V).flatMap(one -> row.brokenRules(one).stream()).toList());
@@ -154,7 +155,7 @@ public final class QuorumLines {
     }
 
     /** When a change was written, if it stalled or that was long before it is known to have taken effect. */
-    private String writtenEarlier(Reconfiguration change, long settled) {
+    private String writtenEarlier(QuorumChange change, long settled) {
         long written = change.timestamp().orElse(settled);
         boolean hadStalled = table.stallOf(change).isPresent();
         if (!hadStalled && settled - written < NOTICEABLE_MS) {
@@ -164,16 +165,16 @@ public final class QuorumLines {
             + Times.second(written, settled) + ")";
     }
 
-    private QuorumLine line(Reconfiguration change) {
+    private QuorumLine line(QuorumChange change) {
         long written = change.timestamp().orElse(-1);
         if (table.outlastsPeriod(change)) {
             Standing then = table.stallOf(change).isPresent() ? Standing.STALLED : Standing.UNDECIDED;
-            return new QuorumLine(written, Optional.empty(), Optional.of(change), "", change.summary(), then,
+            return new QuorumLine(written, Optional.empty(), Optional.of(change), "", FateWords.summary(change), then,
                 then.word() + "; committed after the period", "", "");
         }
         Standing standing = QuorumWords.standing(change);
         return new QuorumLine(written, Optional.empty(), Optional.of(change),
-            standing == Standing.COMMITTED ? English.list(change.after()) : "", change.summary(), standing,
+            standing == Standing.COMMITTED ? English.list(change.after()) : "", FateWords.summary(change), standing,
             QuorumWords.outcome(change), "", "");
     }
 
@@ -189,7 +190,7 @@ public final class QuorumLines {
     }
 
     /** What changes at the first high watermark of a row. */
-    private List<String> news(QuorumRow row, Optional<Reconfiguration> cause) {
+    private List<String> news(QuorumRow row, Optional<QuorumChange> cause) {
         long highWatermark = row.first().orElseThrow();
         Branch branch = row.facts().orElseThrow().voters().branch();
         Facts now = atBound(highWatermark, branch).orElseThrow();
@@ -207,7 +208,7 @@ public final class QuorumLines {
         if (before.filter(earlier -> earlier.voters().actedOn().equals(voters.actedOn())).isEmpty()) {
             QuorumWords.actedOn(voters).ifPresent(news::add);
         }
-        cause.map(Reconfiguration::summary).ifPresent(news::add);
+        cause.map(FateWords::summary).ifPresent(news::add);
         if (voters.ids().isEmpty() && !voters.span().why().isEmpty()) {
             news.add(voters.span().why());
         } else if (!voters.bootstrap() && before.map(earlier -> earlier.voters().bootstrap()).orElse(highWatermark == 0)) {

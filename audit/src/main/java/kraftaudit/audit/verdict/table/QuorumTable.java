@@ -32,6 +32,8 @@ import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.Committed;
 import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.changes.Transition;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.timing.SilentEnd;
@@ -48,18 +50,19 @@ import kraftaudit.replay.quorum.watermark.Watermarks;
  * @param rows   along the main branch, without overlap or hole; at least one
  * @param others the rows of the other branches from their forks on, as far as they are examined and not lost
  * @param lost   the changes of the voters that were written and never committed, as far as the copies show both
- * @param changes every change of the voters, from all sources
+ * @param voterChanges every change of the voters, from all sources
  * @param earlier the tables of the earlier generations in the same period, the oldest first
  * @param breaks  those of the period
  */
 public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost,
-    List<Reconfiguration> changes, AskedPeriod period, List<QuorumTable> earlier, List<Break> breaks) implements CheckedLog {
+    List<QuorumChange> voterChanges, AskedPeriod period, List<QuorumTable> earlier, List<Break> breaks)
+    implements CheckedLog {
 
     public QuorumTable {
         rows = CheckedLog.atLeastOne(rows);
         others = List.copyOf(others);
         lost = List.copyOf(lost);
-        changes = List.copyOf(changes);
+        voterChanges = List.copyOf(voterChanges);
     }
 
     /**
@@ -75,16 +78,16 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             (branch.isMain() ? rows : others).addAll(new QuorumRows(cluster, branch).all());
         }
         others.removeIf(row -> row.facts().isEmpty());
-        Reconfigurations changes = Reconfigurations.of(cluster.analysis());
+        QuorumChanges changes = QuorumChanges.of(cluster.analysis().quorum());
         List<Transition> lost = changes.records().stream().filter(record -> record.status() == Status.LOST)
-            .filter(record -> changes.changeOf(record).flatMap(Reconfiguration::line).isEmpty()).toList();
+            .filter(record -> changes.changeOf(record).flatMap(QuorumChange::line).isEmpty()).toList();
         return new QuorumTable(cluster, rows, others, lost, changes.all(), AskedPeriod.UNBOUNDED, List.of(), List.of());
     }
 
     /** The tables of successive generations as one history. What is about a single log is then about the last of them. */
     public static QuorumTable joined(List<QuorumTable> parts, List<Break> breaks) {
         QuorumTable last = parts.getLast();
-        return new QuorumTable(last.cluster, last.rows, last.others, last.lost, last.changes, last.period,
+        return new QuorumTable(last.cluster, last.rows, last.others, last.lost, last.voterChanges, last.period,
             List.copyOf(parts.subList(0, parts.size() - 1)), List.copyOf(breaks));
     }
 
@@ -100,29 +103,34 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             .orElseGet(() -> row.from() < part.period.lastTime().orElse(-1))).findFirst().orElse(this);
     }
 
+    /** The voter changes in the form that the library returns. */
+    public List<Reconfiguration> changes() {
+        return Reconfigurations.of(voterChanges);
+    }
+
     /** The changes of all generations. */
-    public List<Reconfiguration> allChanges() {
-        return parts().stream().flatMap(part -> part.changes.stream()).toList();
+    public List<QuorumChange> allChanges() {
+        return parts().stream().flatMap(part -> part.voterChanges.stream()).toList();
     }
 
     /** The break that took back a committed change. */
-    public Optional<Break> undoing(Reconfiguration change) {
-        if (change.outcome() != Reconfiguration.Outcome.COMMITTED || cluster.analysis().lineage().breaks().isEmpty()) {
+    public Optional<Break> undoing(QuorumChange change) {
+        if (!change.isCommitted() || cluster.analysis().lineage().breaks().isEmpty()) {
             return Optional.empty();
         }
-        return parts().stream().filter(part -> part.changes.contains(change)).findFirst()
-            .flatMap(part -> Reconfigurations.undoing(change, part.cluster.analysis()))
+        return parts().stream().filter(part -> part.voterChanges.contains(change)).findFirst()
+            .flatMap(part -> QuorumChanges.undoing(change, part.cluster.analysis().quorum()))
             .filter(event -> event.fork().isPresent());
     }
 
     /** When a change of any generation took effect; empty unless it was committed. */
-    public Optional<TookEffect> effectOf(Reconfiguration change) {
-        QuorumTable own = earlier.stream().filter(part -> part.changes.contains(change)).findFirst().orElse(this);
-        return Reconfigurations.effectOf(change, own.cluster.analysis());
+    public Optional<TookEffect> effectOf(QuorumChange change) {
+        QuorumTable own = earlier.stream().filter(part -> part.voterChanges.contains(change)).findFirst().orElse(this);
+        return QuorumChanges.effectOf(change, own.cluster.analysis().quorum());
     }
 
     /** Whether a change was committed, but is not shown to have taken effect by the end of the period. */
-    public boolean outlastsPeriod(Reconfiguration change) {
+    public boolean outlastsPeriod(QuorumChange change) {
         boolean changesNodes = !change.before().equals(change.after()) && !change.before().isEmpty();
         return changesNodes && period.lastTime().stream().anyMatch(end -> effectOf(change)
             .filter(effect -> effect.until().orElse(end) > end).isPresent());
@@ -131,13 +139,13 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
     /** The stalls of the changes of all generations that count as outages. */
     public List<Stall> stalls() {
         return parts().stream().flatMap(part -> StallOutages.of(part.cluster.analysis().whole()).stream()
-            .filter(stall -> part.changes.stream()
+            .filter(stall -> part.voterChanges.stream()
                 .anyMatch(change -> stall.isOf(change.offset().orElse(-1), change.epoch().orElse(-1))))).toList();
     }
 
     /** The stall of a change of any generation, if it had one or is still in it. */
-    public Optional<Stall> stallOf(Reconfiguration change) {
-        QuorumTable own = earlier.stream().filter(part -> part.changes.contains(change)).findFirst().orElse(this);
+    public Optional<Stall> stallOf(QuorumChange change) {
+        QuorumTable own = earlier.stream().filter(part -> part.voterChanges.contains(change)).findFirst().orElse(this);
         return Stalls.of(own.cluster.analysis().quorum()).of(change.offset(), change.epoch());
     }
 
@@ -190,10 +198,10 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         }
         Extents log = new Extents(cluster.cluster());
         Extent extent = asked.extent();
-        List<Extent> places = log.of(changes);
-        List<Reconfiguration> chosen = IntStream.range(0, changes.size())
-            .filter(i -> places.get(i).overlaps(extent) || stallsAtBeginning(changes.get(i), asked))
-            .mapToObj(changes::get).toList();
+        List<Extent> places = log.of(voterChanges);
+        List<QuorumChange> chosen = IntStream.range(0, voterChanges.size())
+            .filter(i -> places.get(i).overlaps(extent) || stallsAtBeginning(voterChanges.get(i), asked))
+            .mapToObj(voterChanges::get).toList();
         List<Transition> lostThen = new ArrayList<>();
         for (Transition change : lost) {
             if (log.at(change.appended().timestamp()).overlaps(extent)) {
@@ -212,7 +220,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         return new QuorumTable(cluster, cut, beside, lostThen, chosen, asked, earlier, breaks);
     }
 
-    private boolean stallsAtBeginning(Reconfiguration change, AskedPeriod asked) {
+    private boolean stallsAtBeginning(QuorumChange change, AskedPeriod asked) {
         return asked.firstTime().stream().anyMatch(first -> stallOf(change)
             .filter(stall -> StallOutages.during(stall).overlaps(new Interval(first, first))).isPresent());
     }

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Profiles;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.facts.words.ProofNames;
@@ -31,6 +31,7 @@ import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.proof.Assumption;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.clusterid.ClusterIdProblem;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Rivalry;
@@ -173,7 +174,7 @@ public final class QuorumWords {
     }
 
     /** Such as {@code from 1, 2 to 1, 2, 3}. */
-    public static String voters(Reconfiguration change) {
+    public static String voters(QuorumChange change) {
         String after = change.after().isEmpty() ? "unknown" : English.list(change.after());
         if (change.before().equals(change.after())) {
             return after;
@@ -186,14 +187,14 @@ public final class QuorumWords {
     }
 
     /** The word for a change. */
-    static Standing standing(Reconfiguration change) {
+    static Standing standing(QuorumChange change) {
         return Standing.valueOf(change.outcome().name());
     }
 
     /** Such as {@code LOST: controller 3 took over without it}. */
-    public static String outcome(Reconfiguration change) {
+    public static String outcome(QuorumChange change) {
         String separator = standing(change) == Standing.COMMITTED ? ", " : ": ";
-        return standing(change).word() + (change.reason().isEmpty() ? "" : separator + change.reason());
+        return standing(change).word() + (FateWords.reason(change).isEmpty() ? "" : separator + FateWords.reason(change));
     }
 
     static String missing(QuorumRow.Place place) {
@@ -252,13 +253,13 @@ public final class QuorumWords {
 
     /** A sentence that counts them. */
     public static String outcomes(QuorumTable period) {
-        List<Reconfiguration> changes = period.allChanges();
+        List<QuorumChange> changes = period.allChanges();
         // A change that took effect only after the period is not counted as committed.
-        Predicate<Reconfiguration> isInProgress = period::outlastsPeriod;
+        Predicate<QuorumChange> isInProgress = period::outlastsPeriod;
         if (changes.isEmpty()) {
             return "These files show no voter change.";
         }
-        Map<Reconfiguration.Outcome, Long> counts = new EnumMap<>(Reconfiguration.Outcome.class);
+        Map<QuorumChange.Outcome, Long> counts = new EnumMap<>(QuorumChange.Outcome.class);
         changes.stream().filter(isInProgress.negate()).forEach(change -> counts.merge(change.outcome(), 1L, Long::sum));
         List<String> words = new ArrayList<>();
         counts.forEach((outcome, count) -> words.add(Names.number(count) + " " + outcome.name().toLowerCase(Locale.ROOT)));

@@ -11,7 +11,6 @@ import kraftaudit.audit.answers.QuorumAt;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Times;
@@ -48,6 +47,7 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.proof.Assumption;
 import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.clusterid.ClusterIdWrites;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 
@@ -249,7 +249,7 @@ public final class Documents {
             cluster.copies().stream().map(Documents::copy).toList(),
             cluster.others().stream().map(other -> directory(other.id())).toList(),
             cluster.branches().stream().map(branch -> branch(report, branch, OptionalLong.empty())).toList(),
-            Reconfigurations.of(report.analysis()).records().stream().map(ChangeDocuments::change).toList(),
+            QuorumChanges.of(report.analysis().quorum()).records().stream().map(ChangeDocuments::change).toList(),
             Strain.of(cluster, report.findings()).stream().map(ChangeDocuments::strain).toList(),
             StoppedAnswer.of(cluster).map(ChangeDocuments::stopped),
             cluster.main().map(branch -> clusterIds(new ClusterIdWrites(branch.state()))).orElse(List.of()),

@@ -6,11 +6,10 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.BranchName;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.voters.DifferenceWords;
-import kraftaudit.audit.facts.voters.Reconfigurations;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.words.ProofNames;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -24,6 +23,9 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.proof.Assumption;
 import kraftaudit.replay.proof.Proof;
+import kraftaudit.replay.quorum.changes.Effect;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.changes.Transition;
 
 /** Changes of the voters and of kraft.version as text: what changed, when, and what proves it. */
@@ -33,7 +35,7 @@ public final class VoterChangesText {
 
     /** The section about a cluster; nothing if nothing changed. */
     static void render(Page page, Analysis analysis, List<Strain> strains) {
-        Reconfigurations changes = Reconfigurations.of(analysis);
+        QuorumChanges changes = QuorumChanges.of(analysis.quorum());
         List<Transition> all = changes.records();
         if (all.isEmpty() && changes.all().isEmpty()) {
             return;
@@ -51,20 +53,21 @@ public final class VoterChangesText {
             "LOST assumes that " + Stream.concat(Stream.of(Assumption.FSYNC, Assumption.NO_WIPED_VOTER),
                 lost.proofs().stream().limit(1).flatMap(proof -> proof.assumptions().stream())).distinct().sorted()
                 .map(ProofNames::of).collect(Collectors.joining("; ")) + "."));
-        List<Reconfiguration> others = changes.all().stream().filter(change -> change.source() == Reconfiguration.Source.TEXT_LOG
-            || change.kind() == Reconfiguration.Kind.STATIC_LIST).toList();
+        List<QuorumChange> others = changes.all().stream().filter(change -> change.isOnlyLogged()
+            || change.kind() == Effect.Kind.STATIC_LIST).toList();
         if (!others.isEmpty()) {
             page.line(2, 4, "shown by elections or text logs:");
         }
         others.forEach(change -> withoutRecord(page, change, analysis));
     }
 
-    private static void withoutRecord(Page page, Reconfiguration change, Analysis analysis) {
-        String undone = Reconfigurations.undoing(change, analysis).map(event -> ", before " + BreakWords.name(event)).orElse("");
-        page.line(4, 6, change.summary() + Times.ifKnown(" at ", change.timestamp().orElse(-1)) + " ("
+    private static void withoutRecord(Page page, QuorumChange change, Analysis analysis) {
+        String undone = QuorumChanges.undoing(change, analysis.quorum())
+            .map(event -> ", before " + BreakWords.name(event)).orElse("");
+        page.line(4, 6, FateWords.summary(change) + Times.ifKnown(" at ", change.timestamp().orElse(-1)) + " ("
                 + QuorumWords.outcome(change)
             + undone + ")");
-        page.line(6, 8, "Evidence: " + change.evidence() + ".");
+        page.line(6, 8, "Evidence: " + FateWords.evidence(change) + ".");
     }
 
     /** Such as {@code branch of node1, node4, which parts at offset 52}. */

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Compliance.Result;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.voters.EffectWords;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Times;
@@ -18,6 +18,7 @@ import kraftaudit.audit.verdict.table.QuorumRow.Facts;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.quorum.watermark.Watermarks;
@@ -149,13 +150,13 @@ public record HistoryRow(
 
     private static HistoryRow ofChange(QuorumLine line, ClusterVerdict verdict, String undone, int generation,
         Optional<TookEffect> effect) {
-        Reconfiguration change = line.cause().orElseThrow();
+        QuorumChange change = line.cause().orElseThrow();
         boolean isLater = verdict.history().outlastsPeriod(change);
         Outcome outcome = isLater ? Outcome.UNDECIDED : Outcome.valueOf(change.outcome().name());
-        String reason = isLater ? line.outcome() : change.reason();
+        String reason = isLater ? line.outcome() : FateWords.reason(change);
         return new HistoryRow(written(line), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
-            outcome == Outcome.COMMITTED ? Optional.of(change.after()) : Optional.empty(), change.summary(), outcome,
-            Optional.empty(), Optional.empty(), (reason.isEmpty() ? "" : reason + "; ") + change.evidence()
+            outcome == Outcome.COMMITTED ? Optional.of(change.after()) : Optional.empty(), FateWords.summary(change), outcome,
+            Optional.empty(), Optional.empty(), (reason.isEmpty() ? "" : reason + "; ") + FateWords.evidence(change)
                 + verdict.acceptance(line) + undone, generation, Optional.empty(), from(effect), until(effect), written(line),
             stall(line, verdict.history()));
     }
@@ -184,7 +185,7 @@ public record HistoryRow(
         if (answer.ids().isEmpty()) {
             return QuorumWords.note(row);
         }
-        String source = line.cause().map(Reconfiguration::evidence)
+        String source = line.cause().map(FateWords::evidence)
             .orElseGet(() -> QuorumWords.source(row, Watermarks.of(history.cluster().analysis().quorum(), answer.branch())));
         boolean plain = row.result() == QuorumRow.Result.PASS && answer.isProven() && !answer.assumed();
         if (!plain) {

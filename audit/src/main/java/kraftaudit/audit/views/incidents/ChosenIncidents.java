@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.history.Discard;
@@ -19,7 +18,6 @@ import kraftaudit.audit.facts.history.StallOutages;
 import kraftaudit.audit.facts.lineage.BreakIncidents;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.nodes.Nodes;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.words.AbsenceWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.StallWords;
@@ -37,6 +35,8 @@ import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.state.Change;
@@ -175,9 +175,9 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
     }
 
     private static long truncatedChanges(Analysis period) {
-        return Reconfigurations.of(period.whole()).all().stream()
-            .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
-            .filter(change -> change.source() == Reconfiguration.Source.TEXT_LOG)
+        return QuorumChanges.of(period.whole().quorum()).all().stream()
+            .filter(QuorumChange::isLost)
+            .filter(change -> change.isOnlyLogged())
             .filter(change -> Interval.at(change.timestamp().orElse(-1)).overlaps(period.times())).count();
     }
 

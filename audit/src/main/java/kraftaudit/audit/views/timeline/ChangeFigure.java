@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.voters.EffectWords;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
@@ -15,6 +15,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.controllers.MajorityWords;
 import kraftaudit.audit.rules.controllers.Shortfall;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.watermark.Stall;
@@ -29,7 +30,7 @@ import kraftaudit.replay.textlog.LogLine;
  * @param late      the voters that ended that wait
  * @param undoing   the restore that took it back
  */
-public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall, Optional<TookEffect> effect,
+public record ChangeFigure(QuorumChange change, Optional<Shortfall> shortfall, Optional<TookEffect> effect,
     Optional<Stall> stall, List<CommitTimes.LateVoter> late, Optional<Break> undoing) implements Figure {
     @Override
     public Kind kind() {
@@ -65,7 +66,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
     }
 
     private List<String> names() {
-        boolean done = change.outcome() == Reconfiguration.Outcome.COMMITTED;
+        boolean done = change.isCommitted();
         String what = switch (change.kind()) {
             case ADD -> done ? "added" : "add";
             case REMOVE -> done ? "removed" : "remove";
@@ -92,7 +93,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
 
     @Override
     public String title() {
-        return English.sentences(List.of(change.summary())) + ": " + (symbol() == Symbol.STALLED ? "stalled" : outcome())
+        return English.sentences(List.of(FateWords.summary(change))) + ": " + (symbol() == Symbol.STALLED ? "stalled" : outcome())
             + BreakWords.undone(undoing);
     }
 
@@ -101,14 +102,14 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
         List<Figure.Field> fields = new ArrayList<>();
         fields.add(new Figure.Field("Time", Times.second(change.timestamp().orElse(-1))));
         tookEffect().ifPresent(fields::add);
-        String bound = change.source() == Reconfiguration.Source.CHECKPOINT ? "at most " : "";
+        String bound = change.source() == QuorumChange.Source.CHECKPOINT ? "at most " : "";
         change.offset().ifPresent(offset -> fields.add(new Figure.Field("Offset", bound + Names.number(offset))));
         fields.add(new Figure.Field("Voters", ids(change.before()) + " → " + ids(change.after())));
         if (!missedBy().isEmpty()) {
             fields.add(new Figure.Field("Why", "it " + MajorityWords.majority(shortfall.orElseThrow()) + "; "
                 + Names.nodes("controller", missedBy()) + " missed it"));
-        } else if (!change.reason().isEmpty()) {
-            fields.add(new Figure.Field("Why", change.reason()));
+        } else if (!FateWords.reason(change).isEmpty()) {
+            fields.add(new Figure.Field("Why", FateWords.reason(change)));
         } else {
             stall.ifPresent(its -> fields.add(new Figure.Field("Why so late", "it waited for " + StallWords.awaited(its))));
         }
@@ -125,7 +126,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
         List<String> sentences = new ArrayList<>(stall.map(StallWords::sentences).stream().toList());
         late.forEach(voter -> sentences.add("Controller " + voter.node() + " only logged the record at "
             + Times.second(voter.time(), change.timestamp().orElse(-1)) + " (" + voter.line() + ")."));
-        sentences.add(IncidentWords.sentence(change.evidence()));
+        sentences.add(IncidentWords.sentence(FateWords.evidence(change)));
         return String.join(" ", sentences).strip();
     }
 

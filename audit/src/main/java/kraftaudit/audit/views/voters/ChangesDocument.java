@@ -5,16 +5,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.voters.EffectWords;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Product;
 import kraftaudit.audit.print.Table;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.CoverageSentences;
 import kraftaudit.audit.verdict.table.QuorumTable;
+import kraftaudit.replay.quorum.changes.Effect;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.timing.TookEffect;
 
 /**
@@ -34,14 +36,14 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
         OptionalLong offset,
         OptionalInt epoch,
         @Means("ADD, REMOVE, NEW_DISK, NEW_ADDRESS, NEW_VERSIONS (the supported kraft.version), STATIC_LIST, TO_DYNAMIC, or "
-            + "OTHER if several voters changed or the earlier ones are unknown.") Reconfiguration.Kind change,
+            + "OTHER if several voters changed or the earlier ones are unknown.") Effect.Kind change,
         @Means("The node id of the voter that changed, if it is exactly one.") OptionalInt voterId,
         @Means("The id of that voter's disk.") Optional<String> directoryId,
         @Means("The node ids of the voters before it; empty if they are unknown.") Optional<List<Integer>> votersBefore,
         @Means("The voters that it asked for, whatever its outcome.") Optional<List<Integer>> votersAfter,
-        @Means("COMMITTED, LOST, ABORTED, STALLED or UNDECIDED.") Reconfiguration.Outcome outcome,
+        @Means("COMMITTED, LOST, ABORTED, STALLED or UNDECIDED.") QuorumChange.Outcome outcome,
         @Means("METADATA_LOG, CHECKPOINT or TEXT_LOG. An outcome from a text log is not proven.")
-        Reconfiguration.Source source,
+        QuorumChange.Source source,
         @Means("The record and its proof, or the files and lines, and what the outcome assumes.") String evidence,
         int generation,
         @Means("When a restore or a wipe undid the change.") Optional<String> undoneAt,
@@ -65,15 +67,16 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
     }
 
     private static Stream<Row> rows(QuorumTable table) {
-        return table.changes().stream().map(change -> row(table, change, table.stallOf(change).isPresent()));
+        return table.voterChanges().stream().map(change -> row(table, change, table.stallOf(change).isPresent()));
     }
 
-    private static Row row(QuorumTable table, Reconfiguration change, boolean stalled) {
+    private static Row row(QuorumTable table, QuorumChange change, boolean stalled) {
         String clusterId = table.cluster().clusterId();
         Optional<TookEffect> effect = table.effectOf(change);
+        String reason = FateWords.reason(change);
         return new Row(clusterId, Times.iso(change.timestamp()), change.offset(), change.epoch(), change.kind(), change.voterId(),
             change.directoryId().map(Object::toString), known(change.before()), known(change.after()), change.outcome(),
-            change.source(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence(),
+            change.source(), (reason.isEmpty() ? "" : reason + "; ") + FateWords.evidence(change),
             Generations.number(table.cluster().analysis(), change.timestamp().orElse(-1)),
             table.undoing(change).flatMap(event -> Times.iso(event.time())), stalled,
             effect.flatMap(known -> Times.iso(known.from())), effect.flatMap(known -> Times.iso(known.until())),

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.voters.AnswerWords;
+import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.print.Means;
 import kraftaudit.audit.print.Product;
@@ -143,10 +143,10 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
 
     private static Stream<LostChange> lost(QuorumTable table) {
         String clusterId = table.cluster().clusterId();
-        Stream<LostChange> truncated = table.changes().stream()
-            .filter(one -> one.outcome() == Reconfiguration.Outcome.LOST && one.source() == Reconfiguration.Source.TEXT_LOG)
+        Stream<LostChange> truncated = table.voterChanges().stream()
+            .filter(one -> one.isLost() && one.isOnlyLogged())
             .map(one -> new LostChange(clusterId, one.offset().orElseThrow(), one.epoch().orElse(-1), Times.iso(one.timestamp()),
-                one.summary(), List.of()));
+                FateWords.summary(one), List.of()));
         return Stream.concat(table.lost().stream().map(change -> lost(clusterId, change)), truncated);
     }
 

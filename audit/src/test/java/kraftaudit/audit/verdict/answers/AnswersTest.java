@@ -42,7 +42,6 @@ class AnswersTest {
             answers.headline());
         assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
         assertEquals(Optional.of(Status.LOST), cluster.lastChange().change().map(Transition::status));
-        assertEquals(List.of(cluster.lastChange().change().orElseThrow()), answers.told());
         assertEquals(Optional.of("node3"), cluster.recoverFrom().copy());
         assertEquals(Readiness.State.NOT_NEEDED, cluster.kip1262().state());
         assertEquals(List.of("no node supports 34"), cluster.kip1262().obstacles());

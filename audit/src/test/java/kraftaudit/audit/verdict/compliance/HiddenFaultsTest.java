@@ -15,14 +15,14 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.quorum.changes.Effect;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
@@ -79,9 +79,9 @@ class HiddenFaultsTest {
             CaptureInput capture = CaptureLoader.load(List.of(cluster), Pipe.Settings.defaults());
             for (CaptureHistory history : capture.clusters()) {
                 Analysis analysis = capture.analysis(history);
-                Reconfigurations changes = Reconfigurations.of(analysis);
-                changes.all().stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST
-                        && change.kind() != Reconfiguration.Kind.TO_DYNAMIC && changes.retryOf(change).isEmpty())
+                QuorumChanges changes = QuorumChanges.of(analysis.quorum());
+                changes.all().stream().filter(change -> change.isLost()
+                        && change.kind() != Effect.Kind.TO_DYNAMIC && changes.retryOf(change).isEmpty())
                     .forEach(change -> change.timestamp().ifPresent(time -> faults.add(Interval.at(time))));
                 analysis.lineage().breaks().stream().filter(event -> event.isCertain() && event.kind().isSuccession())
                     .forEach(event -> faults.add(event.during()));

@@ -15,7 +15,6 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.rules.catalogue.Rules;
@@ -23,6 +22,13 @@ import kraftaudit.audit.views.timeline.drawing.Ending;
 import kraftaudit.audit.views.timeline.drawing.Palette;
 import kraftaudit.audit.views.timeline.exports.TimelineSvg;
 import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
+import kraftaudit.reader.event.VersionRange;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.quorum.changes.Effect;
+import kraftaudit.replay.quorum.changes.Fate;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.SeenIn;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Control;
@@ -113,9 +119,10 @@ class ControllerLanesTest {
 
     @Test
     void everyCaptionOfAChangeWithoutATimeSaysSo() {
-        Reconfiguration change = new Reconfiguration(OptionalLong.empty(), OptionalLong.of(29), OptionalInt.of(1),
-            Reconfiguration.Kind.REMOVE, OptionalInt.of(3), Optional.empty(), List.of(1, 2, 3), List.of(1, 2),
-            Reconfiguration.Outcome.LOST, Reconfiguration.Source.METADATA_LOG, "removing controller 3", "", "", Optional.empty());
+        Voter voter = new Voter(3, DirectoryId.ZERO, List.of(), new VersionRange(0, 1));
+        QuorumChange change = new QuorumChange(29, Long.MAX_VALUE, OptionalLong.empty(), OptionalInt.of(1),
+            new Effect(Effect.Kind.REMOVE, Optional.of(voter), List.of(1, 2, 3), List.of(1, 2)),
+            new SeenIn.VotersRecord("node1", List.of()), new Fate.Lost(OptionalInt.empty(), List.of(), Optional.empty()));
         assertEquals(List.of("remove: lost (time unknown)", "lost, time unknown", "time unknown", "time?"),
             new ChangeFigure(change, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty())
                 .captions());

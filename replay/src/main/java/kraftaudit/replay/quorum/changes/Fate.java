@@ -11,13 +11,12 @@ import kraftaudit.replay.textlog.LogLine;
 
 /** What became of a voter change, with the evidence for that. */
 public sealed interface Fate {
-    default boolean isCommitted() {
-        return this instanceof Proven || this instanceof Signed || this instanceof LoggedCommit;
-    }
-
     /** Whether a leader can still commit it, as far as the files show. */
     default boolean isPending() {
-        return this instanceof Stalled || this instanceof Open || this instanceof Untrusted;
+        return switch (this) {
+            case Stalled _, Open _, Untrusted _ -> true;
+            case Proven _, Signed _, LoggedCommit _, Lost _, PerhapsCommitted _, Aborted _ -> false;
+        };
     }
 
     // ---- committed ----

@@ -13,8 +13,8 @@ import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.proof.ProofKind;
 
 /**
- * A change of the voters or of kraft.version on one branch, from its record to the first proof that it was committed. In between
- * the appended and the committed value differ: the quorum is in transition.
+ * A copied record that sets the voters or kraft.version, with its proofs, for the reports that list such records. That includes
+ * the first voters and a repeated set. The model of a voter change, from any source, is {@link QuorumChange}.
  *
  * @param change    the old and the new value
  * @param appended  the record, or a checkpoint if no copy holds the record, which is then at or below that offset

@@ -8,11 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.lineage.Generations;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.rules.catalogue.UndoneChanges;
 import kraftaudit.audit.rules.controllers.ControllerState;
@@ -39,6 +37,8 @@ import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.watermark.Stall;
 
@@ -48,7 +48,7 @@ final class FigureLanes {
     private final Analysis analysis;
     private final CaptureHistory cluster;
     private final QuorumTable table;
-    private final List<Reconfiguration> changes;
+    private final List<QuorumChange> changes;
     private final Troubles troubles;
     /** When the first split began; -1 if there was none. */
     private final long splitAt;
@@ -59,7 +59,7 @@ final class FigureLanes {
         this.table = table;
         this.analysis = analysis;
         cluster = analysis.cluster();
-        changes = Reconfigurations.of(analysis).all();
+        changes = QuorumChanges.of(analysis.quorum()).all();
         troubles = Troubles.of(analysis);
         splitAt = analysis.lineage().breaks().stream().filter(event -> !event.kind().isSuccession()).mapToLong(Break::time).min()
             .orElse(-1);
@@ -138,7 +138,7 @@ final class FigureLanes {
 
     private Map<Item, Figure> marks(OptionalInt voter, Offsets offsets) {
         Map<Item, Figure> marks = new LinkedHashMap<>();
-        for (Reconfiguration change : changes) {
+        for (QuorumChange change : changes) {
             if (change.voterId().equals(voter)) {
                 long time = change.timestamp().orElse(-1);
                 // An aborted change has no record, so it stands between those of its time.
@@ -156,7 +156,7 @@ final class FigureLanes {
         return marks;
     }
 
-    private static Optional<Status> status(Reconfiguration change) {
+    private static Optional<Status> status(QuorumChange change) {
         return switch (change.outcome()) {
             case COMMITTED, UNDECIDED, STALLED -> Optional.of(change.isProven() ? Status.PROVEN : Status.UNPROVEN);
             case LOST -> Optional.of(Status.LOST);
@@ -165,10 +165,10 @@ final class FigureLanes {
     }
 
     /** Empty unless a copy holds it. Other copies can have another record at the same offset. */
-    private Locator record(Reconfiguration change) {
+    private Locator record(QuorumChange change) {
         long offset = change.offset().orElse(-1);
         Locator none = Locator.offset("", -1);
-        if (change.source() != Reconfiguration.Source.METADATA_LOG) {
+        if (change.source() != QuorumChange.Source.METADATA_LOG) {
             return none;
         }
         return cluster.copies().stream().filter(copy -> copy.held().epochAt(offset).equals(change.epoch()))

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.rules.ClusterReport;
@@ -23,6 +22,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** Turns findings into items. */
 public final class FindingItems {
@@ -51,11 +51,11 @@ public final class FindingItems {
     }
 
     /** No copy holds a truncated change, so its finding has no place. The list of changes has its offset. */
-    static Item atLostChange(Item finding, List<Reconfiguration> changes) {
+    static Item atLostChange(Item finding, List<QuorumChange> changes) {
         if (!finding.locator().isEmpty() || finding.status().isEmpty()) {
             return finding;
         }
-        return changes.stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
+        return changes.stream().filter(QuorumChange::isLost)
             .filter(change -> change.timestamp().equals(OptionalLong.of(finding.timestampFrom())))
             .flatMapToLong(change -> change.offset().stream())
             .mapToObj(offset -> new Item(finding.kind(), offset, offset + 1, finding.timestampFrom(), finding.timestampTo(),

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.rules.controllers.Controllers;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** The offset at each time that the lanes of one side need. It is read from the log, and never interpolated. */
 final class Offsets {
@@ -21,7 +21,7 @@ final class Offsets {
     /** At any other time, the offset is where the log ended then. */
     private final Map<Long, Long> ends = new HashMap<>();
 
-    Offsets(CaptureHistory cluster, Controllers.Side side, List<Reconfiguration> changes) throws IOException {
+    Offsets(CaptureHistory cluster, Controllers.Side side, List<QuorumChange> changes) throws IOException {
         Branch branch = side.branch();
         LogClock clock = new LogClock(cluster, branch);
         for (EpochRange range : branch.held().ranges()) {

@@ -7,10 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.views.timeline.Clock;
@@ -23,6 +21,8 @@ import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /** Builds every lane of a timeline once, on the finest clock that is known. */
@@ -75,7 +75,7 @@ public final class TimelineBuilder {
             .mapToLong(Item::timestampTo).filter(LogClock::isTime).max().orElse(0);
         Timeline axis = timeline(joined(findings(findings), ofLog, ofCluster)).until(end);
 
-        List<Reconfiguration> changes = Reconfigurations.of(report.analysis()).all();
+        List<QuorumChange> changes = QuorumChanges.of(report.analysis().quorum()).all();
         return axis.withLanes(joined(
             findings(findings.stream().map(finding -> FindingItems.atLostChange(finding, changes)).toList()),
             CommittedLane.among(ofLog, table),
