@@ -23,6 +23,7 @@ module kraftaudit.replay {
     exports kraftaudit.replay.quorum to kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.replay.quorum.changes to kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.replay.quorum.clusterid to kraftaudit.audit, kraftaudit.gui, tools.jackson.databind;
+    exports kraftaudit.replay.quorum.describe to kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.replay.quorum.evidence to kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.replay.quorum.sightings to kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.replay.quorum.timing to kraftaudit.audit, kraftaudit.gui;

@@ -20,11 +20,11 @@ import kraftaudit.audit.output.recover.WantedVoter;
 import kraftaudit.audit.views.compare.Compare;
 import kraftaudit.audit.views.compare.Comparison;
 import kraftaudit.audit.views.compare.PairOfCopies;
-import kraftaudit.audit.views.describe.Describe;
-import kraftaudit.audit.views.describe.Description;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.quorum.describe.Describe;
+import kraftaudit.replay.quorum.describe.Description;
 import kraftaudit.simulation.SimulatedCapture;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Sweep;
@@ -69,7 +69,7 @@ class SimulatedAnswersTest {
 
     private void check(SimulatedCapture capture, CaptureInput input) {
         input.clusters().stream().filter(answer -> !capture.restsOnStrain(answer)).forEach(answer -> {
-            Describe.now(Analyses.of(answer)).forEach(description -> described(capture, description));
+            Describe.now(Analyses.of(answer).quorum()).forEach(description -> described(capture, description));
             // The simulation knows what a log holds, but not what segments of two times do.
             if (!capture.isPatched()) {
                 compared(capture, answer);

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.facts.lineage.Generations;
-import kraftaudit.audit.views.describe.Describe;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.model.Session;
+import kraftaudit.replay.quorum.describe.Describe;
 
 /** Finds the cluster and the generation that a saved view is about. */
 final class SavedChoice {

@@ -15,10 +15,10 @@ import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
-import kraftaudit.audit.views.describe.Describe;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.describe.Describe;
 
 /**
  * The generations that a moment means. A time belongs to one, but a high watermark can have occurred in several.
@@ -51,7 +51,7 @@ record ChosenGenerations(CaptureInput capture, Moment moment, List<String> notes
                 fixed = then == present ? fixed : new Moment.Time(Instant.ofEpochMilli(time.getAsLong()), moment.unit());
             } else {
                 long highWatermark = moment.highWatermark(present.cluster());
-                chosen.addAll(Describe.reaching(highWatermark, present));
+                chosen.addAll(Generations.reaching(highWatermark, present));
                 present.lineage().breaks().forEach(event -> repetition(highWatermark, event, present).ifPresent(notes::add));
             }
         }

@@ -16,13 +16,13 @@ import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
-import kraftaudit.audit.views.describe.Describe;
 import kraftaudit.audit.views.describe.DescribeText;
-import kraftaudit.audit.views.describe.Description;
-import kraftaudit.audit.views.describe.NodeState;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.traces.StaticList;
+import kraftaudit.replay.quorum.describe.Describe;
+import kraftaudit.replay.quorum.describe.Description;
+import kraftaudit.replay.quorum.describe.NodeState;
 import kraftaudit.replay.quorum.watermark.Certainty;
 import kraftaudit.replay.quorum.watermark.Rivalry;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
@@ -113,9 +113,9 @@ class QuorumHistoryTest {
     @Test
     void eachSideOfACloneUsesOnlyItsOwnCopies() throws Exception {
         Path capture = Captures.unpacked(Path.of("src/test/histories/clone-borrows-watermark.tar.xz"));
-        Description drill = Describe.now(report(capture).analysis()).stream()
+        Description drill = Describe.now(report(capture).analysis().quorum()).stream()
             .filter(side -> side.leader().orElseThrow().id() == 3).findFirst().orElseThrow();
-        assertTrue(drill.bounds().durableEnd() <= 41 && drill.highWatermark() <= 41, drill.bounds()::toString);
+        assertTrue(drill.ends().durableEnd() <= 41 && drill.highWatermark() <= 41, drill.ends()::toString);
         assertEquals(List.of(List.of("node1@drill"), List.of("node2@drill"), List.of("node3@drill")),
             drill.nodes().stream().map(NodeState::copies).toList());
     }
@@ -127,8 +127,10 @@ class QuorumHistoryTest {
         CaptureHistory cluster = WrittenCapture.of(log.node(WrittenCapture.ID, 1, 1), log.node(WrittenCapture.ID, 2, 1),
             neverStarted)
             .audit(folder).clusters().get(0).cluster();
-        assertEquals(List.of(2), Describe.now(Analyses.of(cluster)).get(0).observers().stream().map(NodeState::id).toList());
-        assertEquals(List.of(), Describe.at(report(Samples.folder("lost-voter-change")).analysis(), 0).get(0).observers());
+        assertEquals(List.of(2),
+            Describe.now(Analyses.of(cluster).quorum()).get(0).observers().stream().map(NodeState::id).toList());
+        assertEquals(List.of(),
+            Describe.at(report(Samples.folder("lost-voter-change")).analysis().quorum(), 0).get(0).observers());
     }
 
     @Test

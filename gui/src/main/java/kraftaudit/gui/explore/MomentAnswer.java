@@ -7,7 +7,6 @@ import java.util.Optional;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.verdict.table.QuorumWords;
-import kraftaudit.audit.views.describe.Describe;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.lineage.Break;
@@ -47,7 +46,7 @@ public record MomentAnswer(SelectedMoment moment, Analysis generation, List<Quor
     private static Analysis withCommonPast(long highWatermark, Analysis shown) {
         boolean isCommon = Generations.beginningOf(shown).flatMap(Break::fork)
             .filter(fork -> fork.offset() > 0 && highWatermark <= fork.offset()).isPresent();
-        return isCommon ? Describe.reaching(highWatermark, shown).get(0) : shown;
+        return isCommon ? Generations.reaching(highWatermark, shown).get(0) : shown;
     }
 
     /** Stands for the answer while it is being read. */

@@ -60,7 +60,7 @@ final class AtTime {
         skew = times.skewAt(time);
         latestLogEnd = logEnds.at(time + skew.ahead());
         range = times.at(time);
-        bounds = HighWatermark.of(range, range.atLeast(Bounds.Basis.PROOF), logEnds.at(time), times.estimateAt(time, range));
+        bounds = HighWatermark.at(range, logEnds.at(time), times.estimateAt(time, range));
         stall = Stalls.of(history.quorum()).at(logEnds.at(time - skew.behind()), time)
             .filter(stalled -> history.branch().isMain() && range.atMost() <= stalled.record().offset());
         leader = new LeaderAtTime(history, time, skew, bounds.logEnd());

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.replay.quorum.timing.TimeBasis;
 import kraftaudit.replay.quorum.watermark.Certainty;
+import kraftaudit.replay.quorum.watermark.CommitSign;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 
 /**
@@ -51,6 +52,11 @@ public record Committed(Certainty certainty, List<List<Integer>> candidates, Opt
     /** For the present: the last voters that are known to have been committed, although a later change may have been too. */
     public Optional<List<Integer>> lastKnown() {
         return candidates.stream().findFirst();
+    }
+
+    /** What shows that their change was committed, where no proof does. */
+    public Optional<CommitSign> sign() {
+        return source.flatMap(voters -> voters.verdict().sign());
     }
 
     /** These voters, or those of a change that is open. */

@@ -23,7 +23,6 @@ import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.timing.WrittenChange;
-import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Certainty;
 import kraftaudit.replay.quorum.watermark.ChangeVerdict;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
@@ -64,9 +63,7 @@ final class Present {
         Optional<Change> change = verdicts.ongoingStall().map(Change::of).or(() -> open.stream().reduce((earlier, last) -> last));
         Committed voters = committed.flatMap(VoterAnswer::ids).isPresent() ? known(committed.get(), open)
             : unknown(committed, written);
-        CommitTimes times = CommitTimes.of(quorum, branch);
-        Bounds.Range bounds = times.present();
-        HighWatermark range = HighWatermark.of(bounds, branch.exposedEnd(), logEnd, times.estimateAt(Bounds.END, bounds));
+        HighWatermark range = new HighWatermarks(quorum, branch).present();
         return new QuorumAnswer(Asked.PRESENT, Optional.of(branch), voters, change,
             written.flatMap(VoterAnswer::ids), history.leaderOf(Leaders.latestEpoch(cluster, branch)), range,
             history.clusterIdCheck(range.atMost()));

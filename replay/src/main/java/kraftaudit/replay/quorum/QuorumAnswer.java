@@ -61,6 +61,11 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
             return new HighWatermark(proven, asked, asked, asked, Optional.empty(), asked, shown);
         }
 
+        /** At a time, only the proofs until then count. */
+        static HighWatermark at(Bounds.Range range, long logEnd, long estimate) {
+            return of(range, range.atLeast(Bounds.Basis.PROOF), logEnd, estimate);
+        }
+
         static HighWatermark of(Bounds.Range range, long proven, long logEnd, long estimate) {
             return new HighWatermark(proven, range.atLeast(), range.atMost(), logEnd,
                 range.reaching(Math.max(1, range.atLeast())), estimate, range.atLeast());

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.QuorumAnswer.Asked;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.timing.CommitTimes;
@@ -27,6 +28,11 @@ public final class QuorumHistory {
     /** Worked out once for each log. */
     public static QuorumHistory of(QuorumEvidence quorum) {
         return quorum.derived(QuorumHistory.class, QuorumHistory::new);
+    }
+
+    /** Whether a branch is proven beyond the offset at which it leaves the main one. */
+    public static boolean isSideOfSplit(CaptureHistory cluster, Branch branch) {
+        return cluster.conflict() && !branch.isMain() && branch.provenEnd() > branch.forkOffset().orElseThrow();
     }
 
     /** The last committed voters. Worked out once. */

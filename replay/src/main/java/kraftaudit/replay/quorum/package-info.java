@@ -9,6 +9,7 @@
  * timing     the same for a time
  * changes    the list of all voter changes
  * clusterid  the check of the ClusterIdRecord
+ * describe   what DescribeQuorum would have answered
  * witness    the moments that can hide a fault
  * </pre>
  */

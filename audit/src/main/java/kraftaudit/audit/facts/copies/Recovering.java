@@ -23,6 +23,7 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.Tip;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.copy.traces.VoterDisks;
@@ -106,7 +107,7 @@ public final class Recovering {
             .filter(checkpoint -> checkpoint.file().kind() == FileKind.CHECKPOINT).reduce((first, last) -> last)
             .filter(newest -> !newest.usable()).isPresent();
         List<CopyHistory> byTip = new ArrayList<>(history.copies());
-        byTip.sort(Comparator.comparing(Copies::tip).reversed().thenComparing(this::role).thenComparing(bad::test)
+        byTip.sort(Comparator.comparing(Tip::of).reversed().thenComparing(this::role).thenComparing(bad::test)
             .thenComparing(copy -> !history.series().isCurrent(copy.id().name())).thenComparing(copy -> copy.id().name()));
         List<CopyHistory> current = byTip.stream().filter(copy -> history.series().isCurrent(copy.id().name())).toList();
         Optional<CopyHistory> withTopics = larger.flatMap(one -> byTip.stream()
@@ -116,7 +117,7 @@ public final class Recovering {
             .or(() -> recommended(byTip));
         List<Recovery.Ranked> ranking = byTip.stream().map(copy -> ranked(copy, best)).toList();
         List<String> equals = best.isEmpty() ? List.of() : current.stream()
-            .filter(copy -> copy != best.get() && Copies.tip(copy).equals(Copies.tip(best.get()))
+            .filter(copy -> copy != best.get() && Tip.of(copy).equals(Tip.of(best.get()))
             && role(copy) == role(best.get()) && holdsProven(copy) && !bad.test(copy))
             .map(copy -> copy.id().name()).toList();
         List<Voter> voters = lastProven.flatMap(VoterSpan::voters).map(VoterSet::voters).orElse(List.of());
@@ -132,7 +133,7 @@ public final class Recovering {
      * the voters hold everything that was committed, so in that case a voter's copy comes before a longer one of a broker.
      */
     private Optional<CopyHistory> recommended(List<CopyHistory> byTip) {
-        List<CopyHistory> filled = byTip.stream().filter(copy -> Copies.tip(copy).endOffset() > 0).toList();
+        List<CopyHistory> filled = byTip.stream().filter(copy -> Tip.of(copy).endOffset() > 0).toList();
         List<CopyHistory> complete = filled.stream().filter(this::holdsProven).toList();
         Optional<CopyHistory> voter = complete.stream().filter(copy -> majorityHere() && role(copy) != Recovery.Role.OBSERVER)
             .filter(CopyDates::isDisk).findFirst();
@@ -164,12 +165,12 @@ public final class Recovering {
     // ---- what a copy lacks ----
 
     private Recovery.Ranked ranked(CopyHistory copy, Optional<CopyHistory> best) {
-        Copies.Tip tip = Copies.tip(copy);
+        Tip tip = Tip.of(copy);
         long held = heldEnd(copy);
         long lacksProven = Math.max(0, provenEnd - held);
         OptionalLong fork = copy.held().divergence(main.held());
-        boolean older = best.isPresent() && best.get() != copy && tip.endOffset() > Copies.tip(best.get()).endOffset()
-            && tip.epoch() < Copies.tip(best.get()).epoch();
+        boolean older = best.isPresent() && best.get() != copy && tip.endOffset() > Tip.of(best.get()).endOffset()
+            && tip.epoch() < Tip.of(best.get()).epoch();
         return new Recovery.Ranked(copy.id().name(), role(copy), tip.epoch(), tip.endOffset(), copy.held().firstBreak(),
             missingStart(copy), lacksProven > 0 ? OptionalLong.of(held) : OptionalLong.empty(), lacksProven, fork.isEmpty()
             && !main.copies().contains(copy.id().name()),
@@ -192,7 +193,7 @@ public final class Recovering {
         return byEpoch.values();
     }
 
-    private long lacksOfRivals(CopyHistory copy, Copies.Tip tip) {
+    private long lacksOfRivals(CopyHistory copy, Tip tip) {
         return rivals.stream().mapToLong(range -> range.endOffset() - Math.max(range.baseOffset(),
             copy.held().endOfEpoch(range.epoch(), Math.min(tip.endOffset(), range.endOffset()) - 1))).sum();
     }
@@ -201,7 +202,7 @@ public final class Recovering {
     private long heldEnd(CopyHistory copy) {
         boolean other = provenEpoch.stream().anyMatch(epoch -> copy.held().epochAt(provenEnd - 1).orElse(epoch) != epoch)
             && copy.checkpoints().stream().noneMatch(own -> own.startable() && own.id().endOffset() >= provenEnd);
-        return Math.min(Copies.endOn(copy, main), other ? provenEnd - 1 : Long.MAX_VALUE);
+        return Math.min(Tip.endOn(copy, main.held()), other ? provenEnd - 1 : Long.MAX_VALUE);
     }
 
     private boolean holdsProven(CopyHistory copy) {
@@ -225,13 +226,13 @@ public final class Recovering {
         List<CopyHistory> voters = byTip.stream().filter(copy -> role(copy) != Recovery.Role.OBSERVER).toList();
         List<CopyHistory> observers = byTip.stream()
             .filter(copy -> role(copy) == Recovery.Role.OBSERVER && main.copies().contains(copy.id().name())).toList();
-        long votersEnd = voters.stream().mapToLong(copy -> Copies.endOn(copy, main)).max().orElse(0);
-        List<CopyHistory> ahead = observers.stream().filter(copy -> Copies.endOn(copy, main) > votersEnd).toList();
+        long votersEnd = voters.stream().mapToLong(copy -> Tip.endOn(copy, main.held())).max().orElse(0);
+        List<CopyHistory> ahead = observers.stream().filter(copy -> Tip.endOn(copy, main.held()) > votersEnd).toList();
         if (ahead.isEmpty() || voters.isEmpty()) {
             return Optional.empty();
         }
-        long end = ahead.stream().mapToLong(copy -> Copies.endOn(copy, main)).max().getAsLong();
-        int epoch = Copies.tip(ahead.get(0)).epoch();
+        long end = ahead.stream().mapToLong(copy -> Tip.endOn(copy, main.held())).max().getAsLong();
+        int epoch = Tip.of(ahead.get(0)).epoch();
         return Optional.of(new Recovery.Rest(ahead.stream().map(copy -> copy.id().name()).toList(), votersEnd, end,
             epoch < 0 ? OptionalInt.empty() : OptionalInt.of(epoch), Math.min(end, Math.max(votersEnd, provenEnd))));
     }

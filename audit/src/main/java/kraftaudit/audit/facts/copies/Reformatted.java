@@ -8,6 +8,7 @@ import java.util.function.Function;
 import kraftaudit.audit.print.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.Tip;
 import kraftaudit.replay.lineage.UnrelatedLogs;
 
 /**
@@ -29,8 +30,8 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
         if (controllers.isEmpty()) {
             return Optional.empty();
         }
-        CopyHistory holder = Collections.max(old.copies(), Comparator.comparing(Copies::tip));
-        boolean isStillAhead = anew.copies().stream().allMatch(copy -> Copies.tip(copy).compareTo(Copies.tip(holder)) < 0);
+        CopyHistory holder = Collections.max(old.copies(), Comparator.comparing(Tip::of));
+        boolean isStillAhead = anew.copies().stream().allMatch(copy -> Tip.of(copy).compareTo(Tip.of(holder)) < 0);
         boolean isOverwritten = !isStillAhead && !new UnrelatedLogs(old, anew).splices().isEmpty();
         return isStillAhead || isOverwritten ? Optional.of(new Reformatted(old, anew, controllers, holder)) : Optional.empty();
     }

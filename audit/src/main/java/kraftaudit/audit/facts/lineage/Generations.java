@@ -20,6 +20,7 @@ import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.order.CopyOrder;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
+import kraftaudit.replay.quorum.describe.Describe;
 
 /** A capture lists only the present of each cluster. The views that are about history get the earlier generations here. */
 public final class Generations {
@@ -57,6 +58,12 @@ public final class Generations {
 
     public static Analysis present(Analysis any) {
         return analysisOf(any.lineage().present(), any);
+    }
+
+    /** The generations that had a high watermark, the oldest first; the given one if none had. */
+    public static List<Analysis> reaching(long highWatermark, Analysis present) {
+        List<Generation> all = Describe.reaching(highWatermark, present.lineage());
+        return all.isEmpty() ? List.of(present) : all.stream().map(generation -> analysisOf(generation, present)).toList();
     }
 
     /** The restore or wipe with which a generation's copies begin. */

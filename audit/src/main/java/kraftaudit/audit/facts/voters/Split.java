@@ -17,6 +17,7 @@ import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.QuorumHistory;
 
 /**
  * Two quorums that committed different records.
@@ -53,7 +54,7 @@ public record Split(long offset, Side main, Side other) {
 
     /** Empty unless the branch is proven beyond the offset at which it leaves the main one. */
     public static Optional<Split> of(CaptureHistory cluster, Branch branch) {
-        if (!cluster.conflict() || branch.isMain() || branch.provenEnd() <= branch.forkOffset().orElseThrow()) {
+        if (!QuorumHistory.isSideOfSplit(cluster, branch)) {
             return Optional.empty();
         }
         long fork = branch.forkOffset().orElseThrow();

@@ -49,6 +49,7 @@ import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.Tip;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.copy.order.CopyDates;
 import kraftaudit.replay.lineage.Standings;
@@ -155,7 +156,7 @@ final class CopyRules {
     private static int highestEpoch(CopyHistory copy) {
         // Without a leader for its last records, the file was written anew, and the node may have known a later epoch.
         int noted = copy.quorumState()
-            .filter(state -> state.leaderId().isPresent() || state.leaderEpoch() > Copies.tip(copy).epoch())
+            .filter(state -> state.leaderId().isPresent() || state.leaderEpoch() > Tip.of(copy).epoch())
             .map(QuorumState::leaderEpoch).orElse(Integer.MAX_VALUE);
         return Math.max(noted, copy.held().lastEpoch().orElse(0));
     }
@@ -232,8 +233,8 @@ final class CopyRules {
     private static void formattedAnew(Reformatted pair, Analysis old, Analysis anew, Verdict verdict) {
         List<CopyHistory> gone = pair.controllers();
         CopyHistory observer = pair.holder();
-        Copies.Tip best = Copies.tip(observer);
-        Copies.Tip begun = pair.anew().copies().stream().map(Copies::tip).max(Copies.Tip::compareTo).orElseThrow();
+        Tip best = Tip.of(observer);
+        Tip begun = pair.anew().copies().stream().map(Tip::of).max(Tip::compareTo).orElseThrow();
         verdict.examined(pair.old().copies().size());
         verdict.broken(VIOLATION, Where.copy(observer.id().name()).inEpoch(best.epoch()),
             "voters " + gone.stream().map(r -> r.id().name()).sorted()

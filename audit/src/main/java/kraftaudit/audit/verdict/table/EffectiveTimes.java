@@ -11,7 +11,6 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.TookEffect;
 import kraftaudit.replay.quorum.timing.WrittenChange;
-import kraftaudit.replay.quorum.watermark.Bounds;
 
 /** Moves the rows of a branch from the times at which their records were written to those at which they took effect. */
 record EffectiveTimes(Analysis analysis, Branch branch) {
@@ -59,8 +58,7 @@ record EffectiveTimes(Analysis analysis, Branch branch) {
 
     /** The first voters are no change, but their record also waits for a majority. It is -1 if nothing shows a wait. */
     private long heldUpUntil(long offset) {
-        return CommitTimes.of(analysis.quorum(), branch).bounds().lastBelow(offset).map(Bounds.AtMost::until)
-            .filter(until -> until != Bounds.END).orElse(-1L);
+        return CommitTimes.of(analysis.quorum(), branch).heldUpUntil(offset).orElse(-1);
     }
 
     /** The record below the row is the voters record, or the election of a leader with another static list. */

@@ -14,6 +14,7 @@ import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.clusterid.ClusterIdProblem;
 import kraftaudit.replay.quorum.clusterid.Exemption;
 import kraftaudit.replay.quorum.timing.TookEffect;
+import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 
 /**
@@ -89,6 +90,11 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
     public boolean showsVotersAndLevel() {
         return facts.filter(known -> known.namesVoters() && (known.level().isPresent() || known.required().isPresent()
             || known.clusterId().isPresent())).isPresent();
+    }
+
+    /** The stall of the change with which it begins, if that lasts to the end of the copies. */
+    public Optional<Stall> ongoingStall() {
+        return facts.flatMap(known -> known.voters().verdict().stall()).filter(Stall::isOngoing);
     }
 
     /** The word for its voters. */

@@ -12,7 +12,7 @@ import kraftaudit.reader.batch.Batches;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.LogPieces;
-import kraftaudit.replay.quorum.timing.CommitTimes;
+import kraftaudit.replay.quorum.HighWatermarks;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
 import kraftaudit.replay.quorum.watermark.Stall;
@@ -53,9 +53,9 @@ public final class StalledMoments {
         if (cluster.main().isEmpty()) {
             return 0;
         }
-        CommitTimes times = CommitTimes.of(analysis.quorum(), cluster.main().get());
+        HighWatermarks ranges = new HighWatermarks(analysis.quorum(), cluster.main().get());
         boolean isAtEnd = time.isEmpty() || time.getAsLong() > new LogClock(cluster, cluster.main().get()).end().orElse(0);
-        return (isAtEnd ? times.present() : times.at(time.getAsLong())).atLeast();
+        return (isAtEnd ? ranges.present() : ranges.at(time.getAsLong())).atLeast();
     }
 
     /**

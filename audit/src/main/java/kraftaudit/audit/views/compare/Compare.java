@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.remedy.members.KeptInstead;
@@ -15,6 +14,7 @@ import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.Tip;
 
 /** Compares the copies of clusters. */
 public final class Compare {
@@ -62,7 +62,7 @@ public final class Compare {
     }
 
     private static Comparison.Told told(CaptureHistory cluster) {
-        Copies.Tip tip = cluster.copies().stream().map(Copies::tip).max(Copies.Tip::compareTo).orElse(new Copies.Tip(-1, 0));
+        Tip tip = cluster.copies().stream().map(Tip::of).max(Tip::compareTo).orElse(new Tip(-1, 0));
         TreeSet<Integer> voters = new TreeSet<>();
         cluster.main().ifPresent(main -> main.state().voters().at(main.knownEnd() - 1).value()
             .ifPresentOrElse(set -> voters.addAll(set.ids()), () -> voters.addAll(main.staticVoters().ids())));

@@ -11,6 +11,8 @@ import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.describe.Description;
+import kraftaudit.replay.quorum.describe.NodeState;
 
 /**
  * {@code describe} as CSV: a row for each node of an answer, or one row with empty node columns if an answer names no node.
@@ -18,11 +20,11 @@ import kraftaudit.replay.quorum.QuorumAnswer;
  */
 public final class DescribeCsv {
     private static final Table<Description> ANSWER = Table.<Description>empty()
-        .with("branch", answer -> answer.branch().copies().stream().sorted().toList())
+        .with("branch", answer -> answer.branch().holders().stream().sorted().toList())
         .with("high_watermark", Description::answered)
         .with("status", Description::status)
-        .with("exposed_end", answer -> answer.bounds().exposedEnd())
-        .with("durable_end", answer -> answer.bounds().durableEnd())
+        .with("exposed_end", answer -> answer.ends().exposedEnd())
+        .with("durable_end", answer -> answer.ends().durableEnd())
         .with("leader_id", answer -> answer.leader().map(leader -> leader.id()))
         .with("leader_epoch", Description::leaderEpoch);
     private static final Table<Within<Description, NodeState>> NODE = Table.<Within<Description, NodeState>>empty()
@@ -42,8 +44,8 @@ public final class DescribeCsv {
         .with(ANSWER, Row::answer)
         .withOptional(NODE, row -> row.node().map(node -> new Within<>(row.answer(), node)))
         .with("committed_source", row -> DescribeDocuments.source(row.answer()))
-        .with("note", row -> row.node().map(NodeState::note).filter(note -> !note.isEmpty()).orElseGet(() -> row.answer()
-                .committed() instanceof Description.Empty empty ? empty.why() : ""))
+        .with("note", row -> row.node().map(DescribeWords::note).filter(note -> !note.isEmpty()).orElseGet(() -> row.answer()
+                .committed() instanceof Description.Empty empty ? DescribeWords.clause(empty.why()) : ""))
         .withOptional(RangeColumns.TABLE, row -> RangeColumns.of(row.quorum(), row.described().time()));
 
     private DescribeCsv() {

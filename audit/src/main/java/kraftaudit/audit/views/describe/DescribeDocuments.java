@@ -13,6 +13,8 @@ import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.describe.Description;
+import kraftaudit.replay.quorum.describe.NodeState;
 import kraftaudit.replay.quorum.watermark.Stall;
 
 /** The shapes of {@code describe} in JSON. */
@@ -99,18 +101,19 @@ public final class DescribeDocuments {
 
     private static AnswerDocument answer(Described described, Description answer) {
         QuorumAnswer quorum = DescribedMoment.of(described, answer);
-        return new AnswerDocument(answer.branch().main(), answer.branch().apart() ? OptionalLong.empty()
-            : answer.branch().forkOffset(), answer.branch().copies(),
+        return new AnswerDocument(answer.branch().isMain(), answer.branch().apart() ? OptionalLong.empty()
+            : answer.branch().forkOffset(), answer.branch().holders(),
             answer.leader().map(l -> OptionalInt.of(l.id())).orElse(OptionalInt.empty()), answer.leaderEpoch(), answer.answered(),
-            answer.status().map(Enum::name), answer.exposed(), answer.bounds().exposedEnd(), answer.bounds().durableEnd(),
+            answer.status().map(Enum::name), answer.exposed(), answer.ends().exposedEnd(), answer.ends().durableEnd(),
             answer.logEndOffset(),
-            answer.maxFollowerLag(), answer.current().voters().map(Documents::voters), answer.current().source(),
+            answer.maxFollowerLag(), answer.current().voters().map(Documents::voters),
+            DescribeWords.clause(answer.current().source()),
             answer.pendingDifference().map(ChangeDocuments::difference), committed(answer),
             source(answer), fixed(answer.committed()), whyEmpty(answer.committed()),
-            answer.bounds().exposedVoters().map(Documents::span),
-            answer.bounds().durableVoters().map(Documents::span), answer.nodes().stream().map(DescribeDocuments::node).toList(),
+            answer.ends().exposedVoters().map(Documents::span),
+            answer.ends().durableVoters().map(Documents::span), answer.nodes().stream().map(DescribeDocuments::node).toList(),
             answer.proofs().stream().map(Documents::proof).toList(),
-            answer.pending().stream().map(ChangeDocuments::change).toList(),
+            answer.pending().stream().map(Description.Pending::record).map(ChangeDocuments::change).toList(),
             quorum.stall().map(DescribeDocuments::stall), Optional.of(QuorumAnswers.released(quorum)));
     }
 
@@ -134,7 +137,7 @@ public final class DescribeDocuments {
     }
 
     private static Optional<String> whyEmpty(Description.Committed committed) {
-        return committed instanceof Description.Empty empty ? Optional.of(empty.why())
+        return committed instanceof Description.Empty empty ? Optional.of(DescribeWords.clause(empty.why()))
             : committed instanceof Description.Fixed fixed && fixed.span().status().isEmpty()
             ? Optional.of("no copy holds the election that lists the static voters") : Optional.empty();
     }
@@ -144,6 +147,6 @@ public final class DescribeDocuments {
         return new NodeDocument(state.id(), state.directoryId().map(DirectoryId::toString),
             state.endpoints().stream().map(Endpoint::toString).toList(), state.role().name(), state.copies(),
             state.sentinel() ? Optional.of(false) : Optional.empty(), state.sentinel() ? sentinel : state.logEndOffset(),
-            state.lag(), sentinel, sentinel, Optional.of(state.note()).filter(n -> !n.isEmpty()));
+            state.lag(), sentinel, sentinel, Optional.of(DescribeWords.note(state)).filter(n -> !n.isEmpty()));
     }
 }

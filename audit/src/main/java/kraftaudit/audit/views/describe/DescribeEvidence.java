@@ -17,11 +17,10 @@ import kraftaudit.audit.views.describe.DescribeText.Part;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.quorum.QuorumAnswer;
-import kraftaudit.replay.quorum.changes.Transition;
-import kraftaudit.replay.quorum.watermark.Watermarks;
+import kraftaudit.replay.quorum.describe.Description;
+import kraftaudit.replay.quorum.describe.NodeState;
 
 /** The part of {@code describe} that says what its answer rests on. */
 final class DescribeEvidence {
@@ -39,22 +38,21 @@ final class DescribeEvidence {
         }
         committed(page, answer, quorum, part);
         if (quorum.asked() != QuorumAnswer.Asked.TIME) {
-            quorum.committed().source().flatMap(source -> source.verdict().sign())
+            quorum.committed().sign()
                 .ifPresent(sign -> page.line(6, 8, English.sentences(List.of(SignWords.evidence(sign))) + "."));
         }
         page.line(2, 6, "Current voters: " + answer.current().voters().map(set -> English.list(List.copyOf(set.ids())))
-            .orElse("unknown") + " (" + answer.current().source() + ")." + inProgress(answer));
+            .orElse("unknown") + " (" + DescribeWords.clause(answer.current().source()) + ")." + inProgress(answer));
         // The answer for an earlier moment does not rest on how far the log got afterwards.
         boolean atEnd = answer.logEndOffset().isPresent();
         if (atEnd) {
             durable(page, answer);
         }
-        for (Transition change : answer.pending()) {
-            page.line(2, 6, "This high watermark excludes the change at offset " + Names.number(change.offset()) + ": "
-                + VoterChangesText.what(change.change()) + " (outcome: "
-                + outcome(change, Watermarks.of(described.analysis().quorum(), quorum.branch().orElseThrow())).word() + ")");
+        for (Description.Pending change : answer.pending()) {
+            page.line(2, 6, "This high watermark excludes the change at offset " + Names.number(change.record().offset()) + ": "
+                + VoterChangesText.what(change.record().change()) + " (outcome: " + Standing.of(change.verdict()).word() + ")");
         }
-        ProofText.assumptions(page, 2, atEnd ? shown(answer, quorum) : shownFor(answer), described.strains());
+        ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
         described.stopped().filter(any -> atEnd || !answer.exposed())
             .ifPresent(found -> VoterChangesText.stopped(page, 2, found));
         notes(page, answer, part);
@@ -64,18 +62,6 @@ final class DescribeEvidence {
         return answer.pendingDifference().filter(d -> !d.isEmpty()).map(d -> " A change was in progress: "
             + DifferenceWords.text(d) + ".")
             .orElse("");
-    }
-
-    private static Standing outcome(Transition change, Watermarks watermarks) {
-        boolean isRecord = change.appended().kind() == Cause.Kind.RECORD && change.status() != Status.LOST;
-        if (isRecord && change.change() instanceof Transition.Voters voters) {
-            return Standing.of(watermarks.verdicts().of(change.appended(), voters.after()));
-        }
-        return switch (change.status()) {
-            case PROVEN -> Standing.COMMITTED;
-            case UNPROVEN -> Standing.UNDECIDED;
-            case LOST -> Standing.LOST;
-        };
     }
 
     private static void highWatermark(Page page, Description answer, QuorumAnswer quorum) {
@@ -95,10 +81,10 @@ final class DescribeEvidence {
             page.line(2, 6, "The files do not prove that the high watermark reached " + h + ". This is the answer if it did.");
         }
         shownFor(answer).forEach(proof -> evidence(page, proof));
-        long proven = answer.bounds().exposedEnd();
+        long proven = answer.ends().exposedEnd();
         if (quorum.asked() == QuorumAnswer.Asked.PRESENT && 0 < proven && proven < answer.highWatermark()) {
             page.line(2, 6, "They prove that the high watermark reached " + Names.number(proven) + ".");
-            ofProvenPart(answer, quorum).forEach(proof -> evidence(page, proof));
+            answer.ends().exposedProofs().forEach(proof -> evidence(page, proof));
         }
     }
 
@@ -108,7 +94,7 @@ final class DescribeEvidence {
 
     private static void committed(Page page, Description answer, QuorumAnswer quorum, Part part) {
         if (answer.committed() instanceof Description.Empty empty) {
-            page.line(2, 6, "No committed voters are shown, because " + empty.why() + ".");
+            page.line(2, 6, "No committed voters are shown, because " + DescribeWords.clause(empty.why()) + ".");
             return;
         }
         // Only both parts together begin with a sentence about the voters.
@@ -126,24 +112,18 @@ final class DescribeEvidence {
     }
 
     /** Every proof that is named in the text. */
-    private static List<Proof> shown(Description answer, QuorumAnswer quorum) {
-        return Stream.of(shownFor(answer), ofProvenPart(answer, quorum), answer.bounds().durableProofs()).flatMap(List::stream)
+    private static List<Proof> shown(Description answer) {
+        return Stream.of(shownFor(answer), answer.ends().exposedProofs(), answer.ends().durableProofs()).flatMap(List::stream)
             .distinct().toList();
     }
 
-    private static List<Proof> ofProvenPart(Description answer, QuorumAnswer quorum) {
-        return quorum.branch().filter(any -> answer.bounds().exposedEnd() > 0).stream()
-            .flatMap(branch -> branch.proofsOf(answer.bounds().exposedEnd() - 1).stream()).filter(proof -> proof.kind().exposed())
-            .toList();
-    }
-
     private static void durable(Page page, Description answer) {
-        Description.Bounds bounds = answer.bounds();
-        if (bounds.durableEnd() > Math.max(bounds.exposedEnd(), answer.highWatermark())) {
-            page.line(2, 6, "The records below " + Names.number(bounds.durableEnd()) + " can no longer be lost."
-                + bounds.durableVoters().map(span -> " At that offset, the voters are " + QuorumWords.voters(span) + ".")
+        Description.ProvenEnds ends = answer.ends();
+        if (ends.durableEnd() > Math.max(ends.exposedEnd(), answer.highWatermark())) {
+            page.line(2, 6, "The records below " + Names.number(ends.durableEnd()) + " can no longer be lost."
+                + ends.durableVoters().map(span -> " At that offset, the voters are " + QuorumWords.voters(span) + ".")
                     .orElse(""));
-            bounds.durableProofs().stream().filter(p -> !shownFor(answer).contains(p))
+            ends.durableProofs().stream().filter(p -> !shownFor(answer).contains(p))
                 .forEach(proof -> evidence(page, proof));
         }
     }
@@ -156,8 +136,8 @@ final class DescribeEvidence {
 
     private static void notes(Page page, Description answer, Part part) {
         for (NodeState node : answer.nodes()) {
-            if (!node.note().isEmpty()) {
-                page.line(2, 6, "Node " + node.id() + ": " + node.note() + ".");
+            if (!DescribeWords.note(node).isEmpty()) {
+                page.line(2, 6, "Node " + node.id() + ": " + DescribeWords.note(node) + ".");
             }
         }
         if (answer.nodes().stream().anyMatch(NodeState::sentinel)) {

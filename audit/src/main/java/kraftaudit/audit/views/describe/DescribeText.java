@@ -22,6 +22,8 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.quorum.Proviso;
 import kraftaudit.replay.quorum.QuorumAnswer;
+import kraftaudit.replay.quorum.describe.Description;
+import kraftaudit.replay.quorum.describe.NodeState;
 import kraftaudit.replay.quorum.watermark.Certainty;
 import kraftaudit.replay.quorum.watermark.Stall;
 
@@ -53,12 +55,12 @@ public final class DescribeText {
             first = false;
             if (several || described.answers().size() > 1) {
                 page.line(0, 2, Words.cluster(cluster) + ", "
-                    + QuorumWords.whose(cluster, DescribedMoment.branch(cluster, answer)));
+                    + QuorumWords.whose(cluster, answer.branch()));
                 page.blank();
             }
             boolean hasNoMoment = answer.asked().isEmpty() && answer.logEndOffset().isEmpty() || described.ofTime();
             if (hasNoMoment && answer.highWatermark() == 0 && answer.committed() instanceof Description.Empty outside) {
-                page.line(0, 2, English.sentences(List.of(outside.why())) + ".");
+                page.line(0, 2, English.sentences(List.of(DescribeWords.clause(outside.why()))) + ".");
                 continue;
             }
             QuorumAnswer quorum = DescribedMoment.of(described, answer);
@@ -165,7 +167,7 @@ public final class DescribeText {
             boolean isLogged = quorum.stall().filter(Stall::isExact).isPresent();
             field(page, "HighWatermark", range.atMost() + (isLogged ? " (as its leader logged it)" : ""));
         }
-        long replicated = answer.bounds().durableEnd();
+        long replicated = answer.ends().durableEnd();
         if (quorum.stall().isPresent()) {
             page.line(NAME, NAME, "(not above " + quorum.stall().get().highWatermark() + " while the voter change is stalled)");
         } else if (quorum.asked() == QuorumAnswer.Asked.PRESENT && range.atLeast() <= replicated && replicated < range.atMost()) {
@@ -192,7 +194,8 @@ public final class DescribeText {
     private static Optional<String> caveat(Description answer, QuorumAnswer quorum) {
         if (answer.committed() instanceof Description.Empty empty) {
             boolean isPresent = quorum.asked() == QuorumAnswer.Asked.PRESENT;
-            return Optional.of(isPresent ? "last known: " + AnswerWords.withReason(quorum) : "(" + empty.why() + ")");
+            return Optional.of(isPresent ? "last known: " + AnswerWords.withReason(quorum)
+                : "(" + DescribeWords.clause(empty.why()) + ")");
         } else if (answer.committed() instanceof Description.Fixed fixed && answer.committedVoters().isEmpty()) {
             boolean isKnown = fixed.span().voters().isPresent();
             return Optional.of("(" + (isKnown ? "by the settings: " + QuorumWords.voters(fixed.span())
@@ -207,7 +210,7 @@ public final class DescribeText {
 
     /** Without a known leader, any voter can have been it. */
     private static String role(NodeState node, Description answer) {
-        return node.role() == NodeState.Role.FOLLOWER && answer.leader().isEmpty() ? "-" : node.role().word();
+        return node.role() == NodeState.Role.FOLLOWER && answer.leader().isEmpty() ? "-" : DescribeWords.role(node);
     }
 
     private static void field(Page page, String name, String value) {

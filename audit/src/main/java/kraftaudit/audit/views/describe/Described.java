@@ -9,6 +9,8 @@ import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Strain;
 import kraftaudit.audit.verdict.answers.StoppedAnswer;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.quorum.describe.Describe;
+import kraftaudit.replay.quorum.describe.Description;
 
 /**
  * Everything that {@code describe} prints about one cluster.
@@ -29,14 +31,15 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
     /** Every cluster, now or at a high watermark; clusters that do not go as far have no answers. */
     public static List<Described> of(List<ClusterReport> reports, OptionalLong at) {
         return reports.stream().map(report -> new Described(report.cluster(),
-            at.isPresent() ? Describe.at(report.analysis(), at.getAsLong()) : Describe.present(report.analysis()),
+            at.isPresent() ? Describe.at(report.analysis().quorum(), at.getAsLong())
+                : Describe.present(report.analysis().quorum()),
             Strain.of(report.cluster(), report.findings()), StoppedAnswer.of(report.cluster()), report.analysis(),
             OptionalLong.empty())).toList();
     }
 
     /** The same, without an answer for a time whose records a restore has undone. */
     public Described atTime(long time, Analysis generation) throws IOException {
-        return new Described(cluster, Describe.atTime(generation, time), strains, stopped, generation,
+        return new Described(cluster, Describe.atTime(generation.quorum(), time), strains, stopped, generation,
             OptionalLong.of(time));
     }
 

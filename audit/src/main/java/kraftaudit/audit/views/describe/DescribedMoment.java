@@ -3,11 +3,10 @@ package kraftaudit.audit.views.describe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import kraftaudit.audit.answers.BranchName;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.describe.Description;
 
 /** Finds the answer of {@link QuorumHistory} for the moment and the branch of a description. */
 final class DescribedMoment {
@@ -16,7 +15,7 @@ final class DescribedMoment {
 
     static QuorumAnswer of(Described described, Description answer) {
         QuorumHistory history = QuorumHistory.of(described.analysis().quorum());
-        Branch branch = branch(described.cluster(), answer);
+        Branch branch = answer.branch();
         if (!described.ofTime() && answer.asked().isEmpty()) {
             return history.present(branch);
         }
@@ -27,10 +26,5 @@ final class DescribedMoment {
         } catch (IOException gone) {
             throw new UncheckedIOException(gone);
         }
-    }
-
-    static Branch branch(CaptureHistory cluster, Description answer) {
-        return cluster.branches().stream().filter(branch -> BranchName.of(branch).equals(answer.branch())).findFirst()
-            .orElseThrow();
     }
 }

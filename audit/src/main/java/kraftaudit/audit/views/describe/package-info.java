@@ -1,2 +1,2 @@
-/** The command {@code describe}: what DescribeQuorum would have answered. */
+/** The command {@code describe}, which prints the answers of {@code replay.quorum.describe}. */
 package kraftaudit.audit.views.describe;

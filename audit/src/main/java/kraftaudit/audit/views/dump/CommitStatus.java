@@ -13,7 +13,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.proof.Proof;
-import kraftaudit.replay.quorum.timing.CommitTimes;
+import kraftaudit.replay.quorum.HighWatermarks;
 
 /**
  * Finds the commit status of one record after another. {@link CaptureHistory#status} looks through all branches and proofs.
@@ -45,7 +45,7 @@ final class CommitStatus {
         void add(Analysis analysis, boolean withCommittedEnds) {
             CaptureHistory cluster = analysis.cluster();
             committedEnds.put(cluster, cluster.branches().stream().filter(branch -> withCommittedEnds).collect(Collectors.toMap(
-                branch -> branch, branch -> CommitTimes.of(analysis.quorum(), branch).present().atLeast())));
+                branch -> branch, branch -> new HighWatermarks(analysis.quorum(), branch).present().atLeast())));
             for (CopyHistory copy : cluster.copies()) {
                 clusters.put(copy.scan().directory(), cluster);
             }

@@ -28,30 +28,26 @@ import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
+import kraftaudit.replay.quorum.HighWatermarks;
+import kraftaudit.replay.quorum.QuorumAnswer.HighWatermark;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
-import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.Stalls;
-import kraftaudit.replay.quorum.watermark.Bounds;
 import kraftaudit.replay.quorum.watermark.Stall;
 
 /**
  * What the chart of the metadata log shows: how far the log went, and what is known of its high watermark. Kafka does not store
  * the high watermark, so the files only give bounds. Times are in milliseconds since 1970.
  *
- * @param levels       what is known of the high watermark at a time, or at {@link Bounds#END}
- * @param committedEnd the records below it are committed by now, even if no file says since when
+ * @param levels       the range of the high watermark at a time
+ * @param present      the same at the end of the copies
  * @param sides        records that are not in the present log
  * @param spells       the times in which commits were late, or clients could not write
  */
-public record LogChart(Stretch log, Levels levels, long committedEnd, List<Stalled> stalls, List<Side> sides,
+public record LogChart(Stretch log, Levels levels, HighWatermark present, List<Stalled> stalls, List<Side> sides,
     List<Drop> drops, List<Spell> spells) {
-    /** The range of the high watermark, and the estimate within it. */
-    public record Level(long atLeast, long estimate, long atMost) {
-    }
-
     interface Levels {
         /** @param logEnd the end of the log at a time, as the chart draws it */
-        Level at(long time, LongUnaryOperator logEnd);
+        HighWatermark at(long time, LongUnaryOperator logEnd);
     }
 
     /** A place on both axes. */
@@ -109,8 +105,8 @@ public record LogChart(Stretch log, Levels levels, long committedEnd, List<Stall
         Branch main = history.main().orElseThrow();
         Clock clock = clocks.main();
         Stretch log = stretch(main, clock, main.held().startOffset(), clock.last());
-        CommitTimes times = CommitTimes.of(quorum, main);
-        return new LogChart(log, levels(times), times.present().atLeast(),
+        HighWatermarks ranges = new HighWatermarks(quorum, main);
+        return new LogChart(log, ranges::at, ranges.present(),
             Stalls.of(quorum).all().stream().map(stall -> stalled(stall, log)).toList(),
             sides(history, clocks, List.of(), new Troubles(List.of(Interval.ALWAYS))), List.of(), List.of());
     }
@@ -130,19 +126,12 @@ public record LogChart(Stretch log, Levels levels, long committedEnd, List<Stall
                 drops.add(drop(event, undone));
             }
         }
-        return new LogChart(copied.log, copied.levels, copied.committedEnd, copied.stalls, sides, drops, Spell.all(analysis));
+        return new LogChart(copied.log, copied.levels, copied.present, copied.stalls, sides, drops, Spell.all(analysis));
     }
 
-    private static Levels levels(CommitTimes times) {
-        Bounds.Range present = times.present();
-        Level last = new Level(present.atLeast(), times.estimateAt(Bounds.END, present), present.atMost());
-        return (time, logEnd) -> {
-            if (time == Bounds.END) {
-                return last;
-            }
-            Bounds.Range range = times.at(time, logEnd);
-            return new Level(range.atLeast(), times.estimateAt(time, range, logEnd), range.atMost());
-        };
+    /** The records below it are committed by now, even if no file says since when. */
+    public long committedEnd() {
+        return present.atLeast();
     }
 
     /** The end of the present log at a place; NaN if the files do not show it. */
@@ -156,10 +145,13 @@ public record LogChart(Stretch log, Levels levels, long committedEnd, List<Stall
     }
 
     /** What is known of the high watermark at a place. At the end of the log, that is the answer for the present. */
-    public Level highWatermark(Axis axis, double place) {
+    public HighWatermark highWatermark(Axis axis, double place) {
+        if (place >= log.until().on(axis)) {
+            return present;
+        }
         long time = (long) (axis == Axis.TIME ? place : log.clock().timeAt(Math.floor(place) - 1));
         long end = axis == Axis.TIME ? log.writtenBy(time) : (long) place;
-        return levels.at(place >= log.until().on(axis) ? Bounds.END : time, other -> other == time ? end : log.writtenBy(other));
+        return levels.at(time, other -> other == time ? end : log.writtenBy(other));
     }
 
     // ---- the present log ----

@@ -18,9 +18,9 @@ import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.Outcome;
-import kraftaudit.audit.views.describe.Describe;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.quorum.describe.Describe;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Control;
 import kraftaudit.written.DataValues;
@@ -212,7 +212,7 @@ class LeaderCasesTest {
         AuditReport report = WrittenCapture.of(withEpoch31(1, 3, 32, -1), withEpoch31(2, 1, 31, -1), withEpoch31(3, 3, 32, -1))
             .audit(folder);
         assertEquals(List.of(), broken(report));
-        assertEquals(OptionalInt.of(32), Describe.now(report.clusters().get(0).analysis()).get(0).leaderEpoch());
+        assertEquals(OptionalInt.of(32), Describe.now(report.clusters().get(0).analysis().quorum()).get(0).leaderEpoch());
         assertEquals(List.of(), broken(WrittenCapture.of(withEpoch31(1, -1, 32, 2)).audit(folder)));
     }
 

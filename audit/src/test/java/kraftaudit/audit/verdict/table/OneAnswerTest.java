@@ -26,8 +26,6 @@ import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
-import kraftaudit.audit.views.describe.Describe;
-import kraftaudit.audit.views.describe.Description;
 import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Subject;
@@ -37,6 +35,8 @@ import kraftaudit.audit.views.voters.VotersCsv;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.quorum.describe.Describe;
+import kraftaudit.replay.quorum.describe.Description;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
 import kraftaudit.replay.quorum.watermark.Watermarks;
 import kraftaudit.simulation.SimulatedCapture;
@@ -166,7 +166,8 @@ class OneAnswerTest {
     }
 
     private static void assertDescribeAgrees(CaptureHistory cluster, QuorumSpan span, long h) {
-        Description answer = Describe.at(Analyses.of(cluster), h).stream().filter(any -> any.branch().equals(span.branch()))
+        Description answer = Describe.at(Analyses.of(cluster).quorum(), h).stream()
+            .filter(any -> BranchName.of(any.branch()).equals(span.branch()))
             .findFirst()
             .orElseThrow();
         Optional<VoterSpan> voters = Optional.empty();

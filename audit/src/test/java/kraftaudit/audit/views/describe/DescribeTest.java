@@ -21,6 +21,9 @@ import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.proof.ProofKind;
 import kraftaudit.replay.quorum.changes.VoterDifference;
+import kraftaudit.replay.quorum.describe.Describe;
+import kraftaudit.replay.quorum.describe.Description;
+import kraftaudit.replay.quorum.describe.NodeState;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
@@ -39,13 +42,13 @@ class DescribeTest {
     private Path folder;
 
     private static Description now(CaptureHistory history) {
-        List<Description> answers = Describe.now(Analyses.of(history));
+        List<Description> answers = Describe.now(Analyses.of(history).quorum());
         assertEquals(1, answers.size());
         return answers.get(0);
     }
 
     private static Description at(CaptureHistory history, long highWatermark) {
-        List<Description> answers = Describe.at(Analyses.of(history), highWatermark);
+        List<Description> answers = Describe.at(Analyses.of(history).quorum(), highWatermark);
         assertEquals(1, answers.size());
         return answers.get(0);
     }
@@ -96,13 +99,13 @@ class DescribeTest {
     @Test
     void byDefaultThePresentWithWhatALeaderExposedAsTheLowerBound() {
         Description answer = now(Read.sample(ReplayOptions.NONE, "reconfiguration"));
-        assertEquals(77, answer.bounds().exposedEnd(), "data of epoch 2 behind its first batch, which ends at 77");
+        assertEquals(77, answer.ends().exposedEnd(), "data of epoch 2 behind its first batch, which ends at 77");
         assertEquals(OptionalLong.of(77), answer.answered(), "the removal at offset 100 is 7 s old, and has no proof");
-        assertEquals(118, answer.bounds().durableEnd());
+        assertEquals(118, answer.ends().durableEnd());
         assertEquals(List.of(1, 2, 3), List.copyOf(((Description.Recorded) answer.committed()).span().voters().get().ids()));
-        assertEquals(List.of(1, 2), List.copyOf(answer.bounds().durableVoters().get().voters().get().ids()));
+        assertEquals(List.of(1, 2), List.copyOf(answer.ends().durableVoters().get().voters().get().ids()));
         assertEquals(List.of(1, 2), List.copyOf(answer.current().voters().get().ids()));
-        assertEquals(List.of(ProofKind.MAJORITY), answer.bounds().durableProofs().stream().map(p -> p.kind()).toList());
+        assertEquals(List.of(ProofKind.MAJORITY), answer.ends().durableProofs().stream().map(p -> p.kind()).toList());
         assertEquals(1, answer.pending().size());
 
         // 3 is not a current voter, but its copy is here: an observer, so no sentinels
@@ -122,19 +125,20 @@ class DescribeTest {
         assertInstanceOf(Description.Empty.class, answer.committed());
         assertEquals(OptionalLong.empty(), answer.answered());
         assertEquals(OptionalInt.of(epoch), answer.leaderEpoch());
-        assertEquals(lastExposed, answer.bounds().exposedEnd());
-        assertTrue(answer.bounds().exposedVoters().isPresent(), "the last proven set stands beside it");
+        assertEquals(lastExposed, answer.ends().exposedEnd());
+        assertTrue(answer.ends().exposedVoters().isPresent(), "the last proven set stands beside it");
     }
 
     @Test
     void aLostChangeIsNoAnswerOfTheMainBranch() {
         CaptureHistory history = Read.sample(ReplayOptions.NONE, "lost-voter-change");
         assertEquals(List.of(1, 2, 3), List.copyOf(now(history).current().voters().get().ids()));
-        assertEquals("its log diverges at offset 52 and ends at 58", node(now(history), 1).note());
+        assertEquals("its log diverges at offset 52 and ends at 58", DescribeWords.note(node(now(history), 1)));
         assertEquals(OptionalLong.of(52), node(now(history), 1).logEndOffset());
 
-        assertEquals(List.of(true), Describe.at(Analyses.of(history), 55).stream().map(a -> a.branch().main()).toList());
-        assertEquals(1, Describe.at(Analyses.of(history), 52).size(), "below the fork the branches are one");
+        assertEquals(List.of(true),
+            Describe.at(Analyses.of(history).quorum(), 55).stream().map(a -> a.branch().isMain()).toList());
+        assertEquals(1, Describe.at(Analyses.of(history).quorum(), 52).size(), "below the fork the branches are one");
     }
 
     // ---- KIP-1204 ----
@@ -236,7 +240,7 @@ class DescribeTest {
     @Test
     void noLogAtAll() {
         NodeDirectory bare = new NodeDirectory().identity("id", 1, WrittenVoter.directory(1, 1)).quorumState(2, 7);
-        assertTrue(Describe.now(Analyses.of(copies("node1", bare))).isEmpty());
+        assertTrue(Describe.now(Analyses.of(copies("node1", bare)).quorum()).isEmpty());
     }
 
     @Test
@@ -249,7 +253,7 @@ class DescribeTest {
         assertEquals(3, answer.leader().orElseThrow().id());
         assertEquals(OptionalLong.empty(), answer.leader().get().offset());
         assertInstanceOf(Description.Empty.class, answer.committed());
-        assertEquals(3, answer.bounds().exposedEnd());
+        assertEquals(3, answer.ends().exposedEnd());
     }
 
     @Test
@@ -257,9 +261,9 @@ class DescribeTest {
         // both voters hold the LeaderChange of epoch 2 and are in epoch 2: it cannot be lost, and nobody need have exposed it
         WrittenLog log = WrittenLog.of(BORN + "voters 1 2; noop; lead 2");
         Description answer = now(copies("node1", log.node("id", 1, 2), "node2", log.node("id", 2, 2)));
-        assertEquals(9, answer.bounds().durableEnd());
+        assertEquals(9, answer.ends().durableEnd());
         Description.Empty empty = assertInstanceOf(Description.Empty.class, answer.committed());
-        assertTrue(empty.why().contains("can no longer be lost"), empty.why());
+        assertTrue(DescribeWords.clause(empty.why()).contains("can no longer be lost"), DescribeWords.clause(empty.why()));
     }
 
     @Test
@@ -288,7 +292,7 @@ class DescribeTest {
         assertInstanceOf(Description.Empty.class, at(history, 102).committed());
         assertEquals(List.of(1, 2), List.copyOf(
             ((Description.Recorded) at(history, 103).committed()).span().voters().get().ids()));
-        assertTrue(Describe.at(Analyses.of(history), 105).isEmpty(), "beyond the log");
+        assertTrue(Describe.at(Analyses.of(history).quorum(), 105).isEmpty(), "beyond the log");
         assertEquals(104, Describe.highest(history));
     }
 
@@ -356,7 +360,7 @@ class DescribeTest {
         NodeDirectory damaged = log.node("id", 2, 1).segment(0, segment);
         Description answer = now(copies("node1", log.node("id", 1, 1), "node2", damaged));
         assertEquals(OptionalLong.of(8), node(answer, 2).logEndOffset());
-        assertEquals("its log is damaged at offset 8", node(answer, 2).note());
+        assertEquals("its log is damaged at offset 8", DescribeWords.note(node(answer, 2)));
         assertEquals(OptionalLong.of(2), answer.maxFollowerLag());
     }
 
@@ -365,7 +369,7 @@ class DescribeTest {
     @Test
     void branchesThatAreBothProvenAreBothDescribed() {
         List<Description> answers = Describe.now(Analyses.of(Read.written(ReplayOptions.NONE, folder,
-            CompareTest.splitQuorum())));
+            CompareTest.splitQuorum())).quorum());
         assertEquals(2, answers.size());
         assertEquals(List.of(List.of(0, 1, 2), List.of(0)),
             answers.stream().map(a -> List.copyOf(a.current().voters().get().ids())).toList());

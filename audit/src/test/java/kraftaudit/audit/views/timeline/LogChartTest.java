@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -29,6 +30,7 @@ import kraftaudit.audit.views.timeline.exports.SvgPen;
 import kraftaudit.audit.views.timeline.exports.TimelineSvg;
 import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
 import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
+import kraftaudit.replay.quorum.QuorumAnswer.HighWatermark;
 import kraftaudit.replay.quorum.QuorumHistory;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.quorum.timing.Stalls;
@@ -42,11 +44,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chart of the metadata log, compared with what live quorums answered. */
 class LogChartTest {
-    private static final LogChart.Levels UNKNOWN = (time, logEnd) -> new LogChart.Level(0, 0, logEnd.applyAsLong(time));
+    private static final LogChart.Levels UNKNOWN = (time, logEnd) -> between(0, logEnd.applyAsLong(time));
     private static final Path STALLS = Path.of("src/test/voters/removal-stalls.tar.xz");
     private static final Path POLLED = Path.of("src/test/resources/polled-histories.tar.xz");
 
     private ClusterReport report;
+
+    private static HighWatermark between(long atLeast, long atMost) {
+        return new HighWatermark(0, atLeast, atMost, atMost, Optional.empty(), atLeast, atLeast);
+    }
 
     private Timeline timeline(Path... capture) throws Exception {
         return timeline(Pipe.Settings.defaults(), capture);
@@ -188,7 +194,7 @@ class LogChartTest {
     void theLineFollowsTheLogWhereTheRangeIsWide() throws Exception {
         Timeline timeline = timeline(Captures.unpacked(Path.of("src/test/watermarks/late-return.tar.xz")));
         long time = Instant.parse("2027-01-08T11:30:50Z").toEpochMilli();
-        LogChart.Level level = chart(timeline).highWatermark(Axis.TIME, time);
+        HighWatermark level = chart(timeline).highWatermark(Axis.TIME, time);
 
         assertTrue(level.atMost() - level.atLeast() > 200, level::toString);
         assertEquals(430, level.estimate(), 1);
@@ -246,7 +252,7 @@ class LogChartTest {
         List<Spell> spells = LongStream.of(300_000, 310_000, 600_000).mapToObj(after -> new Spell(start + after,
             start + after + 5000, Symbol.DOWN, List.of("clients waited"), new Figure.Field("Clients", ""))).toList();
         LogChart chart = new LogChart(new LogChart.Stretch(times.build(), offset -> true, new LogChart.Place(start, 0),
-            new LogChart.Place(end, 1000)), UNKNOWN, 1000, List.of(), List.of(), List.of(), spells);
+            new LogChart.Place(end, 1000)), UNKNOWN, between(0, 1000), List.of(), List.of(), List.of(), spells);
         StringBuilder svg = new StringBuilder();
         SvgPen pen = new SvgPen(svg, Palette.LIGHT, "");
         ChartBrush brush = new ChartBrush(chart, new Viewport(Axis.TIME, start, end, 800), 200, 0, ChartBrush.HEIGHT);
@@ -300,7 +306,7 @@ class LogChartTest {
             new LogChart.Place(clock.timeAt(5_000_000), 5_000_000), new LogChart.Place(clock.timeAt(5_000_010), 5_000_010)),
             List.of("10 records lost"), false);
         LogChart week = new LogChart(new LogChart.Stretch(clock, offset -> true, new LogChart.Place(start, 0),
-            new LogChart.Place(end, 10_000_000)), UNKNOWN, 10_000_000, List.of(), List.of(lost),
+            new LogChart.Place(end, 10_000_000)), UNKNOWN, between(0, 10_000_000), List.of(), List.of(lost),
             List.of(), List.of());
         StringBuilder svg = new StringBuilder();
         SvgPen pen = new SvgPen(svg, Palette.LIGHT, "");

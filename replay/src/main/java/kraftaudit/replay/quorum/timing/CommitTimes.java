@@ -64,13 +64,13 @@ public final class CommitTimes {
     }
 
     private Bounds readBounds() {
-        List<AtLeast> lower = new ArrayList<>(verdicts.present().lower());
+        List<AtLeast> lower = new ArrayList<>(verdicts.lowerBounds());
         lower.addAll(DatedProofs.bounds(quorum.cluster(), branch));
         for (Witness witness : evidence.witnesses()) {
             witness.commits(epoch -> evidence.leaderOf(OptionalInt.of(epoch)).equals(OptionalInt.of(witness.node())))
                     .forEach(lower::add);
         }
-        List<AtMost> upper = new ArrayList<>(verdicts.present().hold().stream().toList());
+        List<AtMost> upper = new ArrayList<>(verdicts.upperBound().stream().toList());
         evidence.witnesses().stream().flatMap(Witness::resignations).flatMap(line -> afterResignation(line).stream())
                 .forEach(upper::add);
         blockedEnd.map(BlockedEnd::bound).ifPresent(upper::add);
@@ -108,7 +108,7 @@ public final class CommitTimes {
             || !branch.held().epochAt(left.highWatermark() - 1).equals(OptionalInt.of(left.epoch()))) {
             return Optional.empty();
         }
-        boolean isLastWord = left.highWatermark() >= verdicts.present().atLeast() && branch.lastVoters()
+        boolean isLastWord = left.highWatermark() >= verdicts.reached() && branch.lastVoters()
             .filter(voters -> new Ceiling(quorum.cluster(), branch).excludesLaterLeader(left.epoch(), lastRecord.getAsLong(),
                 voters)).isPresent();
         long until = isLastWord ? Bounds.END
@@ -145,6 +145,11 @@ public final class CommitTimes {
         return clocks.widest();
     }
 
+    /** The last time at which a record is known to have waited for its commit; empty if no wait is seen to have ended. */
+    public OptionalLong heldUpUntil(long offset) {
+        return bounds.lastBelow(offset).stream().mapToLong(AtMost::until).filter(until -> until != Bounds.END).findFirst();
+    }
+
     public Bounds bounds() {
         return bounds;
     }
@@ -163,8 +168,8 @@ public final class CommitTimes {
     /** The range at the end of the copies. It never includes a voter change that is not committed. */
     public Bounds.Range present() {
         Bounds.Range range = bounds.at(Bounds.END, Bounds.END, this::logEnd);
-        long limit = Math.max(verdicts.present().atLeast(), verdicts.firstUncommitted());
-        return range.atLeast() <= limit ? range : new Bounds.Range(verdicts.present().lower(), range.hold(), range.atMost());
+        long limit = Math.max(verdicts.reached(), verdicts.firstUncommitted());
+        return range.atLeast() <= limit ? range : new Bounds.Range(verdicts.lowerBounds(), range.hold(), range.atMost());
     }
 
     /** How far the high watermark had probably got within the range of a time, or of {@link Bounds#END}. */

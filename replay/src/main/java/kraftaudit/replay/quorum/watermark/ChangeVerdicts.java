@@ -39,7 +39,8 @@ public final class ChangeVerdicts {
     private final CommitSigns signs;
     private final StallSigns stalls;
     private final Optional<Stall> ongoing;
-    private final Bounds.Range present;
+    /** What the evidence of the verdicts leaves of the high watermark. {@code CommitTimes} makes the range from it. */
+    private final Bounds.Range evidence;
 
     /** A voters record, or the election that began to use another static list. */
     record Change(Cause record, VoterSet voters) {
@@ -65,7 +66,7 @@ public final class ChangeVerdicts {
         ongoing.filter(Stall::isExact)
             .ifPresent(stall -> lower.add(new Reached(stall.highWatermark(), Bounds.END, Basis.TEXT_LOG)));
         AtMost upper = ongoing.map(ChangeVerdicts::bound).orElseGet(stalls::byStoppedVoters);
-        present = new Bounds(lower, List.of(upper)).at(Bounds.END, Bounds.END, time -> Long.MAX_VALUE);
+        evidence = new Bounds(lower, List.of(upper)).at(Bounds.END, Bounds.END, time -> Long.MAX_VALUE);
     }
 
     private static AtMost bound(Stall ongoing) {
@@ -137,12 +138,22 @@ public final class ChangeVerdicts {
     /** Whether a leader is seen to go on after a change that is not known to be committed, although it cannot commit. */
     public boolean leaderStillWaits() {
         return ongoing.filter(Stall::leaderStillWaits).isPresent() || branch.isMain() && unexposed.stream()
-            .anyMatch(change -> change.record().offset() >= present.atLeast() && stalls.lacksMajoritySince(change));
+            .anyMatch(change -> change.record().offset() >= reached() && stalls.lacksMajoritySince(change));
     }
 
-    /** The range of the present high watermark that the verdicts rest on. {@code CommitTimes} narrows it between the changes. */
-    public Bounds.Range present() {
-        return present;
+    /** The strongest lower bound of each basis that the verdicts rest on. */
+    public List<AtLeast> lowerBounds() {
+        return evidence.lower();
+    }
+
+    /** What keeps the high watermark from moving at the end of the copies. */
+    public Optional<AtMost> upperBound() {
+        return evidence.hold();
+    }
+
+    /** The voter changes below this offset are committed. The high watermark itself can be known to be higher. */
+    public long reached() {
+        return evidence.atLeast();
     }
 
     /** The offsets of the voter changes that no proof shows committed. */
@@ -155,13 +166,13 @@ public final class ChangeVerdicts {
      * final without being committed.
      */
     public long endOfPresentVoters() {
-        return Math.min(Math.max(finalEnd, present.atLeast()), firstUncommitted());
+        return Math.min(Math.max(finalEnd, reached()), firstUncommitted());
     }
 
     /** The offset from which the records wait behind a change that is stalled or open; {@link Long#MAX_VALUE} if none do. */
     public long firstUncommitted() {
         long stalled = ongoing.map(Stall::highWatermark).orElse(Long.MAX_VALUE);
-        return unprovenChanges().stream().filter(offset -> offset >= present.atLeast()).reduce(stalled, Math::min);
+        return unprovenChanges().stream().filter(offset -> offset >= reached()).reduce(stalled, Math::min);
     }
 
     // ---- what counts as a change ----

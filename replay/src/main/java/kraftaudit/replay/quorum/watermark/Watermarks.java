@@ -100,7 +100,7 @@ public final class Watermarks {
         Optional<StaticList.Basis> sourceOfStaticList = epochs.basis(span, highWatermark);
         Optional<List<Integer>> olderVotersOfLeader = epochs.actedOn(span, highWatermark);
         return new VoterAnswer(branch, span, below, isExposed, rival, isBootstrap, sourceOfStaticList, olderVotersOfLeader,
-            verdict, nodesAreKnown(span), span.to() <= verdicts.present().atLeast());
+            verdict, nodesAreKnown(span), span.to() <= verdicts.reached());
     }
 
     private boolean nodesAreKnown(VoterSpan span) {

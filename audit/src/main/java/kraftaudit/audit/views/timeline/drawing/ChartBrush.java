@@ -17,6 +17,7 @@ import kraftaudit.audit.views.timeline.LogChart;
 import kraftaudit.audit.views.timeline.Pen;
 import kraftaudit.audit.views.timeline.Spell;
 import kraftaudit.audit.views.timeline.Symbol;
+import kraftaudit.replay.quorum.QuorumAnswer.HighWatermark;
 
 /**
  * Draws a {@link LogChart}, with a scale that fits the part in view. A stall or a lost tail that is too small for that scale is
@@ -77,8 +78,8 @@ public final class ChartBrush {
         top = y + ABOVE;
         bottom = y + height - BELOW;
         logEnd = Trace.of(viewport, place -> chart.logEnd(axis, place));
-        Map<Double, LogChart.Level> levels = new HashMap<>();
-        DoubleFunction<LogChart.Level> level = place -> levels.computeIfAbsent(place, _ -> chart.highWatermark(axis, place));
+        Map<Double, HighWatermark> levels = new HashMap<>();
+        DoubleFunction<HighWatermark> level = place -> levels.computeIfAbsent(place, _ -> chart.highWatermark(axis, place));
         atLeast = Trace.of(viewport, place -> level.apply(place).atLeast()).with(logEnd, Math::min);
         estimate = Trace.of(viewport, place -> level.apply(place).estimate()).with(logEnd, Math::min);
         atMost = Trace.of(viewport, place -> level.apply(place).atMost()).with(logEnd, Math::min);

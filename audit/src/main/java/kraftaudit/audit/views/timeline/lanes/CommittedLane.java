@@ -139,7 +139,7 @@ final class CommittedLane {
             bars.add(bar);
             return;
         }
-        Optional<Stall> stall = row.facts().orElseThrow().voters().verdict().stall().filter(Stall::isOngoing);
+        Optional<Stall> stall = row.ongoingStall();
         long from = stall.map(ongoing -> Math.max(before.timestampFrom(), ongoing.record().timestamp())).orElse(row.from());
         String label = "{" + English.list(committed.ids()) + "}, change to {" + English.list(written.ids()) + "} "
             + (stall.isPresent() ? "stalled" : "undecided");

@@ -24,6 +24,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.quorum.LogParts;
 
 /** For every copy: what it holds and on which branch, its segments, checkpoints and damage. */
 final class CopyLanes {
@@ -61,8 +62,7 @@ final class CopyLanes {
         String name = copy.id().name();
         OptionalLong parts = history.main().map(main -> main.held().divergence(line)).orElse(OptionalLong.empty());
         long fork = parts.orElse(line.endOffset());
-        boolean tied = parts.isPresent() || history.main().filter(main -> main.copies().contains(name)).isPresent();
-        long proven = (tied ? history.main() : branch).map(Branch::provenHeldEnd).orElse(0L);
+        long proven = LogParts.finalEndOf(history, copy, branch);
         long last = copy.epochs().isEmpty() ? -1 : copy.epochs().get(copy.epochs().size() - 1).lastTimestamp();
         for (EpochRange piece : pieces(line)) {
             held(items, Kind.LOG, name, piece.baseOffset(), Math.min(piece.endOffset(), Math.min(fork, proven)), Status.PROVEN,
@@ -71,12 +71,7 @@ final class CopyLanes {
                 last, line);
             if (piece.endOffset() > fork) {
                 long from = Math.max(piece.baseOffset(), fork);
-                Status status = line.epochAt(from).isEmpty() ? Status.UNPROVEN
-                    : history.status(from, line.epochAt(from).getAsInt());
-                if (status == Status.PROVEN && history.status(piece.endOffset() - 1,
-                    line.epochAt(piece.endOffset() - 1).orElse(-1)) != Status.PROVEN) {
-                    status = Status.UNPROVEN;
-                }
+                Status status = LogParts.ofTail(history, line, from, piece.endOffset());
                 held(items, Kind.DEAD_BRANCH, name, from, piece.endOffset(), status, last, line);
             }
         }

@@ -26,9 +26,12 @@ import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.proof.Evidence;
 import kraftaudit.replay.proof.Proof;
-import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
+import kraftaudit.replay.proof.ProofKind;
+import kraftaudit.replay.quorum.LogParts;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
+import kraftaudit.replay.quorum.watermark.Stall;
 
 /** Epochs with their leaders on every branch, and what is proven on the main branch. */
 final class QuorumLanes {
@@ -39,7 +42,8 @@ final class QuorumLanes {
     }
 
     /** @param chart only asked if there is a main branch */
-    static List<Lane> of(CaptureHistory history, Clocks clocks, Supplier<LogChart> chart) {
+    static List<Lane> of(QuorumEvidence quorum, Clocks clocks, Supplier<LogChart> chart) {
+        CaptureHistory history = quorum.cluster();
         List<Lane> lanes = new ArrayList<>();
         for (Branch branch : history.branches()) {
             lanes.add(epochs(history, branch, clocks));
@@ -48,7 +52,7 @@ final class QuorumLanes {
             LogChart drawn = chart.get();
             String detail = "at least " + drawn.committedEnd() + " of " + main.held().endOffset();
             lanes.add(new Lane(Subject.of(Subject.Type.PROVEN), PROVEN, detail, clocks.of(main),
-                extents(history, main, clocks, drawn.committedEnd()), drawn));
+                extents(quorum, main, clocks), drawn));
             lanes.add(new Lane(Subject.of(Subject.Type.PROOFS), PROVEN, "proofs", detail, "", clocks.of(main), proofs(main)));
         });
         return lanes;
@@ -83,9 +87,7 @@ final class QuorumLanes {
                 .orElse(i + 1 < ranges.size() ? -1L : clocks.end(branch));
             Locator locator = leader.filter(l -> l.event().at().offset() >= from).map(Places::locator)
                 .orElse(Locator.offset(branch.copies().isEmpty() ? "" : branch.copies().get(0), from));
-            Status status = branch.isMain() && !history.conflict()
-                ? branch.isProven(from) ? Status.PROVEN : Status.UNPROVEN
-                : history.statusOfAll(from, range.endOffset(), range.epoch());
+            Status status = LogParts.ofEpoch(history, branch, range, from);
             items.add(new Item(Kind.EPOCH, from, range.endOffset(), from == range.baseOffset() ? begun : -1, ended,
                 Optional.of(status), label, locator).with(epoch));
         }
@@ -95,49 +97,32 @@ final class QuorumLanes {
             clocks.of(branch), items);
     }
 
-    private static List<Item> extents(CaptureHistory history, Branch main, Clocks clocks, long committed) {
-        List<Item> items = new ArrayList<>();
-        long start = main.held().startOffset();
-        long end = main.held().endOffset();
-        long known = main.provenEnd();
-        long proven = Math.min(known, end);
-        String copy = main.copies().isEmpty() ? "" : main.copies().get(0);
-        String kinds = main.proofs().stream().filter(p -> p.endOffset() == known).map(p -> p.kind().name())
-            .distinct().collect(Collectors.joining(" "));
-        // A checkpoint may prove what is above a gap but nothing about the records held below it.
-        long held = main.held().ranges().stream().filter(s -> s.endOffset() > main.provenHeldEnd() && s.baseOffset() < proven)
-            .mapToLong(s -> Math.max(s.baseOffset(), main.provenHeldEnd())).findFirst().orElse(proven);
-        for (EpochRange loose : main.undecidedBeforeGaps()) {
-            if (loose.baseOffset() > start) {
-                items.add(new Item(Kind.PROVEN, start, loose.baseOffset(), -1, -1, Optional.of(Status.PROVEN),
-                    "committed below " + loose.baseOffset(), Locator.offset(copy, loose.baseOffset() - 1)));
-            }
-            start = loose.endOffset();
-            items.add(new Item(Kind.UNPROVEN, loose.baseOffset(), start, -1, -1, Optional.of(Status.UNPROVEN),
-                "undecided: the leader changed in the gap that follows", Locator.offset(copy, loose.baseOffset())));
-        }
-        long onlyFinal = Math.max(start, Math.min(held, committed));
-        if (onlyFinal > start) {
-            items.add(new Item(Kind.PROVEN, start, onlyFinal, -1, -1, Optional.of(Status.PROVEN),
-                "committed below " + Math.min(proven, committed), Locator.offset(copy, onlyFinal - 1)));
-        }
-        if (held > onlyFinal) {
-            String why = ChangeVerdicts.ongoingStall(history).map(stall -> "not committed, because " + StallWords.clause(stall))
-                .orElse("not known to be committed");
-            items.add(new Item(Kind.UNPROVEN, onlyFinal, held, -1, -1, Optional.of(Status.PROVEN),
-                "the records from offset " + onlyFinal + " to " + (held - 1) + " can no longer be lost, but are " + why,
-                Locator.offset(copy, onlyFinal)));
-        }
-        if (held < proven) {
-            items.add(new Item(Kind.UNPROVEN, Math.max(held, start), proven, -1, -1, Optional.of(Status.UNPROVEN),
-                "below " + proven + " is proven by " + kinds + ", but not that the records held here are the committed ones",
-                Locator.offset(copy, Math.max(held, start))));
-        }
-        if (end > Math.max(proven, start)) {
-            items.add(new Item(Kind.UNPROVEN, Math.max(proven, start), end, -1, clocks.end(main), Optional.of(Status.UNPROVEN),
-                "nothing proves " + Math.max(proven, start) + " to " + (end - 1), Locator.offset(copy, Math.max(proven, start))));
-        }
-        return items;
+    private static List<Item> extents(QuorumEvidence quorum, Branch main, Clocks clocks) {
+        String copy = main.copies().isEmpty() ? "" : main.copies().getFirst();
+        return LogParts.ofMain(quorum).stream().map(part -> item(part, copy, clocks.end(main))).toList();
+    }
+
+    private static Item item(LogParts.Part part, String copy, long endTime) {
+        Locator first = Locator.offset(copy, part.from());
+        Optional<Status> proven = Optional.of(Status.PROVEN);
+        Optional<Status> unproven = Optional.of(Status.UNPROVEN);
+        return switch (part) {
+            case LogParts.CommittedPart(long from, long to, long knownEnd) ->
+                new Item(Kind.PROVEN, from, to, -1, -1, proven, "committed below " + knownEnd, Locator.offset(copy, to - 1));
+            case LogParts.BeforeGap(long from, long to) ->
+                new Item(Kind.UNPROVEN, from, to, -1, -1, unproven, "undecided: the leader changed in the gap that follows",
+                    first);
+            case LogParts.OnlyFinal(long from, long to, Optional<Stall> stall) ->
+                new Item(Kind.UNPROVEN, from, to, -1, -1, proven, "the records from offset " + from + " to " + (to - 1)
+                    + " can no longer be lost, but are " + stall.map(its -> "not committed, because " + StallWords.clause(its))
+                        .orElse("not known to be committed"), first);
+            case LogParts.Unmatched(long from, long to, List<ProofKind> kinds) ->
+                new Item(Kind.UNPROVEN, from, to, -1, -1, unproven, "below " + to + " is proven by "
+                    + kinds.stream().map(ProofKind::name).collect(Collectors.joining(" "))
+                    + ", but not that the records held here are the committed ones", first);
+            case LogParts.Unproven(long from, long to) ->
+                new Item(Kind.UNPROVEN, from, to, -1, endTime, unproven, "nothing proves " + from + " to " + (to - 1), first);
+        };
     }
 
     private static List<Item> proofs(Branch main) {

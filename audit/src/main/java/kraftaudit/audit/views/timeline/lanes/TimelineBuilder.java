@@ -85,7 +85,7 @@ public final class TimelineBuilder {
     }
 
     private List<Lane> logLanes(Supplier<LogChart> chart) {
-        return joined(QuorumLanes.of(history, clocks, chart), VoterLanes.of(quorum, clocks), CopyLanes.of(history, clocks),
+        return joined(QuorumLanes.of(quorum, clocks, chart), VoterLanes.of(quorum, clocks), CopyLanes.of(history, clocks),
             LevelLanes.of(history, clocks), RecordLanes.of(history, clocks));
     }
 

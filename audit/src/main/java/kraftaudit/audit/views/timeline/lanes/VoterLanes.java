@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kraftaudit.audit.facts.Locator;
-import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.views.timeline.Clocks;
 import kraftaudit.audit.views.timeline.Fact;
@@ -28,10 +27,9 @@ import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.quorum.JudgedSpan;
+import kraftaudit.replay.quorum.changes.QuorumChange.Outcome;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
-import kraftaudit.replay.quorum.watermark.ChangeVerdict;
-import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
-import kraftaudit.replay.quorum.watermark.Watermarks;
 
 /** The voter sets on every branch, and a lane for every voter and observer. */
 final class VoterLanes {
@@ -39,17 +37,13 @@ final class VoterLanes {
     }
 
     private final QuorumEvidence quorum;
-    private final CaptureHistory history;
     private final Clocks clocks;
-    private final Optional<ChangeVerdicts> verdicts;
     private final Map<Key, List<Item>> items = new TreeMap<>(Comparator.comparingInt(Key::id).thenComparing(Key::directoryId));
     private final Map<List<Key>, Integer> numbers = new HashMap<>();
 
     private VoterLanes(QuorumEvidence quorum, Clocks clocks) {
         this.quorum = quorum;
-        history = quorum.cluster();
         this.clocks = clocks;
-        verdicts = ChangeVerdicts.ofMain(quorum);
     }
 
     static List<Lane> of(QuorumEvidence quorum, Clocks clocks) {
@@ -90,28 +84,24 @@ final class VoterLanes {
 
     private List<Item> sets(Branch branch) {
         List<Item> sets = new ArrayList<>();
-        // Each side of a split is drawn like the main branch.
-        List<VoterSpan> spans = Split.of(history, branch).isPresent() ? history.spansOf(branch)
-            : Watermarks.of(quorum, branch).table().spans();
+        List<JudgedSpan> spans = JudgedSpan.byHighWatermark(quorum, branch);
         for (int i = 0; i < spans.size(); i++) {
-            VoterSpan span = spans.get(i);
+            VoterSpan span = spans.get(i).span();
             // The axis begins where the log begins.
             if (span.to() > from(span) && (span.voters().isPresent() || span.to() >= branch.held().startOffset())) {
                 String label = span.voters().isEmpty() ? "unknown: " + span.why() : set(span.voters().get())
                     + (span.source() == VoterSource.STATIC ? " by configuration" : span.isAsFormatted()
                     ? " by the zero checkpoint" : "");
+                boolean isOpen = spans.get(i).nodesAreOpen();
                 Fact fact = span.voters().<Fact>map(set -> new Fact.Voters(set.voters().stream().map(Voter::id).toList(),
-                    span.isAsFormatted(), number(set), isOpen(branch, span))).orElse(Fact.NONE);
+                    span.isAsFormatted(), number(set), isOpen)).orElse(Fact.NONE);
                 Kind kind = span.voters().isEmpty() ? Kind.UNKNOWN : Kind.VOTERS;
-                String limit = branch.isMain() && hasStalled(span) ? ", " + Standing.STALLED.word() : "";
+                boolean hasStalled = branch.isMain() && spans.get(i).outcome() == Outcome.STALLED;
+                String limit = hasStalled ? ", " + Standing.STALLED.word() : "";
                 sets.add(item(branch, spans, i, kind, label + limit).with(fact));
             }
         }
         return sets;
-    }
-
-    private boolean isOpen(Branch branch, VoterSpan span) {
-        return Watermarks.of(quorum, branch).evenIfLost(span.to()).filter(answer -> !answer.nodesAreKnown()).isPresent();
     }
 
     private int number(VoterSet set) {
@@ -128,11 +118,11 @@ final class VoterLanes {
         return Math.max(0, span.from() - 1);
     }
 
-    private Item item(Branch branch, List<VoterSpan> spans, int index, Kind kind, String label) {
-        VoterSpan span = spans.get(index);
+    private Item item(Branch branch, List<JudgedSpan> spans, int index, Kind kind, String label) {
+        VoterSpan span = spans.get(index).span();
         // The timestamp in a zero checkpoint is that of the format command, which has no place in the log.
         long begun = span.isAsFormatted() ? -1 : begun(span);
-        long ended = index + 1 < spans.size() ? begun(spans.get(index + 1)) : clocks.end(branch);
+        long ended = index + 1 < spans.size() ? begun(spans.get(index + 1).span()) : clocks.end(branch);
         Locator locator = span.record().map(Places::locator)
             .orElse(Locator.offset(span.copies().isEmpty() ? "" : span.copies().get(0), from(span)));
         return new Item(kind, from(span), Math.max(span.to(), from(span)), begun, ended, span.status(), label, locator);
@@ -149,21 +139,22 @@ final class VoterLanes {
 
     private void ofMain(Branch main) {
         VoterSet proven = new VoterSet(List.of());
-        for (int i = 0; i < main.spans().size(); i++) {
-            VoterSpan span = main.spans().get(i);
+        List<JudgedSpan> spans = JudgedSpan.written(quorum, main);
+        for (int i = 0; i < spans.size(); i++) {
+            VoterSpan span = spans.get(i).span();
             if (span.to() <= from(span) || span.voters().isEmpty()) {
                 continue;
             }
             VoterSet now = span.voters().get();
-            Kind kind = kind(span);
+            Kind kind = kind(spans.get(i));
             for (Voter voter : now.voters()) {
-                add(voter, item(main, main.spans(), i, kind, span.isAsFormatted() ? "named by the zero checkpoint" : kind.words())
+                add(voter, item(main, spans, i, kind, span.isAsFormatted() ? "named by the zero checkpoint" : kind.words())
                     .with(new Fact.Member(span.isAsFormatted())));
             }
             if (kind == Kind.PENDING || kind == Kind.LOST) {
                 Kind removal = kind == Kind.PENDING ? Kind.PENDING_REMOVAL : Kind.LOST_REMOVAL;
                 for (Voter gone : proven.changeTo(now).removed()) {
-                    add(gone, item(main, main.spans(), i, removal, removal.words()));
+                    add(gone, item(main, spans, i, removal, removal.words()));
                 }
             } else {
                 proven = now;
@@ -171,39 +162,37 @@ final class VoterLanes {
         }
     }
 
-    private boolean hasStalled(VoterSpan span) {
-        return verdicts.orElseThrow().of(span).state() == ChangeVerdict.State.STALLED;
-    }
-
-    private Kind kind(VoterSpan span) {
-        if (span.source() == VoterSource.STATIC) {
+    private static Kind kind(JudgedSpan voters) {
+        if (voters.span().source() == VoterSource.STATIC) {
             return Kind.STATIC;
         }
-        return switch (verdicts.orElseThrow().of(span).state()) {
+        return switch (voters.outcome()) {
             case COMMITTED -> Kind.COMMITTED;
-            case OPEN, STALLED -> Kind.PENDING;
-            case LOST -> Kind.LOST;
+            case UNDECIDED, STALLED -> Kind.PENDING;
+            case LOST, ABORTED -> Kind.LOST;
         };
     }
 
     /** For another branch, only what differs from the main branch at the same offsets. */
     private void ofOther(Branch main, Branch other) {
-        for (int i = 0; i < other.spans().size(); i++) {
-            VoterSpan span = other.spans().get(i);
+        List<JudgedSpan> ofMain = JudgedSpan.written(quorum, main);
+        List<JudgedSpan> spans = JudgedSpan.written(quorum, other);
+        for (int i = 0; i < spans.size(); i++) {
+            VoterSpan span = spans.get(i).span();
             if (span.to() <= from(span) || span.voters().isEmpty()) {
                 continue;
             }
-            VoterSet instead = main.spans().stream().filter(m -> from(m) <= from(span)).reduce((a, b) -> b)
+            VoterSet instead = ofMain.stream().map(JudgedSpan::span).filter(m -> from(m) <= from(span)).reduce((a, b) -> b)
                 .flatMap(VoterSpan::voters).orElse(new VoterSet(List.of()));
             boolean lost = span.isLost();
             Kind addition = lost ? Kind.LOST : Kind.PENDING;
             Kind removal = lost ? Kind.LOST_REMOVAL : Kind.PENDING_REMOVAL;
             String where = ", " + Timeline.ofBranch(other);
             for (Voter added : instead.changeTo(span.voters().get()).added()) {
-                add(added, item(other, other.spans(), i, addition, addition.words() + where));
+                add(added, item(other, spans, i, addition, addition.words() + where));
             }
             for (Voter removed : instead.changeTo(span.voters().get()).removed()) {
-                add(removed, item(other, other.spans(), i, removal, removal.words() + where));
+                add(removed, item(other, spans, i, removal, removal.words() + where));
             }
         }
     }

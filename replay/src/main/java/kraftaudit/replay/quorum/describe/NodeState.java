@@ -1,4 +1,4 @@
-package kraftaudit.audit.views.describe;
+package kraftaudit.replay.quorum.describe;
 
 import java.util.List;
 import java.util.Optional;
@@ -16,30 +16,19 @@ import kraftaudit.reader.identity.DirectoryId;
  * @param copies       names of the copies of this node in this capture
  * @param logEndOffset exclusive end of what its copy holds of the branch described; empty if that is not known
  * @param lag          how far that is behind the end of the branch; empty if it is not known
- * @param note         a remark about it, as a clause without a full stop; may be empty
+ * @param remarks      what is unusual about it
  */
 public record NodeState(int id, Optional<DirectoryId> directoryId, List<Endpoint> endpoints, Role role, List<String> copies,
-                           OptionalLong logEndOffset, OptionalLong lag, String note) {
+                           OptionalLong logEndOffset, OptionalLong lag, List<Remark> remarks) {
     /** The role of a node for the leader. */
     public enum Role {
-        LEADER("Leader"),
-        FOLLOWER("Follower"),
-        OBSERVER("Observer"),
+        LEADER,
+        FOLLOWER,
+        OBSERVER,
         /**
          * A committed voter that is neither an appended voter nor an observer: KIP-1204 gives sentinels in place of its state.
          */
-        COMMITTED_ONLY("Committed");
-
-        private final String word;
-
-        Role(String word) {
-            this.word = word;
-        }
-
-        /** As {@code kafka-metadata-quorum describe --replication} spells it. */
-        public String word() {
-            return word;
-        }
+        COMMITTED_ONLY
     }
 
     /** Whether KIP-1204 gives sentinels in place of its state. */

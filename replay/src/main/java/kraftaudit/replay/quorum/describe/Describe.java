@@ -1,4 +1,4 @@
-package kraftaudit.audit.views.describe;
+package kraftaudit.replay.quorum.describe;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -8,13 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
-import kraftaudit.audit.answers.BranchName;
-import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.lineage.BreakWords;
-import kraftaudit.audit.facts.lineage.Generations;
-import kraftaudit.audit.facts.voters.AnswerWords;
-import kraftaudit.audit.facts.voters.ProvisoWords;
-import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
@@ -29,9 +22,15 @@ import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.lineage.Generation;
+import kraftaudit.replay.lineage.Lineage;
+import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.changes.Transition;
 import kraftaudit.replay.quorum.changes.Transitions;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
+import kraftaudit.replay.quorum.watermark.ChangeVerdict;
 import kraftaudit.replay.quorum.watermark.Leader;
 import kraftaudit.replay.quorum.watermark.Leaders;
 import kraftaudit.replay.quorum.watermark.LogEnds;
@@ -40,45 +39,45 @@ import kraftaudit.replay.quorum.watermark.Watermarks;
 
 /** What DescribeQuorum with committed voters (KIP-1204) would have answered. */
 public final class Describe {
-    private final Analysis analysis;
+    private final QuorumEvidence quorum;
     private final CaptureHistory history;
     private final Branch branch;
     private final Watermarks watermarks;
 
-    private Describe(Analysis analysis, Branch branch) {
-        this.analysis = analysis;
+    private Describe(QuorumEvidence quorum, Branch branch) {
+        this.quorum = quorum;
         this.branch = branch;
-        history = analysis.cluster();
-        watermarks = Watermarks.of(analysis.quorum(), branch);
+        history = quorum.cluster();
+        watermarks = Watermarks.of(quorum, branch);
     }
 
     /** One answer for the main branch, and more only where branches that exclude each other are both proven. */
-    public static List<Description> now(Analysis analysis) {
-        CaptureHistory history = analysis.cluster();
+    public static List<Description> now(QuorumEvidence quorum) {
+        CaptureHistory history = quorum.cluster();
         return history.branches().stream()
-            .filter(branch -> branch.isMain() || history.conflict() && branch.provenEnd() > branch.forkOffset().orElse(0))
-            .map(branch -> new Describe(analysis, branch).now(QuorumHistory.of(analysis.quorum()).present(branch)))
+            .filter(branch -> branch.isMain() || QuorumHistory.isSideOfSplit(history, branch))
+            .map(branch -> new Describe(quorum, branch).now(QuorumHistory.of(quorum).present(branch)))
             .toList();
     }
 
     /** Like {@link #now}, but without an answer where a break leaves open which log is in use. A split has one for each side. */
-    static List<Description> present(Analysis analysis) {
-        List<Description> answers = now(analysis);
-        if (analysis.lineage().doubt().isEmpty() && analysis.lineage().behindConflict(analysis.cluster()).isPresent()) {
+    public static List<Description> present(QuorumEvidence quorum) {
+        List<Description> answers = now(quorum);
+        if (quorum.lineage().doubt().isEmpty() && quorum.lineage().behindConflict(quorum.cluster()).isPresent()) {
             return answers.subList(0, 1);
         }
         if (answers.size() != 1) {
             return answers;
         }
-        QuorumAnswer present = QuorumHistory.of(analysis.quorum()).present();
-        Describe describe = new Describe(analysis, present.branch().orElseThrow());
-        Optional<Break> replacing = analysis.quorum().replacedBy();
+        QuorumAnswer present = QuorumHistory.of(quorum).present();
+        Describe describe = new Describe(quorum, present.branch().orElseThrow());
+        Optional<Break> replacing = quorum.replacedBy();
         if (replacing.isPresent()) {
-            return List.of(describe.unknown("this log ended with " + BreakWords.name(replacing.get())));
-        } else if (analysis.lineage().doubt().isEmpty()) {
+            return List.of(describe.unknown(new Reason.Replaced(replacing.get())));
+        } else if (quorum.lineage().doubt().isEmpty()) {
             return answers;
         } else if (present.committed().candidates().isEmpty()) {
-            return List.of(describe.unknown(AnswerWords.reason(present)));
+            return List.of(describe.unknown(new Reason.LogInDoubt(present)));
         }
         Description plain = answers.get(0);
         return List.of(describe.description(plain.asked(), plain.highWatermark(), OptionalInt.empty(), plain.committed(),
@@ -86,31 +85,31 @@ public final class Describe {
     }
 
     /** One answer for each branch that holds this high watermark as its own, and is not lost there. */
-    public static List<Description> at(Analysis analysis, long highWatermark) {
-        return QuorumHistory.of(analysis.quorum()).atHighWatermark(highWatermark).stream()
-            .map(answer -> new Describe(analysis, answer.branch().orElseThrow()).at(highWatermark)).toList();
+    public static List<Description> at(QuorumEvidence quorum, long highWatermark) {
+        return QuorumHistory.of(quorum).atHighWatermark(highWatermark).stream()
+            .map(answer -> new Describe(quorum, answer.branch().orElseThrow()).at(highWatermark)).toList();
     }
 
     /** The answers at a time, in milliseconds since 1970. Each side of a split has its own high watermark then. */
-    static List<Description> atTime(Analysis analysis, long time) throws IOException {
-        List<QuorumAnswer> all = QuorumHistory.of(analysis.quorum()).atTime(time);
+    public static List<Description> atTime(QuorumEvidence quorum, long time) throws IOException {
+        List<QuorumAnswer> all = QuorumHistory.of(quorum).atTime(time);
         List<Description> answers = new ArrayList<>();
         for (QuorumAnswer then : all.stream().filter(answer -> answer.branch().isPresent()).toList()) {
-            Describe describe = new Describe(analysis, then.branch().get());
+            Describe describe = new Describe(quorum, then.branch().get());
             if (then.outside().isEmpty()) {
                 answers.add(describe.byThen(describe.atTime(time, then), time, then.highWatermark().proven()));
             } else if (all.size() == 1) {
-                answers.add(describe.unknown(Standing.NOT_EXAMINED.word() + ": " + ProvisoWords.why(then.outside().get())));
+                answers.add(describe.unknown(new Reason.NotExamined(then.outside().get())));
             }
         }
         return answers;
     }
 
-    private Description unknown(String why) {
-        return new Description(BranchName.of(branch), OptionalLong.empty(), 0, Optional.empty(), List.of(),
-            new Description.Bounds(0, 0, Optional.empty(), Optional.empty(), List.of()), OptionalInt.empty(), Optional.empty(),
-            new Description.Empty(why), new Description.Current(Optional.empty(), false, why), List.of(), OptionalLong.empty(),
-            List.of());
+    private Description unknown(Reason why) {
+        return new Description(branch, OptionalLong.empty(), 0, Optional.empty(), List.of(),
+            new Description.ProvenEnds(0, 0, Optional.empty(), Optional.empty(), List.of(), List.of()), OptionalInt.empty(),
+            Optional.empty(), new Description.Empty(why), new Description.Current(Optional.empty(), false, why), List.of(),
+            OptionalLong.empty(), List.of());
     }
 
     /** The highest high watermark that can be asked for. */
@@ -148,23 +147,21 @@ public final class Describe {
         long highWatermark = then.highWatermark().atMost();
         Description.Current current = currentAt(Math.max(logEnd, highWatermark));
         if (current.voters().isPresent() && then.currentVoters().isEmpty()) {
-            current = new Description.Current(Optional.empty(), false, "the nodes' clocks differ, and a change was written then");
+            current = new Description.Current(Optional.empty(), false, Reason.Plain.CLOCKS_DIFFER);
         } else if (then.change().filter(change -> change.state() == QuorumAnswer.Change.State.LOST).isPresent()) {
             current = lost(current, then.change().get().to());
         }
         Description plain = description(OptionalLong.of(highWatermark), highWatermark, branch.held().epochAt(logEnd - 1),
             committed(isOpen ? atLeast : highWatermark), current, OptionalLong.empty());
         if (then.leader().isEmpty()) {
-            return withoutHighWatermark(plain, OptionalInt.empty(), "Kafka lists none without a working leader, and the "
-                + "log shows none at that time");
+            return withoutHighWatermark(plain, OptionalInt.empty(), Reason.Plain.NO_WORKING_LEADER);
         }
         OptionalInt epoch = plain.leaderEpoch();
         List<EpochSpan> spans = history.copies().stream().flatMap(copy -> copy.epochs().stream())
             .filter(span -> epoch.equals(OptionalInt.of(span.epoch()))).toList();
         if (spans.stream().filter(EpochSpan::firstIsControl).anyMatch(span -> logEnd == span.firstBatchEnd()
             && span.startIsHere())) {
-            return withoutHighWatermark(plain, epoch, "the leader had just been elected, and nothing shows that it knew its "
-                + "high watermark yet");
+            return withoutHighWatermark(plain, epoch, Reason.Plain.JUST_ELECTED);
         }
         Optional<Branch> tail = watermarks.tail(logEnd);
         if (tail.isPresent()) {
@@ -180,35 +177,48 @@ public final class Describe {
             .collect(Collectors.toMap(Voter::id, voter -> voter, (first, second) -> first));
         return new Description.Current(Optional.of(new VoterSet(ids.stream().map(id -> known.getOrDefault(id,
             new Voter(id, DirectoryId.ZERO, List.of(), new VersionRange(0, 1)))).toList())), false,
-                    "a change that was lost later");
+                    Reason.Plain.LOST_LATER);
     }
 
     /** What a later leader or a checkpoint proves may have been committed only after that time. */
     private Description byThen(Description ever, long time, long proven) {
-        Description.Bounds bounds = new Description.Bounds(proven, ever.bounds().durableEnd(), span(proven),
-            ever.bounds().durableVoters(), ever.bounds().durableProofs());
         return new Description(ever.branch(), ever.asked(), ever.highWatermark(), ever.status().map(later -> Status.UNPROVEN),
-            List.of(), bounds, ever.leaderEpoch(), ever.leader(), ever.committed(), ever.current(),
+            List.of(), ends(proven), ever.leaderEpoch(), ever.leader(), ever.committed(), ever.current(),
             DescribedNodes.existingAt(time, ever.nodes(), history), ever.logEndOffset(), ever.pending());
     }
 
-    private Description withoutHighWatermark(Description plain, OptionalInt epoch, String why) {
+    private Description withoutHighWatermark(Description plain, OptionalInt epoch, Reason why) {
         return description(OptionalLong.empty(), plain.highWatermark(), epoch, new Description.Empty(why), plain.current(),
             OptionalLong.empty());
     }
 
     private Description description(OptionalLong asked, long highWatermark, OptionalInt epoch, Description.Committed committed,
         Description.Current current, OptionalLong logEnd) {
-        Optional<Leader> leader = Optional.ofNullable(Leaders.all(analysis.quorum(), branch).get(epoch.orElse(-1)));
+        Optional<Leader> leader = Optional.ofNullable(Leaders.all(quorum, branch).get(epoch.orElse(-1)));
         Optional<Status> status = highWatermark == 0 ? Optional.empty()
             : atOrOnMain(highWatermark).map(VoterAnswer::below);
-        Description.Bounds bounds = new Description.Bounds(branch.exposedEnd(), branch.provenEnd(), span(branch.exposedEnd()),
-            span(branch.provenEnd()), branch.provenEnd() > 0 ? branch.proofsOf(branch.provenEnd() - 1) : List.of());
-        return new Description(BranchName.of(branch), asked, highWatermark, status,
-            status.equals(Optional.of(Status.PROVEN)) ? branch.proofsOf(highWatermark - 1) : List.of(), bounds, epoch, leader,
-            committed, current,
+        return new Description(branch, asked, highWatermark, status,
+            status.equals(Optional.of(Status.PROVEN)) ? branch.proofsOf(highWatermark - 1) : List.of(),
+            ends(branch.exposedEnd()), epoch, leader, committed, current,
             new DescribedNodes(history, branch, highWatermark, logEnd).of(current, leader, committed), logEnd,
-            Transitions.all(history, branch).stream().filter(t -> t.offset() >= highWatermark && t.isKnownChange()).toList());
+            Transitions.all(history, branch).stream().filter(t -> t.offset() >= highWatermark && t.isKnownChange())
+                .map(record -> new Description.Pending(record, verdictOn(record))).toList());
+    }
+
+    private Description.ProvenEnds ends(long exposedEnd) {
+        long finalEnd = branch.provenEnd();
+        return new Description.ProvenEnds(exposedEnd, finalEnd, span(exposedEnd), span(finalEnd),
+            proofsBelow(exposedEnd).stream().filter(proof -> proof.kind().exposed()).toList(), proofsBelow(finalEnd));
+    }
+
+    private List<Proof> proofsBelow(long end) {
+        return end > 0 ? branch.proofsOf(end - 1) : List.of();
+    }
+
+    private ChangeVerdict verdictOn(Transition record) {
+        boolean isRecord = record.appended().kind() == Cause.Kind.RECORD && record.status() != Status.LOST;
+        return isRecord && record.change() instanceof Transition.Voters voters
+            ? watermarks.verdicts().of(record.appended(), voters.after()) : ChangeVerdict.of(record.status());
     }
 
     // ---- the high watermark of the latest leader ----
@@ -218,9 +228,9 @@ public final class Describe {
      * a proof shows that it had exposed one. A leader's high watermark is unknown until its LeaderChange record is committed
      * (LeaderState.maybeUpdateHighWatermark).
      */
-    private Optional<String> emptyUntilExposed(OptionalInt epoch, long exposedEnd) {
+    private Optional<Reason> emptyUntilExposed(OptionalInt epoch, long exposedEnd) {
         if (epoch.isEmpty()) {
-            return Optional.of("no record and no quorum-state names a leader");
+            return Optional.of(Reason.Plain.NO_LEADER_NAMED);
         }
         int latest = epoch.getAsInt();
         List<EpochRange> ranges = branch.held().ranges().stream().filter(s -> s.epoch() == latest).toList();
@@ -230,11 +240,9 @@ public final class Describe {
         }
         if (!ranges.isEmpty()) {
             long start = ranges.get(0).baseOffset();
-            return Optional.of("nothing proves that the high watermark passed the first record of epoch " + latest
-                + ", at offset " + start + (branch.provenEnd() > start ? ", although that record can no longer be lost" : ""));
+            return Optional.of(new Reason.EpochNotExposed(latest, start, branch.provenEnd() > start));
         }
-        return Optional.of("a leader of epoch " + latest
-            + " was elected, and no record of that epoch on this branch shows its high watermark");
+        return Optional.of(new Reason.EpochWithoutRecord(latest));
     }
 
     // ---- voters ----
@@ -249,18 +257,18 @@ public final class Describe {
 
     /** Up to its fork, a branch has the answers of the main one. */
     private Optional<VoterAnswer> atOrOnMain(long highWatermark) {
-        return watermarks.at(highWatermark).or(() -> Watermarks.of(analysis.quorum(), history.main().orElseThrow())
+        return watermarks.at(highWatermark).or(() -> Watermarks.of(quorum, history.main().orElseThrow())
             .at(highWatermark));
     }
 
     private Description.Committed committed(long highWatermark) {
         Optional<VoterSpan> span = spanAt(highWatermark);
         if (span.isEmpty()) {
-            return new Description.Empty("no copy reaches high watermark " + highWatermark);
+            return new Description.Empty(new Reason.BeyondCopies(highWatermark));
         }
         if (span.get().source() == VoterSource.UNKNOWN || span.get().source() != VoterSource.STATIC
             && span.get().voters().isEmpty()) {
-            return new Description.Empty(span.get().why());
+            return new Description.Empty(new Reason.OfSpan(span));
         }
         return span.get().source() == VoterSource.STATIC
             ? new Description.Fixed(atOrOnMain(highWatermark).orElseThrow().cut(span.get().from(), span.get().to()))
@@ -270,41 +278,33 @@ public final class Describe {
     private Description.Current current(Branch log, long appendedTo) {
         Step<VoterSet> step = log.state().voters().at(appendedTo);
         if (step.value().isPresent()) {
-            return new Description.Current(step.value(), false, named(step.cause()));
+            return new Description.Current(step.value(), false, new Reason.Written(step.cause()));
         }
         Step<Integer> level = log.state().kraftVersion().at(appendedTo);
         if (step.known() && level.known() && level.value().orElse(0) == 0) {
-            Optional<VoterSpan> fixed = Watermarks.of(analysis.quorum(), log).evenIfLost(appendedTo + 1).map(VoterAnswer::span)
+            Optional<VoterSpan> fixed = Watermarks.of(quorum, log).evenIfLost(appendedTo + 1).map(VoterAnswer::span)
                 .or(() -> spanAt(appendedTo + 1));
-            return new Description.Current(fixed.flatMap(VoterSpan::voters), true, fixed.map(VoterSpan::why).orElse(""));
+            return new Description.Current(fixed.flatMap(VoterSpan::voters), true, new Reason.OfSpan(fixed));
         }
+        Optional<VoterSpan> explained = spanAt(appendedTo + 1).filter(span -> !span.why().isEmpty());
         return new Description.Current(Optional.empty(), false,
-            spanAt(appendedTo + 1).map(VoterSpan::why).filter(w -> !w.isEmpty())
-            .orElse("no copy holds a voters record at or below " + appendedTo));
-    }
-
-    private static String named(Cause cause) {
-        return switch (cause.kind()) {
-            case CHECKPOINT -> "the checkpoint that ends at " + (cause.offset() + 1);
-            case ZERO_CHECKPOINT -> "the zero checkpoint of " + cause.copy();
-            default -> "the voters record at " + cause.offset();
-        };
+            explained.isPresent() ? new Reason.OfSpan(explained) : new Reason.NoVotersRecord(appendedTo));
     }
 
     /**
-     * The generations that had a high watermark, the oldest first; the present one if none had. The past that a restored log
-     * shares with the lost one occurred only once, and a wiped log shares none.
+     * The generations that had a high watermark, the oldest first. The past that a restored log shares with
+     * the lost one occurred only once, and a wiped log shares none.
      */
-    public static List<Analysis> reaching(long highWatermark, Analysis present) {
-        List<Analysis> all = new ArrayList<>();
-        for (Analysis generation : present.generations()) {
-            long fork = Generations.beginningOf(generation).flatMap(Break::fork).map(Break.Fork::offset).orElse(0L);
-            boolean holds = generation.cluster().main().orElseThrow().held().startOffset() <= highWatermark
-                && highWatermark <= highest(generation.cluster());
-            if (holds && (highWatermark > fork || fork == 0 || all.isEmpty()) && !Generations.of(generation).isSideOfSplit()) {
+    public static List<Generation> reaching(long highWatermark, Lineage lineage) {
+        List<Generation> all = new ArrayList<>();
+        for (Generation generation : lineage.generations()) {
+            long fork = lineage.beginningOf(generation.history()).flatMap(Break::fork).map(Break.Fork::offset).orElse(0L);
+            boolean holds = generation.history().main().orElseThrow().held().startOffset() <= highWatermark
+                && highWatermark <= highest(generation.history());
+            if (holds && (highWatermark > fork || fork == 0 || all.isEmpty()) && !generation.isSideOfSplit()) {
                 all.add(generation);
             }
         }
-        return all.isEmpty() ? List.of(present) : all;
+        return all;
     }
 }

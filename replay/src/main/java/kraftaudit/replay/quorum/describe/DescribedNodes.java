@@ -1,4 +1,4 @@
-package kraftaudit.audit.views.describe;
+package kraftaudit.replay.quorum.describe;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import kraftaudit.audit.facts.copies.Copies;
+import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
@@ -15,6 +15,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.Tip;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.copy.traces.EmptiedVoters;
 import kraftaudit.replay.copy.traces.VoterDisks;
@@ -53,7 +54,7 @@ record DescribedNodes(CaptureHistory history, Branch branch, long highWatermark,
                 boolean known = voters.stream().anyMatch(voter::sameVoter) || observers.stream().anyMatch(o -> same(o, voter));
                 if (!known) {
                     states.add(new NodeState(voter.id(), directory(voter), voter.endpoints(), NodeState.Role.COMMITTED_ONLY,
-                        List.of(), OptionalLong.empty(), OptionalLong.empty(), "neither an appended voter nor an observer"));
+                        List.of(), OptionalLong.empty(), OptionalLong.empty(), List.of(Remark.Plain.ONLY_COMMITTED)));
                 }
             }
         }
@@ -77,8 +78,8 @@ record DescribedNodes(CaptureHistory history, Branch branch, long highWatermark,
     }
 
     private NodeState state(Voter voter, NodeState.Role role) {
-        List<CopyHistory> copies = ofThisSide(Copies.of(history, voter));
-        return state(voter.id(), directory(voter), voter, role, copies, "not copied");
+        List<CopyHistory> copies = ofThisSide(history.series().copiesOf(voter));
+        return state(voter.id(), directory(voter), voter, role, copies);
     }
 
     /** A node that was copied on both sides of a split has a copy for each answer. */
@@ -89,29 +90,28 @@ record DescribedNodes(CaptureHistory history, Branch branch, long highWatermark,
         return onBranch.isEmpty() ? ofOneNode : onBranch;
     }
 
-    private NodeState state(int id, Optional<DirectoryId> directory, Voter voter, NodeState.Role role, List<CopyHistory> copies,
-                               String ifNone) {
+    private NodeState state(int id, Optional<DirectoryId> directory, Voter voter, NodeState.Role role, List<CopyHistory> copies) {
         List<String> names = copies.stream().map(c -> c.id().name()).toList();
         if (copies.size() != 1) {
             return new NodeState(id, directory, voter.endpoints(), role, names, OptionalLong.empty(), OptionalLong.empty(),
-                copies.isEmpty() ? ifNone : "several copies have its id: " + String.join(", ", names));
+                List.of(copies.isEmpty() ? Remark.Plain.NOT_COPIED : new Remark.SeveralCopies(names)));
         }
         CopyHistory copy = copies.get(0);
-        long end = Copies.endOn(copy, branch);
+        long end = Tip.endOn(copy, branch.held());
         OptionalLong shown = logEnd.isPresent() ? OptionalLong.of(end) : OptionalLong.empty();
         // The leader wrote the whole log, even if it was copied before the others.
         OptionalLong lag = logEnd.isEmpty() ? OptionalLong.empty()
             : OptionalLong.of(role == NodeState.Role.LEADER ? 0 : Math.max(0, logEnd.getAsLong() - end));
-        return new NodeState(id, directory, voter.endpoints(), role, names, shown, lag, note(copy, end));
+        return new NodeState(id, directory, voter.endpoints(), role, names, shown, lag, remarks(copy, end));
     }
 
-    private String note(CopyHistory copy, long end) {
+    private List<Remark> remarks(CopyHistory copy, long end) {
         OptionalLong fork = copy.held().divergence(branch.held());
         if (fork.isPresent()) {
-            return "its log diverges at offset " + fork.getAsLong() + " and ends at " + copy.held().endOffset();
+            return List.of(new Remark.Diverges(fork.getAsLong(), copy.held().endOffset()));
         }
         return copy.held().firstBreak().isPresent() && copy.held().endOffset() > end
-            ? "its log is damaged at offset " + copy.held().firstBreak().getAsLong() : "";
+            ? List.of(new Remark.Damaged(copy.held().firstBreak().getAsLong())) : List.of();
     }
 
     // ---- observers ----
@@ -123,19 +123,19 @@ record DescribedNodes(CaptureHistory history, Branch branch, long highWatermark,
             OptionalInt id = copy.id().nodeId();
             boolean voter = voters.stream().anyMatch(v -> VoterDisks.isOf(v, copy.id()));
             boolean reaches = logEnd.isPresent() ? !Standings.of(history, copy).isOver()
-                : Copies.endOn(copy, branch) >= highWatermark && !isLaterDisk(copy);
+                : Tip.endOn(copy, branch.held()) >= highWatermark && !isLaterDisk(copy);
             if (id.isPresent() && !voter && reaches && canHaveFetched(copy)) {
                 copies.computeIfAbsent(id.getAsInt(), i -> new ArrayList<>()).add(copy);
             }
         }
         Voter none = new Voter(-1, DirectoryId.ZERO, List.of(), new kraftaudit.reader.event.VersionRange(0, 0));
         copies.forEach((id, of) -> observers.put(id,
-            state(id, of.size() == 1 ? of.get(0).id().directoryId() : Optional.empty(), none, NodeState.Role.OBSERVER, of, "")));
+            state(id, of.size() == 1 ? of.get(0).id().directoryId() : Optional.empty(), none, NodeState.Role.OBSERVER, of)));
         for (int broker : Registry.of(history, branch).advance(logEnd.orElse(highWatermark)).unfenced()) {
             if (voters.stream().noneMatch(v -> v.id() == broker)) {
                 observers.computeIfAbsent(broker, id ->
                     new NodeState(id, Optional.empty(), List.of(), NodeState.Role.OBSERVER, List.of(),
-                    OptionalLong.empty(), OptionalLong.empty(), "a registered broker, not copied"));
+                    OptionalLong.empty(), OptionalLong.empty(), List.of(Remark.Plain.BROKER_NOT_COPIED)));
             }
         }
         return observers.values().stream().map(o -> leader.map(l -> l.id() == o.id()).orElse(false) ? leading(o) : o).toList();
@@ -143,7 +143,7 @@ record DescribedNodes(CaptureHistory history, Branch branch, long highWatermark,
 
     /** A node fetches the whole log when it first starts, so its records alone do not show that it ran when they were written. */
     private boolean canHaveFetched(CopyHistory copy) {
-        boolean hasStarted = Copies.tip(copy).endOffset() > 0 || Leaders.named(copy).isPresent();
+        boolean hasStarted = Tip.of(copy).endOffset() > 0 || Leaders.named(copy).isPresent();
         if (logEnd.isPresent() || !hasStarted) {
             return hasStarted;
         }
@@ -176,6 +176,6 @@ record DescribedNodes(CaptureHistory history, Branch branch, long highWatermark,
     private static NodeState leading(NodeState observer) {
         return new NodeState(observer.id(), observer.directoryId(), observer.endpoints(), observer.role(), observer.copies(),
             observer.logEndOffset(), observer.lag(),
-            "leads without being an appended voter" + (observer.note().isEmpty() ? "" : "; " + observer.note()));
+            Stream.concat(Stream.of(Remark.Plain.LEADS_AS_OBSERVER), observer.remarks().stream()).toList());
     }
 }

@@ -1,16 +1,17 @@
-package kraftaudit.audit.views.describe;
+package kraftaudit.replay.quorum.describe;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.audit.answers.BranchName;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.quorum.changes.Transition;
 import kraftaudit.replay.quorum.changes.VoterDifference;
+import kraftaudit.replay.quorum.watermark.ChangeVerdict;
 import kraftaudit.replay.quorum.watermark.Leader;
 
 /**
@@ -23,7 +24,7 @@ import kraftaudit.replay.quorum.watermark.Leader;
  * @param status        of the record below the high watermark; empty at 0. For a time, this and the exposed end are what the
  *                      records until then prove
  * @param proofs        what shows that status, strongest kind first
- * @param bounds        what is proven of this branch
+ * @param ends          what is proven of this branch
  * @param leaderEpoch   epoch of the leader that would have answered; empty if no record and no quorum-state shows it
  * @param leader        that leader
  * @param committed     the committed voters
@@ -33,9 +34,9 @@ import kraftaudit.replay.quorum.watermark.Leader;
  * @param logEndOffset  exclusive end of this branch; empty for an earlier moment, whose log end is unknown
  * @param pending       changes at or above the high watermark
  */
-public record Description(BranchName branch, OptionalLong asked, long highWatermark, Optional<Status> status, List<Proof> proofs,
-                          Bounds bounds, OptionalInt leaderEpoch, Optional<Leader> leader, Committed committed, Current current,
-                          List<NodeState> nodes, OptionalLong logEndOffset, List<Transition> pending) {
+public record Description(Branch branch, OptionalLong asked, long highWatermark, Optional<Status> status, List<Proof> proofs,
+                          ProvenEnds ends, OptionalInt leaderEpoch, Optional<Leader> leader, Committed committed, Current current,
+                          List<NodeState> nodes, OptionalLong logEndOffset, List<Pending> pending) {
     public Description {
         proofs = List.copyOf(proofs);
         nodes = List.copyOf(nodes);
@@ -48,10 +49,15 @@ public record Description(BranchName branch, OptionalLong asked, long highWaterm
      *                        be lost
      * @param exposedVoters   committed voters at {@code exposedEnd}, empty at 0
      * @param durableVoters   committed voters at {@code durableEnd}, empty at 0
+     * @param exposedProofs   what shows that a leader exposed {@code exposedEnd}
      * @param durableProofs   what shows {@code durableEnd}
      */
-    public record Bounds(long exposedEnd, long durableEnd, Optional<VoterSpan> exposedVoters, Optional<VoterSpan> durableVoters,
-                         List<Proof> durableProofs) {
+    public record ProvenEnds(long exposedEnd, long durableEnd, Optional<VoterSpan> exposedVoters,
+                             Optional<VoterSpan> durableVoters, List<Proof> exposedProofs, List<Proof> durableProofs) {
+    }
+
+    /** A record that the high watermark excludes, and what became of it. */
+    public record Pending(Transition record, ChangeVerdict verdict) {
     }
 
     /** The committed voters of an answer. */
@@ -66,8 +72,8 @@ public record Description(BranchName branch, OptionalLong asked, long highWaterm
     public record Fixed(VoterSpan span) implements Committed {
     }
 
-    /** The empty set, as KIP-1204 defines it while the high watermark is unknown. @param why a clause without a full stop */
-    public record Empty(String why) implements Committed {
+    /** The empty set, as KIP-1204 defines it while the high watermark is unknown. */
+    public record Empty(Reason why) implements Committed {
     }
 
     /**
@@ -75,17 +81,18 @@ public record Description(BranchName branch, OptionalLong asked, long highWaterm
      *
      * @param voters empty if unknown
      * @param fixed  whether they are those of a static quorum
-     * @param source a clause without a full stop that says where they are known from
+     * @param source where they are known from
      */
-    public record Current(Optional<VoterSet> voters, boolean fixed, String source) {
+    public record Current(Optional<VoterSet> voters, boolean fixed, Reason source) {
     }
 
     /** The committed voters; empty if they are unknown, or only a setting names them. Static voters have only their ids. */
     public Optional<VoterSet> committedVoters() {
-        if (committed instanceof Fixed fixed) {
-            return fixed.span().status().isPresent() ? fixed.span().voters() : Optional.empty();
-        }
-        return committed instanceof Recorded recorded ? recorded.span().voters() : Optional.empty();
+        return switch (committed) {
+            case Recorded(VoterSpan span) -> span.voters();
+            case Fixed(VoterSpan span) -> span.status().isPresent() ? span.voters() : Optional.empty();
+            case Empty _ -> Optional.empty();
+        };
     }
 
     /** The nodes of the current voters. */
@@ -119,6 +126,6 @@ public record Description(BranchName branch, OptionalLong asked, long highWaterm
 
     /** Whether the high watermark is proven to have been exposed by a leader. */
     public boolean exposed() {
-        return highWatermark > 0 && highWatermark <= bounds.exposedEnd() && status.equals(Optional.of(Status.PROVEN));
+        return highWatermark > 0 && highWatermark <= ends.exposedEnd() && status.equals(Optional.of(Status.PROVEN));
     }
 }
