@@ -1,6 +1,8 @@
 package kraftaudit.audit.cli;
 
+import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.io.Writer;
 import kraftaudit.audit.output.WriterStream;
 
 /** Runs the command line in the process of a test, and gives its output as text. */
@@ -14,6 +16,11 @@ public final class InProcess {
 
     public static int run(String[] args, PrintWriter out, PrintWriter err, Terminal terminal) {
         return CommandLineTool.run(args, out, new WriterStream(out), err, terminal, Loader.FROM_FILES);
+    }
+
+    /** Runs a command that writes bytes, such as an archive. */
+    public static int writeTo(OutputStream bytes, PrintWriter err, String... args) {
+        return CommandLineTool.run(args, new PrintWriter(Writer.nullWriter()), bytes, err, Terminal.NONE, Loader.FROM_FILES);
     }
 
     /** Runs a command on the capture that the loader returns. */

@@ -12,26 +12,27 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntBinaryOperator;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
-/** The network in front of the controllers. It passes requests and answers on, or delays them, or holds them back. */
-final class Relay implements AutoCloseable {
+/** The network in front of the nodes. It passes requests and answers on, or delays them, or holds them back. */
+public final class Relay implements AutoCloseable {
     /** After its size, a request has an API key, a version, a correlation id and the length of its client id. */
     private static final int CLIENT_ID_AT = 14;
 
     private final List<AutoCloseable> sockets = new CopyOnWriteArrayList<>();
     private volatile BiPredicate<Integer, Integer> cut = (caller, callee) -> false;
     private volatile IntPredicate losesAnswers = callee -> false;
-    private volatile int delayMs;
+    private volatile IntBinaryOperator delayMs = (caller, callee) -> 0;
     private volatile Map<Integer, Integer> bytesPerMs = Map.of();
 
     private interface Work {
         void run() throws IOException, InterruptedException;
     }
 
-    /** Takes connections for a node on one port, and leads them to the port on which it listens. */
-    void serve(int node, int port, int realPort) throws IOException {
+    /** Takes connections for a node on one port, and leads them to the port on which it listens, until the result is closed. */
+    public ServerSocket serve(int node, int port, int realPort) throws IOException {
         ServerSocket server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         sockets.add(server);
         inBackground(() -> {
@@ -40,15 +41,20 @@ final class Relay implements AutoCloseable {
                 inBackground(() -> connect(caller, node, realPort));
             }
         });
+        return server;
     }
 
     /** Nothing passes on the connections that match, as behind a firewall that drops packets. */
-    void cut(BiPredicate<Integer, Integer> callerAndCallee) {
+    public void cut(BiPredicate<Integer, Integer> callerAndCallee) {
         cut = callerAndCallee;
     }
 
     void delay(int eachWayMs) {
-        delayMs = eachWayMs;
+        delay((caller, callee) -> eachWayMs);
+    }
+
+    public void delay(IntBinaryOperator eachWayMsOfCallerAndCallee) {
+        delayMs = eachWayMsOfCallerAndCallee;
     }
 
     /** Limits the speed of the connections that these nodes have opened. */
@@ -65,7 +71,7 @@ final class Relay implements AutoCloseable {
         bytesPerMs = Map.of();
         cut = (caller, callee) -> false;
         losesAnswers = callee -> false;
-        delayMs = 0;
+        delay(0);
     }
 
     private void connect(Socket caller, int node, int realPort) throws IOException, InterruptedException {
@@ -83,17 +89,18 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    /** Nodes put their id into their client id, as in {@code raft-client-2}. */
+    /** Nodes put their id into their client id, as in {@code raft-client-2} and {@code broker-2-fetcher-0}. */
     private static int callerOf(byte[] request) {
         String client = new String(request, CLIENT_ID_AT, ByteBuffer.wrap(request).getShort(CLIENT_ID_AT - 2),
             StandardCharsets.UTF_8);
-        return Integer.parseInt("0" + client.replaceAll("\\D", ""));
+        return Integer.parseInt("0" + client.replaceFirst("\\D*(\\d*).*", "$1"));
     }
 
     private void pump(byte[] first, Socket in, Socket out, int caller, int callee, BooleanSupplier isLost)
         throws IOException, InterruptedException {
         for (byte[] message = first; ; message = read(in)) {
-            Thread.sleep(delayMs + message.length / bytesPerMs.getOrDefault(caller, Integer.MAX_VALUE));
+            Thread.sleep(delayMs.applyAsInt(caller, callee)
+                + message.length / bytesPerMs.getOrDefault(caller, Integer.MAX_VALUE));
             while (cut.test(caller, callee)) {
                 Thread.sleep(100);
             }

@@ -13,22 +13,22 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.requests.ResponseHeader;
 
-/** A connection to a controller on this machine, for requests that only brokers and followers send. */
-final class Wire implements AutoCloseable {
+/** A connection to a node on this machine, for requests that a client would retry, or would never send. */
+public final class Wire implements AutoCloseable {
     private final Socket socket;
 
     Wire(int port) throws IOException {
         this(port, 60_000);
     }
 
-    Wire(int port, int timeoutMs) throws IOException {
+    public Wire(int port, int timeoutMs) throws IOException {
         socket = new Socket(InetAddress.getByName("127.0.0.1"), port);
         socket.setSoTimeout(timeoutMs);
         socket.setTcpNoDelay(true);
     }
 
     /** Reads the answer into an empty response, and returns that. */
-    <T extends ApiMessage> T ask(ApiMessage request, int version, T response) throws IOException {
+    public <T extends ApiMessage> T ask(ApiMessage request, int version, T response) throws IOException {
         ApiKeys key = ApiKeys.forId(request.apiKey());
         RequestHeader header = new RequestHeader(key, (short) version, "stand-in", 0);
         ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), request, (short) version);

@@ -1,0 +1,60 @@
+package kraftaudit.audit.judge;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import kraftaudit.audit.cli.Ran;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The facts in {@code incidents --format json}, read as any other program would read them, so that the judge shares no type with
+ * the model. A state that the judge does not know is an error, and not a fact that passes unchecked.
+ */
+record Account(List<NodeFact> nodes, List<LinkFact> links, List<QuorumFact> quorum, List<PartitionFact> partitions,
+    List<LossFact> losses, List<Incident> incidents) {
+
+    private static final JsonMapper JSON = JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+        .withConfigOverride(List.class, list -> list.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+        .withConfigOverride(Set.class, set -> set.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY))).build();
+
+    enum NodeState { STOPPED, DEAD, FROZEN, CUT_OFF, SLOW, STARTING, FAILS_TO_START, WIPED }
+
+    enum QuorumState { NO_COMMITS, LATE_COMMITS, NONE_TO_SPARE }
+
+    enum PartitionState { NO_LEADER, WAITS, REFUSES }
+
+    record NodeFact(int node, Set<NodeState> states, List<Integer> peers, When from, When until) implements Lasting {}
+
+    record LinkFact(List<Integer> nodes, When from, When until) implements Lasting {}
+
+    record QuorumFact(QuorumState state, When from, When until) implements Lasting {}
+
+    record PartitionFact(List<String> partitions, PartitionState state, When from, When until) implements Lasting {}
+
+    record LossFact(String partition, boolean certain, Long firstOffset, Long lastOffset, Long count, Integer leader) {}
+
+    record Incident(int number, When from, When until, Cause cause, List<Cause> factors) implements Lasting {}
+
+    record Cause(String kind, List<Integer> nodes, Set<NodeState> states) {}
+
+    static Account of(Path capture) throws Exception {
+        Ran ran = Ran.run("incidents", "--format", "json", capture.toString());
+        if (ran.code() != 0 || ran.json().path("clusters").size() != 1) {
+            throw new IllegalStateException("incidents found no single cluster in " + capture + ": " + ran.err());
+        }
+        JsonNode account = ran.json().path("clusters").get(0).path("account");
+        return parse(account.isObject() ? account.toString() : "{}");
+    }
+
+    static Account parse(String json) {
+        return JSON.readValue(json, Account.class);
+    }
+
+    List<PartitionFact> about(String partition) {
+        return partitions.stream().filter(fact -> fact.partitions().contains(partition)).toList();
+    }
+}
