@@ -27,6 +27,9 @@ import kraftaudit.audit.rules.start.MemberRows;
 import kraftaudit.audit.verdict.answers.Answer;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
+import kraftaudit.audit.verdict.answers.CommittedVoters;
+import kraftaudit.audit.verdict.answers.LastChange;
+import kraftaudit.audit.verdict.answers.NodeAnswer;
 import kraftaudit.audit.verdict.answers.PartitionLeaders;
 import kraftaudit.audit.verdict.answers.Readiness;
 import kraftaudit.audit.verdict.answers.RecoverFrom;
@@ -145,23 +148,24 @@ final class VerdictBanner extends HBox {
 
     /** Whether somebody has to know it who has read the headline. The text report has all answers. */
     private static boolean matters(Answer answer) {
-        return answer instanceof Undecided undecided && !undecided.things().isEmpty()
-            || answer instanceof PartitionLeaders leaders && leaders.state() == PartitionLeaders.State.UNKNOWN;
+        return switch (answer) {
+            case Undecided undecided -> !undecided.things().isEmpty();
+            case PartitionLeaders leaders -> leaders.state() == PartitionLeaders.State.UNKNOWN;
+            case CommittedVoters _, LastChange _, RecoverFrom _, Readiness _, NodeAnswer _ -> false;
+        };
     }
 
     private static List<HBox> facts(Answer answer) {
-        if (answer instanceof Undecided undecided) {
-            List<HBox> facts = new ArrayList<>();
-            if (!undecided.rules().isEmpty()) {
-                String titles = undecided.rules().stream().flatMap(id -> Rules.find(id).stream())
-                    .map(rule -> rule.id() + ": " + rule.title() + ".").collect(Collectors.joining(" "));
-                facts.add(fact("These files cannot decide", Names.count(undecided.rules().size(), "check"), titles));
-            }
-            return facts;
-        }
-        // The plan of a recovery says what to do with it.
-        return List.of(fact(answer instanceof RecoverFrom ? "Most complete copy" : answer.question(), answer.answer(),
-            answer.reason()));
+        return switch (answer) {
+            case Undecided undecided when undecided.rules().isEmpty() -> List.of();
+            case Undecided undecided -> List.of(fact("These files cannot decide", Names.count(undecided.rules().size(), "check"),
+                undecided.rules().stream().flatMap(id -> Rules.find(id).stream())
+                    .map(rule -> rule.id() + ": " + rule.title() + ".").collect(Collectors.joining(" "))));
+            // The plan of a recovery says what to do with it.
+            case RecoverFrom _ -> List.of(fact("Most complete copy", answer.answer(), answer.reason()));
+            case CommittedVoters _, LastChange _, PartitionLeaders _, Readiness _, NodeAnswer _ ->
+                List.of(fact(answer.question(), answer.answer(), answer.reason()));
+        };
     }
 
     private static HBox fact(String question, String answer, String reason) {

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
@@ -60,11 +61,13 @@ public sealed interface Moment {
      */
     default long highWatermark(CaptureHistory history) throws IOException {
         Moment meant = in(history);
-        if (meant instanceof End) {
-            return ChangeVerdicts.ongoingStall(history).map(Stall::highWatermark).orElseGet(() -> end(history));
-        }
-        boolean second = !(meant instanceof Before) && meant.unit().equals(Duration.ofSeconds(1));
-        return second || meant instanceof AtRecord ? behind(history) : meant.offset(history, 0);
+        return switch (meant) {
+            case End _ -> ChangeVerdicts.ongoingStall(history).map(Stall::highWatermark).orElseGet(() -> end(history));
+            case AtRecord _ -> behind(history);
+            case Before _ -> meant.offset(history, 0);
+            case Offset _, OffsetOrTime _, Time _, Clock _ ->
+                meant.unit().equals(Duration.ofSeconds(1)) ? behind(history) : meant.offset(history, 0);
+        };
     }
 
     /** The first offset of a period that begins at this moment: records that were written at exactly this time belong to it. */
@@ -75,8 +78,10 @@ public sealed interface Moment {
     /** Exclusive end of what was written at this moment: one offset, or the whole minute that {@code 02:13} names. */
     default long behind(CaptureHistory history) throws IOException {
         Moment meant = in(history);
-        return meant instanceof Offset || meant instanceof AtRecord ? Math.min(firstOffset(history), Long.MAX_VALUE - 1) + 1
-            : meant.offset(history, 1 - meant.unit().toMillis());
+        return switch (meant) {
+            case Offset _, AtRecord _ -> Math.min(firstOffset(history), Long.MAX_VALUE - 1) + 1;
+            case OffsetOrTime _, End _, Before _, Time _, Clock _ -> meant.offset(history, 1 - meant.unit().toMillis());
+        };
     }
 
     /** How long the moment lasts, depending on how it was written: a day, a minute, a second. */
@@ -86,25 +91,26 @@ public sealed interface Moment {
 
     /** The high watermark {@code earlier} milliseconds before this moment; an offset stays as it is. */
     private long offset(CaptureHistory history, long earlier) throws IOException {
-        if (this instanceof Offset given) {
-            return given.offset();
-        }
-        if (this instanceof AtRecord given) {
-            return given.offset();
-        }
-        OptionalLong time = time(history);
-        return time.isEmpty() ? end(history)
-            : new LogClock(history, history.main().orElseThrow()).firstAfter(time.getAsLong() - earlier).orElse(end(history));
+        return switch (this) {
+            case Offset given -> given.offset();
+            case AtRecord given -> given.offset();
+            case OffsetOrTime _, End _, Before _, Time _, Clock _ -> {
+                OptionalLong time = time(history);
+                yield time.isEmpty() ? end(history) : new LogClock(history, history.main().orElseThrow())
+                    .firstAfter(time.getAsLong() - earlier).orElse(end(history));
+            }
+        };
     }
 
     /** When it was, in milliseconds since 1970; empty for offsets and the end, and where the log has no times. */
     default OptionalLong time(CaptureHistory history) throws IOException {
         Moment meant = in(history);
-        if (meant instanceof Offset || meant instanceof AtRecord || meant instanceof End) {
-            return OptionalLong.empty();
-        }
-        return LogSpan.of(history).stream().map(span -> meant instanceof Clock clock ? span.place(clock) : meant.time(span.end()))
-            .mapToLong(Instant::toEpochMilli).findFirst();
+        Optional<Instant> time = switch (meant) {
+            case Offset _, AtRecord _, End _ -> Optional.empty();
+            case Clock clock -> LogSpan.of(history).map(span -> span.place(clock));
+            case OffsetOrTime _, Before _, Time _ -> LogSpan.of(history).map(span -> meant.time(span.end()));
+        };
+        return time.stream().mapToLong(Instant::toEpochMilli).findFirst();
     }
 
     /** The time of this moment in a log that ends at {@code end}. */

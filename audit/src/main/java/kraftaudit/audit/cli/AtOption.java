@@ -66,9 +66,12 @@ final class AtOption {
         if (at.isEmpty()) {
             return OptionalLong.empty();
         }
-        long asked = at.get() instanceof Moment.Offset given ? given.offset()
-            : at.get() instanceof Moment.AtRecord record ? record.offset() + 1
-            : at.get() instanceof Moment.OffsetOrTime number && number.offset() <= highest ? number.offset() : -1;
+        long asked = switch (at.get()) {
+            case Moment.Offset given -> given.offset();
+            case Moment.AtRecord record -> record.offset() + 1;
+            case Moment.OffsetOrTime number when number.offset() <= highest -> number.offset();
+            case Moment.OffsetOrTime _, Moment.End _, Moment.Before _, Moment.Time _, Moment.Clock _ -> -1;
+        };
         if (asked > highest) {
             throw new WrongUsage("--at: " + asked + " is beyond every copy; the highest high watermark here is " + highest);
         }

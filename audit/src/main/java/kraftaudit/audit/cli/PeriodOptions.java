@@ -70,10 +70,12 @@ final class PeriodOptions {
     }
 
     private static Moment endOf(Moment moment) {
-        if (moment instanceof Moment.Before before) {
-            return new Moment.Before(before.duration().minus(before.unit()).plusMillis(1), Duration.ofMillis(1));
-        }
-        return moment instanceof Moment.Offset given ? new Moment.AtRecord(given.offset()) : moment;
+        return switch (moment) {
+            case Moment.Before before ->
+                new Moment.Before(before.duration().minus(before.unit()).plusMillis(1), Duration.ofMillis(1));
+            case Moment.Offset given -> new Moment.AtRecord(given.offset());
+            case Moment.AtRecord _, Moment.OffsetOrTime _, Moment.End _, Moment.Time _, Moment.Clock _ -> moment;
+        };
     }
 
     /** The part of a cluster's log; all of it by default. */
@@ -119,11 +121,13 @@ final class PeriodOptions {
     }
 
     private static long time(Moment moment, Instant end) throws WrongUsage {
-        if (moment instanceof Moment.Offset || moment instanceof Moment.AtRecord) {
-            throw new WrongUsage("a text log has no offsets: give a time, such as 2026-12-01T02:13Z, 02:13 or -15m");
-        }
-        // A time of day is the nearest one within 12 hours. Here it is the last one, with an hour for people who round up.
-        return moment.time(moment instanceof Moment.Clock ? end.minus(Duration.ofHours(11)) : end).toEpochMilli();
+        return switch (moment) {
+            case Moment.Offset _, Moment.AtRecord _ ->
+                throw new WrongUsage("a text log has no offsets: give a time, such as 2026-12-01T02:13Z, 02:13 or -15m");
+            // A time of day is the nearest one within 12 hours. Here it is the last one, with an hour for people who round up.
+            case Moment.Clock _ -> moment.time(end.minus(Duration.ofHours(11))).toEpochMilli();
+            case Moment.OffsetOrTime _, Moment.End _, Moment.Before _, Moment.Time _ -> moment.time(end).toEpochMilli();
+        };
     }
 
     private static long offset(Moment moment) {

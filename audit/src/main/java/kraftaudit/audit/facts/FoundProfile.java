@@ -65,10 +65,12 @@ final class FoundProfile {
             // Without a meta.properties, a checkpoint cannot differ from anything.
             directory.checkpoints().forEach(file -> add(file.events(), assumed, formatted.isEmpty() ? inPlace : inCheckpoints));
             directory.scans().stream().flatMap(file -> file.events().stream()).forEach(event -> {
-                if (event instanceof Event.ClusterId record) {
-                    underAssumedKey.add(record.clusterId());
-                } else if (event instanceof Event.FirstOfType decoded && decoded.apiKey() != assumed.apiKey()) {
-                    otherwiseUsed.add(decoded.apiKey());
+                switch (event) {
+                    case Event.ClusterId record -> underAssumedKey.add(record.clusterId());
+                    case Event.FirstOfType decoded when decoded.apiKey() != assumed.apiKey() ->
+                        otherwiseUsed.add(decoded.apiKey());
+                    case Event.Control _, Event.FeatureLevel _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                        Event.Unusable _ -> { }
                 }
             });
         }
@@ -88,10 +90,13 @@ final class FoundProfile {
 
     private static void add(List<Event> events, Profile assumed, Map<Integer, Set<String>> idsByKey) {
         for (Event event : events) {
-            if (event instanceof Event.Lookalike record && record.controllerId().isEmpty() && record.clusterId().isPresent()) {
-                idsByKey.computeIfAbsent(record.apiKey(), key -> new HashSet<>()).add(record.clusterId().get());
-            } else if (event instanceof Event.ClusterId record) {
-                idsByKey.computeIfAbsent(assumed.apiKey(), key -> new HashSet<>()).add(record.clusterId());
+            switch (event) {
+                case Event.Lookalike record when record.controllerId().isEmpty() && record.clusterId().isPresent() ->
+                    idsByKey.computeIfAbsent(record.apiKey(), _ -> new HashSet<>()).add(record.clusterId().get());
+                case Event.ClusterId record ->
+                    idsByKey.computeIfAbsent(assumed.apiKey(), _ -> new HashSet<>()).add(record.clusterId());
+                case Event.Control _, Event.FeatureLevel _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                    Event.Unusable _ -> { }
             }
         }
     }

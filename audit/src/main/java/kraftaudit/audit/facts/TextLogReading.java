@@ -58,10 +58,12 @@ final class TextLogReading {
     }
 
     private static Stream<Endpoint> endpointsOf(Event event) {
-        if (event instanceof Event.Voters record) {
-            return record.voters().stream().flatMap(voter -> voter.endpoints().stream());
-        }
-        return event instanceof Event.RegisterBroker broker ? broker.endpoints().stream() : Stream.empty();
+        return switch (event) {
+            case Event.Voters record -> record.voters().stream().flatMap(voter -> voter.endpoints().stream());
+            case Event.RegisterBroker broker -> broker.endpoints().stream();
+            case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                Event.Unusable _ -> Stream.empty();
+        };
     }
 
     private static ScannedFile scan(CapturedFile file, int files, LongConsumer progress) {

@@ -74,14 +74,12 @@ public record Assessment(Urgency urgency, List<RootCause> rootCauses, Role role,
 
     /** The incident that is one of its root causes, or whose loss is. */
     public Optional<Incident> incident() {
-        for (RootCause root : rootCauses) {
-            if (root instanceof RootCause.OfIncident whole) {
-                return Optional.of(whole.incident());
-            } else if (root instanceof RootCause.LossIn loss) {
-                return Optional.of(loss.incident());
-            }
-        }
-        return Optional.empty();
+        return rootCauses.stream().<Incident>flatMap(root -> switch (root) {
+            case RootCause.OfIncident whole -> Stream.of(whole.incident());
+            case RootCause.LossIn loss -> Stream.of(loss.incident());
+            case RootCause.Shared _, RootCause.OfRule _, RootCause.OfLateCommits _, RootCause.OfFault _, RootCause.Look _,
+                RootCause.Own _ -> Stream.empty();
+        }).findFirst();
     }
 
     public Assessment as(Role other) {

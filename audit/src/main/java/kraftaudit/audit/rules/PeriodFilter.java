@@ -78,18 +78,17 @@ final class PeriodFilter {
 
     /** Empty if it begins and ends with its incident. */
     private Optional<Interval> time(Assessment assessment, long written) {
-        RootCause root = assessment.rootCause();
-        if (root instanceof RootCause.OfIncident || root instanceof RootCause.LossIn) {
-            Incident incident = assessment.incident().orElseThrow();
-            boolean outlastsIncident = needsAction(assessment) && !incident.lasts();
-            return outlastsIncident ? Optional.of(Interval.since(incident.began())) : Optional.empty();
-        }
-        if (root == RootCause.Shared.NODES_DOWN || root == RootCause.Shared.FAILED_ELECTIONS) {
-            return Optional.of(Interval.since(period.last().timestamp()));
-        }
-        if (assessment.urgency() == Urgency.OVER) {
-            return Optional.of(Interval.at(assessment.time().orElse(written)));
-        }
-        return Optional.of(Interval.since(assessment.time().orElse(-1)));
+        return switch (assessment.rootCause()) {
+            case RootCause.OfIncident _, RootCause.LossIn _ -> {
+                Incident incident = assessment.incident().orElseThrow();
+                boolean outlastsIncident = needsAction(assessment) && !incident.lasts();
+                yield outlastsIncident ? Optional.of(Interval.since(incident.began())) : Optional.empty();
+            }
+            case RootCause.Shared root when root == RootCause.Shared.NODES_DOWN || root == RootCause.Shared.FAILED_ELECTIONS ->
+                Optional.of(Interval.since(period.last().timestamp()));
+            case RootCause.Shared _, RootCause.OfRule _, RootCause.OfLateCommits _, RootCause.OfFault _, RootCause.Look _,
+                RootCause.Own _ -> Optional.of(assessment.urgency() == Urgency.OVER
+                    ? Interval.at(assessment.time().orElse(written)) : Interval.since(assessment.time().orElse(-1)));
+        };
     }
 }

@@ -11,9 +11,10 @@ public record RuleOutcome(Rule rule, Outcome outcome) {
 
     /** What it could not decide; empty if nothing. */
     public String undecided() {
-        if (outcome instanceof Outcome.Undecided undecided) {
-            return undecided.why();
-        }
-        return outcome instanceof Outcome.Broken broken ? broken.undecided() : "";
+        return switch (outcome) {
+            case Outcome.Undecided undecided -> undecided.why();
+            case Outcome.Broken broken -> broken.undecided();
+            case Outcome.Held _, Outcome.NotApplicable _ -> "";
+        };
     }
 }

@@ -103,18 +103,20 @@ public final class QuorumMarks {
         if (change.isPresent()) {
             return story.diagnosis().filter(diagnosis -> reports(diagnosis, change.get())).isPresent();
         }
-        if (figures.get(item) instanceof BreakFigure mark) {
-            return story.diagnosis().filter(one -> one.summary().equals(BreakWords.sentence(mark.event()))).isPresent();
-        }
-        if (figures.get(item) instanceof IncidentFigure band) {
-            return story.incident().filter(incident -> incident == band.incident()).isPresent();
-        }
-        if (figures.get(item) instanceof LeaderFigure bar) {
-            boolean isReported = story.diagnosis().filter(diagnosis -> reports(diagnosis, bar)).isPresent();
-            return isReported || bar.period().stalled() && story.incident().stream()
-                .flatMap(incident -> incident.of(Episode.Type.NO_QUORUM_LEADER).stream())
-                .anyMatch(episode -> episode.from().timestamp() == bar.period().from());
-        }
+        return switch (figures.get(item)) {
+            case BreakFigure mark ->
+                story.diagnosis().filter(one -> one.summary().equals(BreakWords.sentence(mark.event()))).isPresent();
+            case IncidentFigure band -> story.incident().filter(incident -> incident == band.incident()).isPresent();
+            case LeaderFigure bar -> story.diagnosis().filter(diagnosis -> reports(diagnosis, bar)).isPresent()
+                || bar.period().stalled() && story.incident().stream()
+                    .flatMap(incident -> incident.of(Episode.Type.NO_QUORUM_LEADER).stream())
+                    .anyMatch(episode -> episode.from().timestamp() == bar.period().from());
+            case StateFigure _, ChangeFigure _, CheckFigure _ -> isOutageOf(story, item);
+            case null -> isOutageOf(story, item);
+        };
+    }
+
+    private boolean isOutageOf(Story story, Item item) {
         ControllerState state = outages.get(item);
         if (state == null) {
             return false;

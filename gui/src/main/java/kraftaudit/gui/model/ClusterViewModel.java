@@ -280,10 +280,11 @@ public final class ClusterViewModel {
     }
 
     private Place at(Viewport view, SelectedMoment wanted, Optional<Item> item) {
-        if (wanted instanceof SelectedMoment.Time time) {
-            return new Place(view, wanted, clamped((long) clockOf(item).offsetAt(time.millis()) + 1), item);
-        }
-        return new Place(view, wanted, wanted instanceof SelectedMoment.HighWatermark given ? given.value() : logEnd(), item);
+        return new Place(view, wanted, switch (wanted) {
+            case SelectedMoment.Time time -> clamped((long) clockOf(item).offsetAt(time.millis()) + 1);
+            case SelectedMoment.HighWatermark given -> given.value();
+            case SelectedMoment.End _ -> logEnd();
+        }, item);
     }
 
     private Clock clockOf(Optional<Item> item) {
@@ -358,10 +359,11 @@ public final class ClusterViewModel {
     }
 
     private double timeOf(SelectedMoment wanted) {
-        if (wanted instanceof SelectedMoment.HighWatermark given) {
-            return whole.earliestTimeOf(given.value());
-        }
-        return wanted instanceof SelectedMoment.Time time ? time.millis() : whole.timeTo();
+        return switch (wanted) {
+            case SelectedMoment.HighWatermark given -> whole.earliestTimeOf(given.value());
+            case SelectedMoment.Time time -> time.millis();
+            case SelectedMoment.End _ -> whole.timeTo();
+        };
     }
 
     /** Where the selected moment is drawn on the axis of time, in milliseconds since 1970; -1 if there are no times. */

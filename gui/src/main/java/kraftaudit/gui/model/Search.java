@@ -153,11 +153,11 @@ public final class Search {
             return OptionalLong.empty();
         }
         LogSpan span = new LogSpan(Instant.ofEpochMilli(timeline.timeFrom()), Instant.ofEpochMilli(timeline.timeTo()));
-        if (moment instanceof Moment.Clock clock) {
-            return OptionalLong.of(span.place(clock).toEpochMilli());
-        }
-        boolean isTime = moment instanceof Moment.Time || moment instanceof Moment.Before;
-        return isTime ? OptionalLong.of(moment.time(span.end()).toEpochMilli()) : OptionalLong.empty();
+        return switch (moment) {
+            case Moment.Clock clock -> OptionalLong.of(span.place(clock).toEpochMilli());
+            case Moment.Time _, Moment.Before _ -> OptionalLong.of(moment.time(span.end()).toEpochMilli());
+            case Moment.Offset _, Moment.AtRecord _, Moment.OffsetOrTime _, Moment.End _ -> OptionalLong.empty();
+        };
     }
 
     private static Optional<Result> locator(Timeline timeline, Locator locator) {

@@ -52,22 +52,22 @@ public record Summaries(Exploration exploration, Answers answers, ClusterAnswers
         Focus focus = exploration.focus().get();
         Story story = exploration.story().get();
         boolean told = story.diagnosis().isPresent() || story.incident().isPresent();
-        if (focus instanceof Focus.OfMark mark) {
-            mark(out, mark.item());
-            if (told) {
-                out.heading("Part of");
-                stories.write(out, story, false);
+        switch (focus) {
+            case Focus.OfMark mark -> {
+                mark(out, mark.item());
+                if (told) {
+                    out.heading("Part of");
+                    stories.write(out, story, false);
+                }
             }
-        } else if (!(focus instanceof Focus.Selection)) {
-            back(out, story);
-            row(out, focus);
-        } else if (told) {
-            boolean leads = story.diagnosis().isPresent() && story.diagnosis().get() == answers.triage().diagnoses().get(0);
-            stories.write(out, story, leads);
-        } else if (exploration.excerpt().get().scope().isAll()) {
-            overview(out);
-        } else {
-            scope(out, exploration.excerpt().get());
+            case Focus.Selection _ when told -> stories.write(out, story,
+                story.diagnosis().isPresent() && story.diagnosis().get() == answers.triage().diagnoses().getFirst());
+            case Focus.Selection _ when exploration.excerpt().get().scope().isAll() -> overview(out);
+            case Focus.Selection _ -> scope(out, exploration.excerpt().get());
+            case Focus.OfFinding _, Focus.OfPartition _, Focus.OfChange _, Focus.OfLog _, Focus.OfLine _, Focus.OfText _ -> {
+                back(out, story);
+                row(out, focus);
+            }
         }
         return out;
     }

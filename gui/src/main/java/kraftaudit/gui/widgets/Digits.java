@@ -18,11 +18,14 @@ public final class Digits {
      * means its last millisecond. A time has its date if the timeline spans several days.
      */
     public static String moment(SelectedMoment moment, Timeline timeline) {
-        if (moment instanceof SelectedMoment.Time time) {
-            String exact = Times.shown(time.millis()).replace('T', ' ').replace(".999", "");
-            return date(timeline.timeFrom()).equals(date(timeline.timeTo())) ? exact.substring(exact.indexOf(' ') + 1) : exact;
-        }
-        return moment instanceof SelectedMoment.HighWatermark asked ? "high watermark " + Names.number(asked.value()) : "the end";
+        return switch (moment) {
+            case SelectedMoment.Time time -> {
+                String exact = Times.shown(time.millis()).replace('T', ' ').replace(".999", "");
+                yield date(timeline.timeFrom()).equals(date(timeline.timeTo())) ? exact.substring(exact.indexOf(' ') + 1) : exact;
+            }
+            case SelectedMoment.HighWatermark asked -> "high watermark " + Names.number(asked.value());
+            case SelectedMoment.End _ -> "the end";
+        };
     }
 
     private static LocalDate date(long timestamp) {

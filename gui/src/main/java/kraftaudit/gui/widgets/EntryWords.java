@@ -27,47 +27,42 @@ import kraftaudit.replay.quorum.QuorumAnswer;
  */
 public record EntryWords(String what, String when) {
     public static EntryWords of(Entry entry) {
-        if (entry instanceof Entry.Diagnosed diagnosed) {
-            Diagnosis diagnosis = diagnosed.diagnosis();
-            return new EntryWords(diagnosis.summary(), line(diagnosis.time().orElse(-1), "").strip());
-        }
-        if (entry instanceof Entry.Found found) {
-            Finding finding = found.finding();
-            Locator at = Locator.of(finding.where());
-            return new EntryWords(capital(finding.message()), line(finding.where().timestamp().orElse(-1),
-                finding.ruleId() + "  " + (at.isEmpty() ? finding.where().copy() : at.text())));
-        }
-        if (entry instanceof Entry.Changed changed) {
-            Item mark = changed.mark();
-            return new EntryWords(changed.figure().title(), line(mark.timestampFrom(),
-                mark.locator().isEmpty() ? "" : "offset " + Names.number(mark.offsetFrom())));
-        }
-        if (entry instanceof Entry.Happened happened) {
-            Incident incident = happened.incident();
-            return new EntryWords(English.sentences(List.of(IncidentWords.summary(incident))),
-                Times.second(incident.began())
-                + (incident.lasts() ? ", ongoing" : ", over after " + IncidentWords.duration(incident))
-                + (incident.status() != Status.UNPROVEN ? "" : ", " + Names.status(incident.status())));
-        }
-        if (entry instanceof Entry.Led led) {
-            Takeover takeover = led.takeover();
-            Item item = takeover.item();
-            String after = takeover.silence().isEmpty() ? ""
-                : " after " + ClusterLanes.duration(takeover.silence().getAsLong()) + " without records";
-            return new EntryWords("Controller " + takeover.leader() + " took over" + after,
-                line(item.timestampFrom(), "offset " + Names.number(item.offsetFrom()) + "  epoch " + takeover.epoch()));
-        }
-        if (entry instanceof Entry.Doubt doubt) {
-            return new EntryWords(doubt.outcome().rule().title() + "? " + capital(doubt.outcome().undecided()),
+        return switch (entry) {
+            case Entry.Diagnosed(Diagnosis diagnosis) ->
+                new EntryWords(diagnosis.summary(), line(diagnosis.time().orElse(-1), "").strip());
+            case Entry.Found found -> of(found.finding());
+            case Entry.Changed changed -> new EntryWords(changed.figure().title(), line(changed.mark().timestampFrom(),
+                changed.mark().locator().isEmpty() ? "" : "offset " + Names.number(changed.mark().offsetFrom())));
+            case Entry.Happened happened -> of(happened.incident());
+            case Entry.Led led -> of(led.takeover());
+            case Entry.Doubt doubt -> new EntryWords(doubt.outcome().rule().title() + "? " + capital(doubt.outcome().undecided()),
                 doubt.outcome().rule().id());
-        }
-        if (entry instanceof Entry.Noted noted) {
-            return new EntryWords(noted.note().text(), "after offset " + Names.number(noted.note().offset() - 1));
-        }
-        if (entry instanceof Entry.Folder folder) {
-            return new EntryWords((folder.open() ? "▾ " : "▸ ") + folder.text(), "");
-        }
-        return new EntryWords(entry instanceof Entry.Heading heading ? heading.text() : ((Entry.Overview) entry).text(), "");
+            case Entry.Noted noted ->
+                new EntryWords(noted.note().text(), "after offset " + Names.number(noted.note().offset() - 1));
+            case Entry.Folder folder -> new EntryWords((folder.open() ? "▾ " : "▸ ") + folder.text(), "");
+            case Entry.Heading heading -> new EntryWords(heading.text(), "");
+            case Entry.Overview overview -> new EntryWords(overview.text(), "");
+        };
+    }
+
+    private static EntryWords of(Finding finding) {
+        Locator at = Locator.of(finding.where());
+        return new EntryWords(capital(finding.message()), line(finding.where().timestamp().orElse(-1),
+            finding.ruleId() + "  " + (at.isEmpty() ? finding.where().copy() : at.text())));
+    }
+
+    private static EntryWords of(Incident incident) {
+        return new EntryWords(English.sentences(List.of(IncidentWords.summary(incident))), Times.second(incident.began())
+            + (incident.lasts() ? ", ongoing" : ", over after " + IncidentWords.duration(incident))
+            + (incident.status() != Status.UNPROVEN ? "" : ", " + Names.status(incident.status())));
+    }
+
+    private static EntryWords of(Takeover takeover) {
+        Item item = takeover.item();
+        String after = takeover.silence().isEmpty() ? ""
+            : " after " + ClusterLanes.duration(takeover.silence().getAsLong()) + " without records";
+        return new EntryWords("Controller " + takeover.leader() + " took over" + after,
+            line(item.timestampFrom(), "offset " + Names.number(item.offsetFrom()) + "  epoch " + takeover.epoch()));
     }
 
     private static String line(long time, String rest) {

@@ -127,13 +127,16 @@ public final class EventDecoder {
 
     /** When metadata.version changes, all types count as not yet seen. A record that repeats the level changes nothing. */
     private Head after(Event event, Head head) {
-        if (event instanceof Event.AbortTransaction) {
-            lastLevel = OptionalInt.empty();
-        } else if (event instanceof Event.FeatureLevel level && level.name().equals("metadata.version")
-            && !lastLevel.equals(OptionalInt.of(level.level()))) {
-            lastLevel = OptionalInt.of(level.level());
-            seen.clear();
-            return new Head(head.apiKey(), head.version(), (byte) 0, true);
+        switch (event) {
+            case Event.AbortTransaction _ -> lastLevel = OptionalInt.empty();
+            case Event.FeatureLevel level
+                when level.name().equals("metadata.version") && !lastLevel.equals(OptionalInt.of(level.level())) -> {
+                lastLevel = OptionalInt.of(level.level());
+                seen.clear();
+                return new Head(head.apiKey(), head.version(), (byte) 0, true);
+            }
+            case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                Event.Unusable _ -> { }
         }
         return head;
     }

@@ -270,12 +270,14 @@ public final class Clusters {
 
     /** The contents of a record, without its position. */
     private static Optional<List<?>> said(Event event) {
-        return event instanceof Event.LeaderChange change
-            ? Optional.of(List.of(change.leaderId(), change.voters(), change.grantingVoters()))
-            : event instanceof Event.Voters voters ? Optional.of(voters.voters())
-            : event instanceof Event.KRaftVersion version ? Optional.of(List.of(version.level()))
-            : event instanceof Event.FeatureLevel feature ? Optional.of(List.of(feature.name(), feature.level()))
-            : Optional.empty();
+        return switch (event) {
+            case Event.LeaderChange change -> Optional.of(List.of(change.leaderId(), change.voters(), change.grantingVoters()));
+            case Event.Voters voters -> Optional.of(voters.voters());
+            case Event.KRaftVersion version -> Optional.of(List.of(version.level()));
+            case Event.FeatureLevel feature -> Optional.of(List.of(feature.name(), feature.level()));
+            case Event.Control _, Event.ClusterId _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                Event.Unusable _ -> Optional.empty();
+        };
     }
 
     private static Kinship kinship(Map<Long, Batch> oneKnown, Map<Long, Batch> otherKnown, boolean twoIds) {

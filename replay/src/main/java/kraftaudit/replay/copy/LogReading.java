@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
@@ -95,11 +96,12 @@ public final class LogReading {
         }
         long next = 0;
         for (int i = 0; i < segments.size(); i++) {
+            boolean isLast = i == segments.size() - 1;
             for (Region region : segments.get(i).regions()) {
-                if (region instanceof Run run && kept.contains(run)) {
-                    next = run.endOffset();
-                } else if (!(region instanceof Zeros) || i < segments.size() - 1) {
-                    breaks.add(next);
+                switch (region) {
+                    case Run run when kept.contains(run) -> next = run.endOffset();
+                    case Zeros _ when isLast -> { }
+                    case Run _, Damage _, Zeros _ -> breaks.add(next);
                 }
             }
         }

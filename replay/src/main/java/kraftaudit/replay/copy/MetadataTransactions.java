@@ -51,26 +51,21 @@ final class MetadataTransactions {
 
     private void handle(Sourced record) {
         Event event = record.event();
-        if (event instanceof Event.BeginTransaction begin) {
-            discard(Transaction.Outcome.BEGUN_AGAIN);
-            open = Optional.of(begin);
-        } else if (open.isEmpty() || !isMetadata(event)) {
-            effective.add(new Effective(record, record));
-        } else if (event instanceof Event.EndTransaction) {
-            heldBack.forEach(held -> effective.add(new Effective(held, record)));
-            close(Optional.of(event.at()), Transaction.Outcome.ENDED);
-        } else if (event instanceof Event.AbortTransaction) {
-            close(Optional.of(event.at()), Transaction.Outcome.ABORTED);
-        } else {
-            heldBack.add(record);
+        switch (event) {
+            case Event.BeginTransaction begin -> {
+                discard(Transaction.Outcome.BEGUN_AGAIN);
+                open = Optional.of(begin);
+            }
+            // A transaction holds back neither control records, nor the doubt that an undecodable record causes.
+            case Event.Control _, Event.Undecodable _ -> effective.add(new Effective(record, record));
+            case Event _ when open.isEmpty() -> effective.add(new Effective(record, record));
+            case Event.EndTransaction _ -> {
+                heldBack.forEach(held -> effective.add(new Effective(held, record)));
+                close(Optional.of(event.at()), Transaction.Outcome.ENDED);
+            }
+            case Event.AbortTransaction _ -> close(Optional.of(event.at()), Transaction.Outcome.ABORTED);
+            case Event.OfCluster _, Event.OfBroker _, Event.OfController _, Event.Unusable _ -> heldBack.add(record);
         }
-    }
-
-    /** A transaction holds back neither control records, nor the doubt that an undecodable record causes. */
-    private static boolean isMetadata(Event event) {
-        return !(event instanceof Event.LeaderChange || event instanceof Event.KRaftVersion || event instanceof Event.Voters
-            || event instanceof Event.SnapshotHeader || event instanceof Event.SnapshotFooter
-            || event instanceof Event.UnknownControl || event instanceof Event.Undecodable);
     }
 
     private void discard(Transaction.Outcome reason) {

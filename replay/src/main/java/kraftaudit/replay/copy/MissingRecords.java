@@ -10,6 +10,7 @@ import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.identity.FileReading;
@@ -89,8 +90,11 @@ public record MissingRecords(long end, List<Trace> after, List<Trace> before) {
         long end = -1;
         for (Scan segment : segments) {
             for (Region region : segment.regions()) {
-                end = region instanceof Run run ? Math.max(end, run.endOffset())
-                    : region instanceof Damage damage ? Math.max(end, damage.endOffset().orElse(-1)) : end;
+                end = Math.max(end, switch (region) {
+                    case Run run -> run.endOffset();
+                    case Damage damage -> damage.endOffset().orElse(-1);
+                    case Zeros _ -> -1;
+                });
             }
         }
         return Math.max(end, number(segments.get(segments.size() - 1).file()));

@@ -140,23 +140,28 @@ final class LoggedBreaks {
         NavigableMap<Long, NodeLog.RaftLine> held = new TreeMap<>();
         NavigableMap<Long, NodeLog.RaftLine> beforeStart = new TreeMap<>();
         for (NodeLog.RaftLine line : node.raftLines().stream().filter(one -> !one.mayBeForged()).toList()) {
-            RaftMessage message = line.message();
-            if (message instanceof RaftMessage.Voters voters && line.time().utc().orElse(-1) >= places.start()) {
-                held.put(voters.offset(), line);
-            } else if (message == RaftMessage.Break.START) {
-                beforeStart.putAll(held);
-                held.clear();
-            } else if (message instanceof RaftMessage.Truncated || message instanceof RaftMessage.Break) {
-                held.clear();
-                beforeStart.clear();
-            } else if (message instanceof RaftMessage.Entered now && now.leads() && elections.containsKey(now.epoch())) {
-                Event.LeaderChange election = elections.get(now.epoch());
-                NavigableMap<Long, NodeLog.RaftLine> gone = beforeStart.tailMap(election.at().offset(), true);
-                if (gone.size() > 1 && Math.abs(line.time().millis() - election.at().timestamp()) <= AT_ONCE_MS) {
-                    restore(election, gone.lowerKey(gone.lastKey()) + 1, gone.lastEntry().getValue().line().toString())
-                            .ifPresent(found::add);
+            switch (line.message()) {
+                case RaftMessage.Voters voters when line.time().utc().orElse(-1) >= places.start() ->
+                    held.put(voters.offset(), line);
+                case RaftMessage.Break kind when kind == RaftMessage.Break.START -> {
+                    beforeStart.putAll(held);
+                    held.clear();
                 }
-                beforeStart.clear();
+                case RaftMessage.Truncated _, RaftMessage.Break _ -> {
+                    held.clear();
+                    beforeStart.clear();
+                }
+                case RaftMessage.Entered now when now.leads() && elections.containsKey(now.epoch()) -> {
+                    Event.LeaderChange election = elections.get(now.epoch());
+                    NavigableMap<Long, NodeLog.RaftLine> gone = beforeStart.tailMap(election.at().offset(), true);
+                    if (gone.size() > 1 && Math.abs(line.time().millis() - election.at().timestamp()) <= AT_ONCE_MS) {
+                        restore(election, gone.lowerKey(gone.lastKey()) + 1, gone.lastEntry().getValue().line().toString())
+                            .ifPresent(found::add);
+                    }
+                    beforeStart.clear();
+                }
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _ -> { }
             }
         }
         return found;

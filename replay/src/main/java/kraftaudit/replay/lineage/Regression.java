@@ -33,21 +33,26 @@ record Regression(NodeLog node, NodeLog.RaftLine passed, NodeLog.RaftLine line, 
                 beforeStart = highest;
                 ledEpoch = -1;
             }
-            if (line.message() instanceof RaftMessage.Entered now) {
-                ledEpoch = now.leads() ? now.epoch() : -1;
-            }
-            if (line.message() instanceof RaftMessage.Committed commit) {
-                boolean leads = commit.epoch() == ledEpoch;
-                beforeStart.filter(before -> commitOf(before).endOffset() > commit.endOffset())
-                    .ifPresent(before -> all.add(new Regression(log, before, line, commit.epoch(), leads, false)));
-                beforeStart = highest.isEmpty() ? Optional.empty() : beforeStart;
-                highest = highest.filter(before -> commitOf(before).epoch() > commit.epoch()).or(() -> Optional.of(line));
-            } else if (line.message() instanceof RaftMessage.Entered now && beforeStart.isPresent()
-                && now.epoch() + (now.leads() ? 0 : 1) <= commitOf(beforeStart.get()).epoch()) {
-                all.add(new Regression(log, beforeStart.get(), line, now.epoch(), now.leads(), true));
-                highest = Optional.empty();
-                // A restored node first follows the leader that it had stored, and can be elected before it sees a commit.
-                beforeStart = now.leads() ? Optional.empty() : beforeStart;
+            switch (line.message()) {
+                case RaftMessage.Committed commit -> {
+                    boolean leads = commit.epoch() == ledEpoch;
+                    beforeStart.filter(before -> commitOf(before).endOffset() > commit.endOffset())
+                        .ifPresent(before -> all.add(new Regression(log, before, line, commit.epoch(), leads, false)));
+                    beforeStart = highest.isEmpty() ? Optional.empty() : beforeStart;
+                    highest = highest.filter(before -> commitOf(before).epoch() > commit.epoch()).or(() -> Optional.of(line));
+                }
+                case RaftMessage.Entered now -> {
+                    ledEpoch = now.leads() ? now.epoch() : -1;
+                    if (beforeStart.isPresent() && now.epoch() + (now.leads() ? 0 : 1) <= commitOf(beforeStart.get()).epoch()) {
+                        all.add(new Regression(log, beforeStart.get(), line, now.epoch(), now.leads(), true));
+                        highest = Optional.empty();
+                        // A restored node first follows the leader that it had stored, and can be elected before it sees a
+                        // commit.
+                        beforeStart = now.leads() ? Optional.empty() : beforeStart;
+                    }
+                }
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
             }
         }
         return all;

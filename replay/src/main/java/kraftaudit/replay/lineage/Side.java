@@ -165,13 +165,13 @@ final class Side {
     }
 
     static OptionalInt followerIn(Event event, long offset) {
-        if (event instanceof Event.RegisterController controller) {
-            return OptionalInt.of(controller.controllerId());
-        }
-        if (event instanceof Event.BrokerRegistrationChange change && change.fenced() < 0 && change.brokerEpoch() >= offset) {
-            return OptionalInt.of(change.brokerId());
-        }
-        return OptionalInt.empty();
+        return switch (event) {
+            case Event.RegisterController controller -> OptionalInt.of(controller.controllerId());
+            case Event.BrokerRegistrationChange change when change.fenced() < 0 && change.brokerEpoch() >= offset ->
+                OptionalInt.of(change.brokerId());
+            case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.OfBroker _, Event.UnregisterController _,
+                Event.Unusable _ -> OptionalInt.empty();
+        };
     }
 
     /** The controllers that voted for the leader whose epoch begins at an offset; empty if none begins there. */

@@ -56,10 +56,12 @@ final class LogProofs {
     }
 
     private static boolean onlySince36(Event event) {
-        return event instanceof Event.BeginTransaction || event instanceof Event.EndTransaction
-            || event instanceof Event.AbortTransaction || event instanceof Event.RegisterController
-            || event instanceof Event.FeatureLevel f && f.name().equals(LogState.METADATA_VERSION)
-            && f.level() >= KAFKA_3_6_LEVEL;
+        return switch (event) {
+            case Event.OfTransaction _, Event.RegisterController _ -> true;
+            case Event.FeatureLevel feature ->
+                feature.name().equals(LogState.METADATA_VERSION) && feature.level() >= KAFKA_3_6_LEVEL;
+            case Event.Control _, Event.ClusterId _, Event.OfBroker _, Event.UnregisterController _, Event.Unusable _ -> false;
+        };
     }
 
     /** All proofs of the kinds EPOCH_DATA and LATER_CHANGE from the records of a branch. */

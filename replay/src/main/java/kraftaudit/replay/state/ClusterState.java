@@ -329,11 +329,10 @@ public final class ClusterState {
     /** Takes over from an earlier state what a checkpoint does not say: which record set a value, and who leads the quorum. */
     void keepOrigins(ClusterState earlier) {
         earlier.entities().forEach(known -> {
-            Entity entity = same(known);
-            if (entity instanceof PartitionEntity partition) {
-                partition.keepOrigins((PartitionEntity) known);
-            } else if (entity instanceof NamedEntity named) {
-                named.keepOrigins(known);
+            switch (same(known)) {
+                case PartitionEntity partition -> partition.keepOrigins((PartitionEntity) known);
+                case NamedEntity named -> named.keepOrigins(known);
+                case null -> { }
             }
         });
         Entity cluster = earlier.find(Target.CLUSTER);

@@ -42,9 +42,12 @@ public record Period(long from, long to, OptionalLong timeFrom, OptionalLong tim
         Optional<Moment> last = until.map(moment -> moment.in(history));
         Optional<LogSpan> span = first.isPresent() && last.isPresent() ? LogSpan.of(history) : Optional.empty();
         if (span.isPresent() && first.get() instanceof Moment.Clock clock) {
-            Instant from = last.get() instanceof Moment.Clock to ? span.get().since(clock, to)
-                : last.get() instanceof Moment.Time to ? clock.lastUpTo(to.time().plus(to.unit()).minusNanos(1))
-                : span.get().place(clock);
+            Instant from = switch (last.get()) {
+                case Moment.Clock to -> span.get().since(clock, to);
+                case Moment.Time to -> clock.lastUpTo(to.time().plus(to.unit()).minusNanos(1));
+                case Moment.Offset _, Moment.AtRecord _, Moment.OffsetOrTime _, Moment.End _,
+                    Moment.Before _ -> span.get().place(clock);
+            };
             first = Optional.of(new Moment.Time(from, clock.unit()));
         }
         if (span.isPresent() && first.get() instanceof Moment.Time from && last.get() instanceof Moment.Clock clock) {
@@ -56,7 +59,10 @@ public record Period(long from, long to, OptionalLong timeFrom, OptionalLong tim
     private static Period dated(Optional<Moment> since, Optional<Moment> until, CaptureHistory history) throws IOException {
         OptionalLong timeFrom = since.isPresent() ? since.get().time(history) : OptionalLong.of(0);
         // "--until 02:25" takes in that minute, as "--at 02:25" does.
-        boolean lasts = until.filter(moment -> moment instanceof Moment.Clock || moment instanceof Moment.Time).isPresent();
+        boolean lasts = switch (until.orElse(Moment.END)) {
+            case Moment.Clock _, Moment.Time _ -> true;
+            case Moment.Offset _, Moment.AtRecord _, Moment.OffsetOrTime _, Moment.End _, Moment.Before _ -> false;
+        };
         OptionalLong timeTo = until.isPresent() ? until.get().time(history) : OptionalLong.of(Long.MAX_VALUE - 1);
         if (lasts && timeTo.isPresent()) {
             timeTo = OptionalLong.of(timeTo.getAsLong() + until.get().unit().toMillis() - 1);

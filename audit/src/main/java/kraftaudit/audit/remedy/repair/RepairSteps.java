@@ -111,8 +111,8 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
 
     /** A folder that is cut is saved by the same call, because only that one knows where its segments have gone. */
     private List<Step> ofCutFolders() {
-        Set<List<Object>> cut = repair.cuts().stream().map(RepairSteps::folder).collect(Collectors.toSet());
-        return repair.rescues().stream().filter(step -> cut.contains(folder(step))).toList();
+        Set<List<Object>> cut = repair.cuts().stream().map(step -> folder((Step.Rescue) step)).collect(Collectors.toSet());
+        return repair.rescues().stream().filter(step -> cut.contains(folder((Step.Rescue) step))).toList();
     }
 
     private List<Step> onlySaved() {
@@ -120,12 +120,8 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         return repair.saves().stream().filter(step -> !later.contains(step)).toList();
     }
 
-    private static List<Object> folder(Step rescue) {
-        if (rescue instanceof Step.Cut cut) {
-            return List.of(cut.node(), cut.partition(), cut.folder());
-        }
-        Step.Save save = (Step.Save) rescue;
-        return List.of(save.node(), save.partition(), save.folder());
+    private static List<Object> folder(Step.Rescue rescue) {
+        return List.of(rescue.node(), rescue.partition(), rescue.folder());
     }
 
     private String cut() {

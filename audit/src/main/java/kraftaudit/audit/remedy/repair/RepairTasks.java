@@ -93,8 +93,9 @@ record RepairTasks(Analysis analysis, RestartModel model) implements RepairSteps
         }
 
         Map<Disk, Map<String, Integer>> places = new HashMap<>();
-        Map<Call, List<Step>> byCall = new LinkedHashMap<>();
-        for (Step step : rescues.stream().sorted(Comparator.comparingInt(Step::node)).toList()) {
+        Map<Call, List<Step.Rescue>> byCall = new LinkedHashMap<>();
+        for (Step.Rescue step : rescues.stream().map(Step.Rescue.class::cast).sorted(Comparator.comparingInt(Step::node))
+            .toList()) {
             Disk disk = folder(step).disk().orElseThrow();
             Map<String, Integer> onDisk = places.computeIfAbsent(disk, any -> new HashMap<>());
             int place = onDisk.computeIfAbsent(folder(step).folderName(), any -> onDisk.size());
@@ -106,7 +107,7 @@ record RepairTasks(Analysis analysis, RestartModel model) implements RepairSteps
             BrokerCopy node = analysis.replicas().node(steps.get(0).node()).orElseThrow();
             String command = "rescue" + steps.stream().map(step -> " \\\n   " + words(step)).collect(Collectors.joining());
             String name = name(node, disk, "", command);
-            Task task = task(node, disk, name, command).causing(steps).withReceipt(node.id(), name);
+            Task task = task(node, disk, name, command).causing(List.copyOf(steps)).withReceipt(node.id(), name);
             tasks.add(analysis.recovery().isPresent() ? task.leaving(task.done().orElseThrow()) : task);
         });
         return tasks;
@@ -143,18 +144,17 @@ record RepairTasks(Analysis analysis, RestartModel model) implements RepairSteps
         return AsCopied.folder(replica.disk().orElseThrow(), replica.folder().orElseThrow()).word();
     }
 
-    private Replica folder(Step step) {
-        if (step instanceof Step.Cut cut) {
-            return model.folder(cut.partition(), cut.node(), cut.folder());
-        }
-        Step.Save save = (Step.Save) step;
-        return model.folder(save.partition(), save.node(), save.folder());
+    private Replica folder(Step.Rescue step) {
+        return model.folder(step.partition(), step.node(), step.folder());
     }
 
-    private String words(Step step) {
+    private String words(Step.Rescue step) {
         Replica replica = folder(step);
-        long from = step instanceof Step.Cut cut ? cut.from() : ((Step.Save) step).from();
-        return Task.call("", step instanceof Step.Cut ? "cut" : "save", replica.folderName(), from, shape(replica));
+        String verb = switch (step) {
+            case Step.Cut _ -> "cut";
+            case Step.Save _ -> "save";
+        };
+        return Task.call("", verb, replica.folderName(), step.from(), shape(replica));
     }
 
     private static Task task(BrokerCopy node, Disk disk, String name, String command) {

@@ -158,8 +158,12 @@ final class CheckpointRules {
             epoch = OptionalInt.of(run.epoch());
         }
         for (Event event : scan.events()) {
-            int version = event instanceof Event.SnapshotHeader header ? header.version()
-                : event instanceof Event.SnapshotFooter footer ? footer.version() : 0;
+            int version = switch (event) {
+                case Event.SnapshotHeader header -> header.version();
+                case Event.SnapshotFooter footer -> footer.version();
+                case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                    Event.Unusable _ -> 0;
+            };
             if (version != 0) {
                 String what = event instanceof Event.SnapshotHeader ? "header" : "footer";
                 verdict.broken(Where.inCheckpoint(copy.id().name(), event.at()), "checkpoint", "version 0",

@@ -100,8 +100,11 @@ final class FileRules {
 
     private static void damage(ClusterInput input, Verdict verdict, Set<Damage.Reason> reasons) {
         verdict.examined(input.cluster().copies().stream().flatMap(r -> r.scan().segments().stream())
-            .flatMap(s -> s.regions().stream()).mapToLong(r -> r instanceof Run run ? run.batches() : r instanceof Damage ? 1 : 0)
-            .sum());
+            .flatMap(s -> s.regions().stream()).mapToLong(region -> switch (region) {
+                case Run run -> run.batches();
+                case Damage _ -> 1;
+                case Zeros _ -> 0;
+            }).sum());
         damaged(input, verdict, reasons);
     }
 
@@ -230,11 +233,13 @@ final class FileRules {
     }
 
     private static void unknown(LogState.Sourced sourced, Map<String, List<LogState.Sourced>> unknown) {
-        if (sourced.event() instanceof Event.UnknownRecord record) {
-            unknown.computeIfAbsent("key " + record.apiKey() + " version " + record.version(), k -> new ArrayList<>())
-                .add(sourced);
-        } else if (sourced.event() instanceof Event.UnknownControl control) {
-            unknown.computeIfAbsent("control type " + control.type(), k -> new ArrayList<>()).add(sourced);
+        switch (sourced.event()) {
+            case Event.UnknownRecord record -> unknown
+                .computeIfAbsent("key " + record.apiKey() + " version " + record.version(), _ -> new ArrayList<>()).add(sourced);
+            case Event.UnknownControl control ->
+                unknown.computeIfAbsent("control type " + control.type(), _ -> new ArrayList<>()).add(sourced);
+            case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                Event.Unusable _ -> { }
         }
     }
 

@@ -160,12 +160,14 @@ final class TransactionRules {
     }
 
     private static Optional<String> audited(Event event) {
-        if (event instanceof Event.FeatureLevel level) {
-            return Optional.of(level.name() + " " + level.level() + " at " + event.at().offset());
-        }
-        return event instanceof Event.FirstOfType || event instanceof Event.Lookalike ? Optional.empty()
-            : Optional.of((event instanceof Event.ClusterId id ? "ClusterIdRecord " + id.clusterId()
-                : event.getClass().getSimpleName() + "Record") + " at " + event.at().offset());
+        String at = " at " + event.at().offset();
+        return switch (event) {
+            case Event.FeatureLevel level -> Optional.of(level.name() + " " + level.level() + at);
+            case Event.ClusterId id -> Optional.of("ClusterIdRecord " + id.clusterId() + at);
+            case Event.FirstOfType _, Event.Lookalike _ -> Optional.empty();
+            case Event.Control _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                Event.Unusable _ -> Optional.of(event.getClass().getSimpleName() + "Record" + at);
+        };
     }
 
     private static String name(Transaction transaction) {
@@ -205,12 +207,13 @@ final class TransactionRules {
      * transaction.
      */
     private static boolean takesEffect(NavigableMap<Long, Transaction> transactions, Event event) {
-        boolean aside = event instanceof Event.BeginTransaction || event instanceof Event.EndTransaction
-            || event instanceof Event.AbortTransaction
-            || event instanceof Event.LeaderChange || event instanceof Event.Voters || event instanceof Event.KRaftVersion
-            || event instanceof Event.UnknownControl || event instanceof Event.Lookalike
-            || event instanceof Event.Undecodable bad && bad.apiKey().orElse(0) < 0
-            || event instanceof Event.FirstOfType type && (type.apiKey() == NO_OP || type.apiKey() >= 23 && type.apiKey() <= 25);
+        boolean aside = switch (event) {
+            case Event.OfTransaction _, Event.LeaderChange _, Event.Voters _, Event.KRaftVersion _, Event.UnknownControl _,
+                Event.Lookalike _ -> true;
+            case Event.Undecodable bad -> bad.apiKey().orElse(0) < 0;
+            case Event.FirstOfType type -> type.apiKey() == NO_OP || type.apiKey() >= 23 && type.apiKey() <= 25;
+            case Event.Control _, Event.OfCluster _, Event.OfBroker _, Event.OfController _, Event.UnknownRecord _ -> false;
+        };
         return !aside && around(transactions, event).filter(t -> t.outcome() != Transaction.Outcome.ENDED).isEmpty();
     }
 

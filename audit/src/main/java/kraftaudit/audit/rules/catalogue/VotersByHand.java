@@ -64,15 +64,12 @@ final class VotersByHand {
             Set<Integer> withoutLeader = new HashSet<>();
             for (LogState.Sourced sourced : copy.state().events().of(Event.LeaderChange.class, Event.Voters.class)) {
                 int epoch = sourced.event().at().epoch();
-                if (sourced.event() instanceof Event.LeaderChange change) {
-                    leaders.putIfAbsent(epoch, change);
-                } else if (sourced.event() instanceof Event.Voters voters) {
-                    Event.LeaderChange leader = leaders.get(epoch);
-                    if (leader == null) {
-                        withoutLeader.add(epoch);
-                    } else if (isForged(leader, voters, copy)) {
-                        epochs.add(epoch);
-                    }
+                switch (sourced.event()) {
+                    case Event.LeaderChange change -> leaders.putIfAbsent(epoch, change);
+                    case Event.Voters _ when !leaders.containsKey(epoch) -> withoutLeader.add(epoch);
+                    case Event.Voters voters when isForged(leaders.get(epoch), voters, copy) -> epochs.add(epoch);
+                    case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                        Event.Unusable _ -> { }
                 }
             }
             // The recovery of a static quorum writes no voters, only producer ids that belong to no broker.

@@ -48,8 +48,11 @@ record EpochLines(int node, int epoch, List<RaftLine> lines) {
 
     /** Whether no line is missing, and it joined the next leader without dropping a record from an offset on. */
     boolean hadNothingFrom(long offset) {
-        return lines.stream().map(RaftLine::message).noneMatch(message -> message instanceof RaftMessage.Break
-            || message instanceof RaftMessage.LastLine || message instanceof RaftMessage.Truncated
-            || message instanceof RaftMessage.LoadsCheckpoint checkpoint && checkpoint.endOffset() > offset);
+        return lines.stream().noneMatch(line -> switch (line.message()) {
+            case RaftMessage.Break _, RaftMessage.LastLine _, RaftMessage.Truncated _ -> true;
+            case RaftMessage.LoadsCheckpoint checkpoint -> checkpoint.endOffset() > offset;
+            case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                RaftMessage.OfController _, RaftMessage.Configured _ -> false;
+        });
     }
 }

@@ -46,15 +46,22 @@ final class LoggedTerms {
         Optional<Leadership> open = Optional.empty();
         for (NodeLog.RaftLine line : log.raftLines()) {
             long time = line.time().utc().orElse(-1);
-            RaftMessage message = line.message();
-            if (line.mayBeForged() || time < 0 || message instanceof RaftMessage.Break) {
+            if (line.mayBeForged() || time < 0) {
                 open = Optional.empty();
-            } else if (message instanceof RaftMessage.Entered entered) {
-                open = Optional.of(new Leadership(time, time, log.nodeId(), entered.epoch(), false))
-                    .filter(any -> entered.leads());
-            } else if (message instanceof RaftMessage.Committed || message instanceof RaftMessage.Left) {
-                open.ifPresent(term -> byElection.put(term.from(), term.between(term.from(), time)));
-                open = open.filter(any -> message instanceof RaftMessage.Committed);
+                continue;
+            }
+            switch (line.message()) {
+                case RaftMessage.Break _ -> open = Optional.empty();
+                case RaftMessage.Entered entered -> open = entered.leads()
+                    ? Optional.of(new Leadership(time, time, log.nodeId(), entered.epoch(), false)) : Optional.empty();
+                case RaftMessage.Committed _ ->
+                    open.ifPresent(term -> byElection.put(term.from(), term.between(term.from(), time)));
+                case RaftMessage.Left _ -> {
+                    open.ifPresent(term -> byElection.put(term.from(), term.between(term.from(), time)));
+                    open = Optional.empty();
+                }
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.Waits _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _ -> { }
             }
         }
         return List.copyOf(byElection.values());

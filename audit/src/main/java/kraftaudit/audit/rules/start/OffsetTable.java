@@ -52,10 +52,7 @@ public final class OffsetTable {
     }
 
     private static Optional<Folder> rescued(Step step) {
-        if (step instanceof Step.Save save) {
-            return Optional.of(new Folder(save.partition(), save.node(), save.folder()));
-        }
-        return step instanceof Step.Cut cut ? Optional.of(new Folder(cut.partition(), cut.node(), cut.folder()))
+        return step instanceof Step.Rescue rescue ? Optional.of(new Folder(rescue.partition(), rescue.node(), rescue.folder()))
             : Optional.empty();
     }
 

@@ -81,8 +81,11 @@ public final class ChangeDocuments {
 
     public static ChangeDocument change(Transition change) {
         Cause record = change.appended();
-        boolean voters = change.change() instanceof Transition.Voters;
-        return new ChangeDocument(voters ? "VOTERS" : "KRAFT_VERSION", record.kind().name(), record.offset(), record.epoch(),
+        String kind = switch (change.change()) {
+            case Transition.Voters _ -> "VOTERS";
+            case Transition.KRaftVersion _ -> "KRAFT_VERSION";
+        };
+        return new ChangeDocument(kind, record.kind().name(), record.offset(), record.epoch(),
             change.leader(), Times.iso(record.timestamp()), Documents.place(record.place()), change.status().name(),
             change.pendingTo(), change.pendingMs(), change.firstProof().map(Documents::proof),
             change.proofs().stream().map(p -> p.kind().name()).distinct().toList(), change.overlaps(), change.holders(),

@@ -137,13 +137,20 @@ public final class VoterChangesText {
 
     /** The old and the new value, as a clause. */
     public static String what(Transition.Change change) {
-        if (change instanceof Transition.KRaftVersion level) {
-            String before = level.before().isEmpty() ? "" : level.before().getAsInt() != level.after()
-                ? " after " + level.before().getAsInt()
-                : level.formatted() ? ", as formatted" : ", as before";
-            return "kraft.version " + level.after() + before;
-        }
-        Transition.Voters voters = (Transition.Voters) change;
+        return switch (change) {
+            case Transition.KRaftVersion level -> level(level);
+            case Transition.Voters voters -> voters(voters);
+        };
+    }
+
+    private static String level(Transition.KRaftVersion level) {
+        String before = level.before().isEmpty() ? "" : level.before().getAsInt() != level.after()
+            ? " after " + level.before().getAsInt()
+            : level.formatted() ? ", as formatted" : ", as before";
+        return "kraft.version " + level.after() + before;
+    }
+
+    private static String voters(Transition.Voters voters) {
         String set = "voters " + Words.ids(voters.after());
         if (voters.difference().isPresent()) {
             String difference = DifferenceWords.text(voters.difference().get());

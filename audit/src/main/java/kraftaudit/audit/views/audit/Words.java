@@ -68,10 +68,11 @@ public final class Words {
     }
 
     static OptionalLong examined(Outcome outcome) {
-        if (outcome instanceof Outcome.Held held) {
-            return OptionalLong.of(held.examined());
-        }
-        return outcome instanceof Outcome.Broken broken ? OptionalLong.of(broken.examined()) : OptionalLong.empty();
+        return switch (outcome) {
+            case Outcome.Held held -> OptionalLong.of(held.examined());
+            case Outcome.Broken broken -> OptionalLong.of(broken.examined());
+            case Outcome.NotApplicable _, Outcome.Undecided _ -> OptionalLong.empty();
+        };
     }
 
     public static Optional<String> why(Outcome outcome) {

@@ -127,8 +127,11 @@ public final class DescribeDocuments {
     }
 
     static String source(Description answer) {
-        return answer.committed() instanceof Description.Recorded recorded ? recorded.span().source().name()
-            : answer.committed() instanceof Description.Fixed ? "STATIC" : "NONE";
+        return switch (answer.committed()) {
+            case Description.Recorded recorded -> recorded.span().source().name();
+            case Description.Fixed _ -> "STATIC";
+            case Description.Empty _ -> "NONE";
+        };
     }
 
     private static List<Integer> fixed(Description.Committed committed) {
@@ -137,9 +140,12 @@ public final class DescribeDocuments {
     }
 
     private static Optional<String> whyEmpty(Description.Committed committed) {
-        return committed instanceof Description.Empty empty ? Optional.of(DescribeWords.clause(empty.why()))
-            : committed instanceof Description.Fixed fixed && fixed.span().status().isEmpty()
-            ? Optional.of("no copy holds the election that lists the static voters") : Optional.empty();
+        return switch (committed) {
+            case Description.Empty empty -> Optional.of(DescribeWords.clause(empty.why()));
+            case Description.Fixed fixed when fixed.span().status().isEmpty() ->
+                Optional.of("no copy holds the election that lists the static voters");
+            case Description.Fixed _, Description.Recorded _ -> Optional.empty();
+        };
     }
 
     private static NodeDocument node(NodeState state) {

@@ -93,18 +93,21 @@ final class DescribeEvidence {
     }
 
     private static void committed(Page page, Description answer, QuorumAnswer quorum, Part part) {
-        if (answer.committed() instanceof Description.Empty empty) {
-            page.line(2, 6, "No committed voters are shown, because " + DescribeWords.clause(empty.why()) + ".");
-            return;
-        }
+        page.line(2, 6, switch (answer.committed()) {
+            case Description.Empty empty -> "No committed voters are shown, because " + DescribeWords.clause(empty.why()) + ".";
+            case Description.Recorded recorded -> voters(answer, quorum, part) + source(recorded.span()) + ".";
+            case Description.Fixed _ -> voters(answer, quorum, part)
+                + ". A static quorum has no voters record, and KIP-1204 does not say what Kafka would list.";
+        });
+    }
+
+    private static String voters(Description answer, QuorumAnswer quorum, Part part) {
         // Only both parts together begin with a sentence about the voters.
         String voters = part == Part.BOTH ? AnswerWords.voters(quorum) : AnswerWords.withReason(quorum);
-        String source = answer.committed() instanceof Description.Recorded recorded ? source(recorded.span())
-            : ". A static quorum has no voters record, and KIP-1204 does not say what Kafka would list";
         // Each log has its voters, even if it is unknown which log is in use.
         String ofThisLog = answer.committedVoters().filter(any -> quorum.committed().candidates().isEmpty())
             .map(set -> ". This log has " + English.list(List.copyOf(set.ids()))).orElse("");
-        page.line(2, 6, "Committed voters: " + voters + ofThisLog + source + ".");
+        return "Committed voters: " + voters + ofThisLog;
     }
 
     private static List<Proof> shownFor(Description answer) {

@@ -192,20 +192,20 @@ public final class DescribeText {
 
     /** The line below the committed voters, if Kafka's layout alone would mislead. */
     private static Optional<String> caveat(Description answer, QuorumAnswer quorum) {
-        if (answer.committed() instanceof Description.Empty empty) {
-            boolean isPresent = quorum.asked() == QuorumAnswer.Asked.PRESENT;
-            return Optional.of(isPresent ? "last known: " + AnswerWords.withReason(quorum)
+        boolean isPresent = quorum.asked() == QuorumAnswer.Asked.PRESENT;
+        return switch (answer.committed()) {
+            case Description.Empty empty -> Optional.of(isPresent ? "last known: " + AnswerWords.withReason(quorum)
                 : "(" + DescribeWords.clause(empty.why()) + ")");
-        } else if (answer.committed() instanceof Description.Fixed fixed && answer.committedVoters().isEmpty()) {
-            boolean isKnown = fixed.span().voters().isPresent();
-            return Optional.of("(" + (isKnown ? "by the settings: " + QuorumWords.voters(fixed.span())
-                : AnswerWords.reason(quorum)) + ")");
-        } else if (quorum.committed().candidates().size() > 1) {
-            boolean isPresent = quorum.asked() == QuorumAnswer.Asked.PRESENT;
-            return Optional.of("(last known" + (isPresent ? "" : "; " + AnswerWords.voters(quorum)) + ")");
-        }
-        boolean isHypothetical = mayNotBeReached(answer, quorum) || quorum.certainty() == Certainty.STALLED;
-        return isHypothetical ? Optional.of("(if this high watermark was reached)") : Optional.empty();
+            case Description.Fixed fixed when answer.committedVoters().isEmpty() ->
+                Optional.of("(" + (fixed.span().voters().isPresent() ? "by the settings: " + QuorumWords.voters(fixed.span())
+                    : AnswerWords.reason(quorum)) + ")");
+            case Description.Fixed _, Description.Recorded _ when quorum.committed().candidates().size() > 1 ->
+                Optional.of("(last known" + (isPresent ? "" : "; " + AnswerWords.voters(quorum)) + ")");
+            case Description.Fixed _, Description.Recorded _ -> {
+                boolean isHypothetical = mayNotBeReached(answer, quorum) || quorum.certainty() == Certainty.STALLED;
+                yield isHypothetical ? Optional.of("(if this high watermark was reached)") : Optional.empty();
+            }
+        };
     }
 
     /** Without a known leader, any voter can have been it. */

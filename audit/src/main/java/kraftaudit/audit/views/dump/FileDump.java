@@ -73,19 +73,24 @@ final class FileDump {
         try {
             for (Optional<Stretches.Stretch> next = stretches.next(most); next.isPresent()
                 && !workers.limitReached(); next = stretches.next(most)) {
-                if (next.get() instanceof Stretches.SoundBatches sound) {
-                    showHeld(OptionalLong.of(sound.baseOffset()));
-                    sound(sound);
-                    most = Math.min(2 * most, LONGEST_STRETCH);
-                    if (wanted.position().isPresent() && sound.end() > wanted.position().getAsLong()) {
-                        break;
+                boolean isPast = false;
+                switch (next.get()) {
+                    case Stretches.SoundBatches sound -> {
+                        showHeld(OptionalLong.of(sound.baseOffset()));
+                        sound(sound);
+                        most = Math.min(2 * most, LONGEST_STRETCH);
+                        isPast = wanted.position().isPresent() && sound.end() > wanted.position().getAsLong();
                     }
-                } else if (next.get() instanceof Stretches.Unsound unsound
-                    && wanted.region(unsound.region(), unsound.expectedOffset())) {
-                    held.add(unsound);
-                    if (wanted.from() == 0) {
-                        showHeld(OptionalLong.empty());
+                    case Stretches.Unsound unsound when wanted.region(unsound.region(), unsound.expectedOffset()) -> {
+                        held.add(unsound);
+                        if (wanted.from() == 0) {
+                            showHeld(OptionalLong.empty());
+                        }
                     }
+                    case Stretches.Unsound _ -> { }
+                }
+                if (isPast) {
+                    break;
                 }
             }
             writeAll();

@@ -8,12 +8,21 @@ public sealed interface Step {
     record Block(int node) implements Step {
     }
 
+    /** Keeps the records of a folder from an offset on. */
+    sealed interface Rescue extends Step {
+        String partition();
+
+        String folder();
+
+        long from();
+    }
+
     /** Copies the records of a folder, from an offset on, to a place outside the log directories. */
-    record Save(int node, String partition, String folder, long from) implements Step {
+    record Save(int node, String partition, String folder, long from) implements Rescue {
     }
 
     /** Saves the end of a replica and takes it out of the log, so that the broker fetches it again. */
-    record Cut(int node, String partition, String folder, long from) implements Step {
+    record Cut(int node, String partition, String folder, long from) implements Rescue {
     }
 
     /** Makes a broker load another folder for a partition, as renaming a stray one does. */

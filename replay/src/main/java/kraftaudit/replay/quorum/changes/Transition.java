@@ -62,8 +62,10 @@ public record Transition(Change change, Cause appended, OptionalInt leader, Stat
 
     /** False for a checkpoint that is only the first to show a value. */
     public boolean isKnownChange() {
-        return appended.kind() == Cause.Kind.RECORD || change instanceof Voters voters && voters.before().isPresent()
-            || change instanceof KRaftVersion level && level.before().isPresent();
+        return appended.kind() == Cause.Kind.RECORD || switch (change) {
+            case Voters voters -> voters.before().isPresent();
+            case KRaftVersion level -> level.before().isPresent();
+        };
     }
 
     /** The node ids that it adds to the voters; empty unless it adds some and removes none. */

@@ -41,10 +41,12 @@ public record ClusterIdRequirement(int firstLevel, boolean guessed) {
     }
 
     private static Stream<Map<String, VersionRange>> features(Event event) {
-        if (event instanceof Event.RegisterBroker broker && !broker.migratingZkBroker()) {
-            return Stream.of(broker.features());
-        }
-        return event instanceof Event.RegisterController controller ? Stream.of(controller.features()) : Stream.empty();
+        return switch (event) {
+            case Event.RegisterBroker broker when !broker.migratingZkBroker() -> Stream.of(broker.features());
+            case Event.RegisterController controller -> Stream.of(controller.features());
+            case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.OfBroker _, Event.UnregisterController _,
+                Event.Unusable _ -> Stream.empty();
+        };
     }
 
     private static Stream<Event> events(CaptureHistory cluster) {

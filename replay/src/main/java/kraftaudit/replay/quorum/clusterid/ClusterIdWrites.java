@@ -33,16 +33,18 @@ public final class ClusterIdWrites {
         this.state = state;
         for (LogState.Sourced sourced : state.events().of(Event.ClusterId.class, Event.LeaderChange.class)) {
             RecordAt at = sourced.event().at();
-            if (sourced.event() instanceof Event.ClusterId) {
-                Optional<Transaction> transaction = transaction(at);
-                if (transaction.map(t -> t.outcome() == Transaction.Outcome.ENDED).orElse(true)) {
-                    applied.add(sourced);
-                    transaction.ifPresentOrElse(t -> idTransactions.add(t.begin().at().offset()),
-                        () -> idBatches.add(at.baseOffset()));
+            switch (sourced.event()) {
+                case Event.ClusterId _ -> {
+                    Optional<Transaction> transaction = transaction(at);
+                    if (transaction.map(t -> t.outcome() == Transaction.Outcome.ENDED).orElse(true)) {
+                        applied.add(sourced);
+                        transaction.ifPresentOrElse(t -> idTransactions.add(t.begin().at().offset()),
+                            () -> idBatches.add(at.baseOffset()));
+                    }
                 }
-            }
-            if (sourced.event() instanceof Event.LeaderChange change) {
-                leaders.putIfAbsent(at.epoch(), change.leaderId());
+                case Event.LeaderChange change -> leaders.putIfAbsent(at.epoch(), change.leaderId());
+                case Event.Control _, Event.FeatureLevel _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                    Event.Unusable _ -> { }
             }
         }
     }

@@ -75,15 +75,18 @@ public final class CheckedZones {
         long keepsUpFrom = Long.MIN_VALUE;
         for (int i = 0; i < lines.size(); i++) {
             LogTime time = lines.get(i).time();
-            RaftMessage message = lines.get(i).message();
             Optional<ZoneOffset> offset = Optional.empty();
-            if (message == RaftMessage.Break.START) {
-                offset = time.offset();
-            } else if (message instanceof RaftMessage.Entered entered) {
-                keepsUpFrom = time.written() + (entered.leads() ? 0 : NodeReplay.CATCHING_UP_MS);
-            } else if (message instanceof RaftMessage.Committed commit && time.written() >= keepsUpFrom) {
-                boolean held = main.held().has(commit.endOffset() - 1, commit.epoch());
-                offset = held ? offsetBetween(time, clock.timeAt(commit.endOffset() - 1)) : Optional.empty();
+            boolean keepsUp = time.written() >= keepsUpFrom;
+            switch (lines.get(i).message()) {
+                case RaftMessage.Break kind when kind == RaftMessage.Break.START -> offset = time.offset();
+                case RaftMessage.Entered entered ->
+                    keepsUpFrom = time.written() + (entered.leads() ? 0 : NodeReplay.CATCHING_UP_MS);
+                case RaftMessage.Committed commit when keepsUp -> {
+                    boolean held = main.held().has(commit.endOffset() - 1, commit.epoch());
+                    offset = held ? offsetBetween(time, clock.timeAt(commit.endOffset() - 1)) : Optional.empty();
+                }
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
             }
             if (offset.isPresent() && !lines.get(i).mayBeForged()) {
                 known.put(i, offset.get());

@@ -48,24 +48,36 @@ final class OpeningEpochs {
         boolean restarted = false;
         Optional<LogLine> transition = Optional.empty();
         for (RaftLine line : later) {
-            RaftMessage message = line.message();
-            if (line.mayBeForged() || message == RaftMessage.Break.GAP || !transition.orElse(line.line()).equals(line.line())) {
+            if (endsOpening(line, transition)) {
                 break;
-            } else if (message instanceof RaftMessage.Entered) {
-                // The same line goes on with the state before it.
-                transition = Optional.of(line.line());
-            } else if (message instanceof RaftMessage.Left left) {
-                return changes.isEmpty() ? Optional.empty() : Optional.of(new RaftMessage.Entered(left.epoch(), left.led()));
-            } else if (message instanceof RaftMessage.Initialized start) {
-                // Without the first line of that start, the log begins within it, and the voters are only read again.
-                return restarted && !changes.isEmpty() ? start.stored().or(() -> byRecord(changes)) : Optional.empty();
             }
-            restarted |= message == RaftMessage.Break.START;
-            if (!restarted && (message instanceof RaftMessage.Voters || message instanceof RaftMessage.Aborted)) {
-                changes.add(line);
+            switch (line.message()) {
+                // The same line goes on with the state before it.
+                case RaftMessage.Entered _ -> transition = Optional.of(line.line());
+                case RaftMessage.Left left -> {
+                    return changes.isEmpty() ? Optional.empty() : Optional.of(new RaftMessage.Entered(left.epoch(), left.led()));
+                }
+                case RaftMessage.Initialized start -> {
+                    // Without the first line of that start, the log begins within it, and the voters are only read again.
+                    return restarted && !changes.isEmpty() ? start.stored().or(() -> byRecord(changes)) : Optional.empty();
+                }
+                case RaftMessage.Break kind -> restarted |= kind == RaftMessage.Break.START;
+                case RaftMessage.Voters _, RaftMessage.Aborted _ -> {
+                    if (!restarted) {
+                        changes.add(line);
+                    }
+                }
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _ -> { }
             }
         }
         return byRecord(changes);
+    }
+
+    /** @param transition the line of the node's first change of state, once that was read */
+    private static boolean endsOpening(RaftLine line, Optional<LogLine> transition) {
+        return line.mayBeForged() || line.message() == RaftMessage.Break.GAP
+            || !transition.orElse(line.line()).equals(line.line());
     }
 
     private Optional<RaftMessage.Entered> byRecord(List<RaftLine> changes) {

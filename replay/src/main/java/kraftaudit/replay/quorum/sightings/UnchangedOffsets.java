@@ -37,22 +37,19 @@ public final class UnchangedOffsets {
     }
 
     private void accept(RaftLine line) {
-        if (interrupts(line)) {
+        // A file can be missing between two others.
+        if (line.mayBeForged() || !line.line().file().equals(file)) {
             records.clear();
         }
         file = line.line().file();
-        if (line.message() instanceof RaftMessage.Voters voters && !line.mayBeForged()) {
-            records.add(voters.offset());
-        } else if (line.message() instanceof RaftMessage.Committed commit) {
-            commit(commit.endOffset(), line.line());
+        switch (line.message()) {
+            // After a truncation a node can miss voters records, and a snapshot skips them.
+            case RaftMessage.Truncated _, RaftMessage.LoadsCheckpoint _, RaftMessage.Break _ -> records.clear();
+            case RaftMessage.Voters voters when !line.mayBeForged() -> records.add(voters.offset());
+            case RaftMessage.Committed commit -> commit(commit.endOffset(), line.line());
+            case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _ -> { }
         }
-    }
-
-    /** After a truncation a node can miss voters records, a snapshot skips them, and a file can be missing between two others. */
-    private boolean interrupts(RaftLine line) {
-        RaftMessage message = line.message();
-        return message instanceof RaftMessage.Truncated || message instanceof RaftMessage.LoadsCheckpoint
-            || message instanceof RaftMessage.Break || line.mayBeForged() || !line.line().file().equals(file);
     }
 
     private void commit(long endOffset, LogLine line) {

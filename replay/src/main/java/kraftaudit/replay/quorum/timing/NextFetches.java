@@ -22,25 +22,37 @@ record NextFetches(List<RaftLine> lines, List<CopyHistory> copies, Branch branch
         long loaded = -1;
         boolean isCovered = false;
         for (RaftLine line : lines.subList(lines.indexOf(sighting.line()) + 1, lines.size())) {
-            RaftMessage message = line.message();
-            isCovered |= message instanceof RaftMessage.LastLine;
-            if (message == RaftMessage.Break.GAP) {
-                return NextFetch.NOT_COVERED;
-            } else if (message instanceof RaftMessage.Committed commit && commit.endOffset() > offset) {
-                return NextFetch.SEEN;
-            } else if (message instanceof RaftMessage.Left left) {
-                return left.highWatermark() > offset ? NextFetch.SEEN : NextFetch.MISSING;
-            } else if (message instanceof RaftMessage.Voters later && isWrittenAfter(later.offset(), logged)) {
-                return NextFetch.SEEN;
-            } else if (message instanceof RaftMessage.Loads loads) {
-                loaded = Math.max(loaded, loads.endOffset());
-            } else if (message == RaftMessage.Break.START && loaded >= 0) {
-                return byEndOfLog(loaded, offset, logged);
-            } else if (message instanceof RaftMessage.Break || message instanceof RaftMessage.Entered) {
-                return NextFetch.UNKNOWN;
+            switch (line.message()) {
+                case RaftMessage.LastLine _ -> isCovered = true;
+                case RaftMessage.Loads loads -> loaded = Math.max(loaded, loads.endOffset());
+                case RaftMessage.Committed commit when commit.endOffset() > offset -> {
+                    return NextFetch.SEEN;
+                }
+                case RaftMessage.Voters later when isWrittenAfter(later.offset(), logged) -> {
+                    return NextFetch.SEEN;
+                }
+                case RaftMessage.Left left -> {
+                    return left.highWatermark() > offset ? NextFetch.SEEN : NextFetch.MISSING;
+                }
+                case RaftMessage.Break kind -> {
+                    return atBreak(kind, loaded, offset, logged);
+                }
+                case RaftMessage.Entered _ -> {
+                    return NextFetch.UNKNOWN;
+                }
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _ -> { }
             }
         }
         return isCovered ? byEndOfCopy(sighting, logged) : NextFetch.NOT_COVERED;
+    }
+
+    /** @param loaded the end of the log that the node loaded before it; negative if it logged none */
+    private NextFetch atBreak(RaftMessage.Break kind, long loaded, long offset, long logged) {
+        if (kind == RaftMessage.Break.GAP) {
+            return NextFetch.NOT_COVERED;
+        }
+        return kind == RaftMessage.Break.START && loaded >= 0 ? byEndOfLog(loaded, offset, logged) : NextFetch.UNKNOWN;
     }
 
     private NextFetch byEndOfCopy(Sighting sighting, long logged) {

@@ -55,10 +55,12 @@ enum QuorumSetting {
 
     /** A rotated log has no settings, but a node logs the fetch timeout whenever it begins to follow a leader. */
     private long valueIn(RaftMessage message) {
-        if (message instanceof RaftMessage.Followed follows && this == FETCH_TIMEOUT) {
-            return follows.fetchTimeout();
-        }
-        return message instanceof RaftMessage.Configured own && own.key().equals(key) ? own.value() : 0;
+        return switch (message) {
+            case RaftMessage.Followed follows when this == FETCH_TIMEOUT -> follows.fetchTimeout();
+            case RaftMessage.Configured own when own.key().equals(key) -> own.value();
+            case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> 0;
+        };
     }
 
     private long valueIn(ServerSettings settings) {

@@ -95,13 +95,16 @@ public final class SilentEnd {
         // One line can say that the node left one leader and follows the next.
         LogLine lastEntry = null;
         for (NodeLog.RaftLine line : log.raftLines()) {
-            RaftMessage message = line.message();
-            if (message instanceof RaftMessage.Left left && !line.mayBeForged()) {
-                hasLeft = left.epoch() == lastEpoch() && left.highWatermark() <= main.held().endOffset()
-                    && !line.line().equals(lastEntry);
-            } else if (message instanceof RaftMessage.Entered || message == RaftMessage.Break.GAP) {
-                hasLeft = false;
-                lastEntry = line.line();
+            switch (line.message()) {
+                case RaftMessage.Left left when !line.mayBeForged() -> hasLeft = left.epoch() == lastEpoch()
+                    && left.highWatermark() <= main.held().endOffset() && !line.line().equals(lastEntry);
+                case RaftMessage.Break kind when kind != RaftMessage.Break.GAP -> { }
+                case RaftMessage.Entered _, RaftMessage.Break _ -> {
+                    hasLeft = false;
+                    lastEntry = line.line();
+                }
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _ -> { }
             }
             until = hasLeft ? line.time().utc().orElse(until) : until;
         }

@@ -39,22 +39,26 @@ public final class StuckFollowers {
         RaftLine left = null;
         RaftLine failed = null;
         for (RaftLine line : lines.stream().filter(one -> one.time().utc().isPresent()).toList()) {
-            RaftMessage message = line.message();
-            if (message instanceof RaftMessage.Left own && !own.led()) {
-                left = line;
-            } else if (message instanceof RaftMessage.Entered entered) {
-                if (left != null && ((RaftMessage.Left) left.message()).epoch() == entered.epoch()) {
-                    add(entered.epoch(), new Hint(node, Sign.TIMED_OUT, left.time().millis(), line.time().millis()));
+            switch (line.message()) {
+                case RaftMessage.Left own when !own.led() -> left = line;
+                case RaftMessage.Entered entered -> {
+                    if (left != null && ((RaftMessage.Left) left.message()).epoch() == entered.epoch()) {
+                        add(entered.epoch(), new Hint(node, Sign.TIMED_OUT, left.time().millis(), line.time().millis()));
+                    }
+                    epoch = entered.epoch();
+                    left = null;
                 }
-                epoch = entered.epoch();
-                left = null;
-            } else if (message instanceof RaftMessage.FailedAppend) {
-                // Only the first and the last of its repetitions are kept.
-                failed = failed == null ? line : failed;
-                add(epoch, new Hint(node, Sign.FAILED_TO_APPEND, failed.time().millis(), line.time().millis()));
-            } else if (message == RaftMessage.Break.START) {
-                left = null;
-                failed = null;
+                case RaftMessage.FailedAppend _ -> {
+                    // Only the first and the last of its repetitions are kept.
+                    failed = failed == null ? line : failed;
+                    add(epoch, new Hint(node, Sign.FAILED_TO_APPEND, failed.time().millis(), line.time().millis()));
+                }
+                case RaftMessage.Break kind when kind == RaftMessage.Break.START -> {
+                    left = null;
+                    failed = null;
+                }
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
             }
         }
     }

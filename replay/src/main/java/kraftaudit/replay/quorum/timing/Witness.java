@@ -211,12 +211,13 @@ final class Witness {
 
     /** When the record that a line is about was written, if that was in this epoch. */
     private OptionalLong timeOfSubject(RaftLine line, int epoch) {
-        if (line.message() instanceof RaftMessage.Committed commit) {
-            return records.at(commit.endOffset() - 1, epoch);
-        } else if (line.message() instanceof RaftMessage.Voters voters) {
-            return records.at(voters.offset(), epoch);
-        }
-        return records.electionOf(epoch);
+        return switch (line.message()) {
+            case RaftMessage.Committed commit -> records.at(commit.endOffset() - 1, epoch);
+            case RaftMessage.Voters voters -> records.at(voters.offset(), epoch);
+            case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _,
+                RaftMessage.Break _ -> records.electionOf(epoch);
+        };
     }
 
     private static boolean isDated(RaftLine line) {

@@ -42,15 +42,17 @@ final class LoggedTerms {
     private void read(int node, List<RaftLine> lines) {
         Optional<RaftLine> lastRead = Optional.empty();
         for (RaftLine line : lines) {
-            if (line.message() instanceof RaftMessage.Voters) {
-                lastRead = Optional.of(line);
-            } else if (line.message() instanceof RaftMessage.Entered entered && entered.leads() && !line.mayBeForged()) {
-                leaderByEpoch.put(entered.epoch(), node);
-            } else if (line.message() instanceof RaftMessage.Led led && line.state().role() != Role.LEADER) {
-                add(led.epoch(), new End(node, line, led.voters(), lastRead));
-            } else if (line.message() instanceof RaftMessage.Initialized(Optional<RaftMessage.Entered> stored)
-                && stored.filter(RaftMessage.Entered::leads).isPresent()) {
-                add(stored.get().epoch(), new End(node, line, line.state().voters(), lastRead));
+            switch (line.message()) {
+                case RaftMessage.Voters _ -> lastRead = Optional.of(line);
+                case RaftMessage.Entered entered when entered.leads() && !line.mayBeForged() ->
+                    leaderByEpoch.put(entered.epoch(), node);
+                case RaftMessage.Led led when line.state().role() != Role.LEADER ->
+                    add(led.epoch(), new End(node, line, led.voters(), lastRead));
+                case RaftMessage.Initialized(Optional<RaftMessage.Entered> stored)
+                    when stored.filter(RaftMessage.Entered::leads).isPresent() ->
+                        add(stored.get().epoch(), new End(node, line, line.state().voters(), lastRead));
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
             }
         }
     }

@@ -76,9 +76,11 @@ final class RunningNodes {
     }
 
     private static long committedIn(int epoch, RaftLine line) {
-        if (line.message() instanceof RaftMessage.Committed commit && commit.epoch() == epoch) {
-            return commit.endOffset();
-        }
-        return line.message() instanceof RaftMessage.Left left && left.epoch() == epoch ? left.highWatermark() : -1;
+        return switch (line.message()) {
+            case RaftMessage.Committed commit when commit.epoch() == epoch -> commit.endOffset();
+            case RaftMessage.Left left when left.epoch() == epoch -> left.highWatermark();
+            case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> -1;
+        };
     }
 }

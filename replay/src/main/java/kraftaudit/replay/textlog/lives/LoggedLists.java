@@ -50,12 +50,13 @@ public final class LoggedLists {
     private static Map<Integer, StaticList> of(NodeLog log, long dynamicSince) {
         NavigableMap<Integer, StaticList> lists = new TreeMap<>();
         for (NodeLog.RaftLine line : log.raftLines()) {
-            if (line.message() instanceof RaftMessage.Entered entered) {
-                lists.tailMap(entered.epoch()).clear();
-            } else if (line.message() instanceof RaftMessage.Led led && !line.mayBeForged()
-                && line.time().millis() < dynamicSince
-                && log.nodeId().stream().anyMatch(led.voters()::contains)) {
-                lists.put(led.epoch(), new StaticList(led.voters(), StaticList.Basis.LEADER, line.line().toString()));
+            switch (line.message()) {
+                case RaftMessage.Entered entered -> lists.tailMap(entered.epoch()).clear();
+                case RaftMessage.Led led when !line.mayBeForged() && line.time().millis() < dynamicSince
+                    && log.nodeId().stream().anyMatch(led.voters()::contains) ->
+                        lists.put(led.epoch(), new StaticList(led.voters(), StaticList.Basis.LEADER, line.line().toString()));
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
             }
         }
         return lists;

@@ -52,19 +52,22 @@ final class OpenProcess {
     }
 
     void add(Mark mark) {
-        if (mark instanceof Mark.Facts facts) {
-            Run run = facts.run();
-            settings = run.settings == null ? settings : Optional.of(run.settings);
-            jarRelease = run.jarRelease.isEmpty() ? jarRelease : Optional.of(run.jarRelease);
-            loading.add(run.loading);
-            unknownComplaints.addAll(facts.complaints());
-            Optional.ofNullable(run.controllerIncarnation).ifPresent(incarnations::add);
-            return;
-        }
-        if (mark instanceof Mark.Event marked) {
-            events.add(marked.event());
-            marked.event().message().ifPresent(known -> seen.add(known.id()));
-            marked.event().field(Field.INCARNATION).ifPresent(incarnations::add);
+        switch (mark) {
+            case Mark.Facts facts -> {
+                Run run = facts.run();
+                settings = run.settings == null ? settings : Optional.of(run.settings);
+                jarRelease = run.jarRelease.isEmpty() ? jarRelease : Optional.of(run.jarRelease);
+                loading.add(run.loading);
+                unknownComplaints.addAll(facts.complaints());
+                Optional.ofNullable(run.controllerIncarnation).ifPresent(incarnations::add);
+                return;
+            }
+            case Mark.Event marked -> {
+                events.add(marked.event());
+                marked.event().message().ifPresent(known -> seen.add(known.id()));
+                marked.event().field(Field.INCARNATION).ifPresent(incarnations::add);
+            }
+            case Mark.Edge _, Mark.Restart _ -> { }
         }
         last = mark.time();
         lastLine = mark.line();

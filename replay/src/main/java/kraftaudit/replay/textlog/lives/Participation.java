@@ -40,20 +40,25 @@ record Participation(int node, Optional<String> clusterId, long time, Kind kind,
         Event.LeaderChange election = null;
         for (Event event : copy.segments().stream().flatMap(segment -> segment.events().stream()).toList()) {
             long time = event.at().timestamp();
-            if (event instanceof Event.LeaderChange change) {
-                election = change;
-                int epoch = change.at().epoch();
-                all.add(new Participation(change.leaderId(), cluster, time, Kind.WON_ELECTION, epoch));
-                Stream<VoterKey> own = change.voters().stream().filter(voter -> holder.equals(OptionalInt.of(voter.id())));
-                Stream.concat(change.grantingVoters().stream(), own)
-                    .forEach(voter -> all.add(new Participation(voter.id(), cluster, time, Kind.JOINED_EPOCH, epoch)));
-            } else if (event instanceof Event.Voters voters) {
-                long offset = event.at().offset();
-                if (election != null && election.at().epoch() == event.at().epoch()) {
-                    all.add(new Participation(election.leaderId(), cluster, time, Kind.WROTE_VOTERS, offset));
+            switch (event) {
+                case Event.LeaderChange change -> {
+                    election = change;
+                    int epoch = change.at().epoch();
+                    all.add(new Participation(change.leaderId(), cluster, time, Kind.WON_ELECTION, epoch));
+                    Stream<VoterKey> own = change.voters().stream().filter(voter -> holder.equals(OptionalInt.of(voter.id())));
+                    Stream.concat(change.grantingVoters().stream(), own)
+                        .forEach(voter -> all.add(new Participation(voter.id(), cluster, time, Kind.JOINED_EPOCH, epoch)));
                 }
-                holder.stream().filter(node -> voters.voters().stream().anyMatch(voter -> voter.id() == node))
-                    .forEach(node -> all.add(new Participation(node, cluster, time, Kind.FETCHED_VOTERS, offset)));
+                case Event.Voters voters -> {
+                    long offset = event.at().offset();
+                    if (election != null && election.at().epoch() == event.at().epoch()) {
+                        all.add(new Participation(election.leaderId(), cluster, time, Kind.WROTE_VOTERS, offset));
+                    }
+                    holder.stream().filter(node -> voters.voters().stream().anyMatch(voter -> voter.id() == node))
+                        .forEach(node -> all.add(new Participation(node, cluster, time, Kind.FETCHED_VOTERS, offset)));
+                }
+                case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
+                    Event.Unusable _ -> { }
             }
         }
         return all;

@@ -112,12 +112,13 @@ public final class RecordedTimes {
      * have such a record. A follower's election is left out, because it logs that again whenever it gets back in touch.
      */
     Set<Long> before(RaftMessage message) {
-        if (message instanceof RaftMessage.Voters voters) {
-            return votersByOffset.getOrDefault(voters.offset(), Set.of());
-        } else if (message instanceof RaftMessage.Entered entered && entered.leads()) {
-            return electionsByEpoch.getOrDefault(entered.epoch(), Set.of());
-        }
-        return message instanceof RaftMessage.Committed commit ? at(commit.endOffset() - 1, commit.epoch()) : Set.of();
+        return switch (message) {
+            case RaftMessage.Voters voters -> votersByOffset.getOrDefault(voters.offset(), Set.of());
+            case RaftMessage.Entered entered when entered.leads() -> electionsByEpoch.getOrDefault(entered.epoch(), Set.of());
+            case RaftMessage.Committed commit -> at(commit.endOffset() - 1, commit.epoch());
+            case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> Set.of();
+        };
     }
 
     private Set<Long> at(long offset, int epoch) {

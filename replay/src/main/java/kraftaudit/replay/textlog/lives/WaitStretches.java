@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.copy.traces.RaftMessage.Active;
 import kraftaudit.replay.copy.traces.RaftMessage.Slow;
 import kraftaudit.replay.textlog.LogCoverage.Stretch;
@@ -77,14 +78,17 @@ final class WaitStretches {
         long began = clock.time(runs.getFirst(), runs.getFirst().first).millis();
         long longest = Active.LOGGED_WAIT_MS - 1;
         for (RaftLine line : lines) {
-            if (line.message() instanceof Slow slow) {
+            switch (line.message()) {
                 // The report rounds, and the line does not.
-                longest = Math.max(longest, slow.millis() + 1);
-            } else if (line.message() instanceof Active report && report.period() > 0) {
-                if (report.slowest() > longest && line.time().millis() - report.period() >= began) {
-                    return false;
+                case Slow slow -> longest = Math.max(longest, slow.millis() + 1);
+                case Active report when report.period() > 0 -> {
+                    if (report.slowest() > longest && line.time().millis() - report.period() >= began) {
+                        return false;
+                    }
+                    longest = Active.LOGGED_WAIT_MS - 1;
                 }
-                longest = Active.LOGGED_WAIT_MS - 1;
+                case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
+                    RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
             }
         }
         return true;

@@ -9,9 +9,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.BreakFigure;
 import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.CheckFigure;
 import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
@@ -107,13 +110,12 @@ public record Ending(Map<String, List<LaneItem>> byRow) {
     }
 
     private static boolean belongs(Figure figure, Item item, Timeline timeline, Lane lane) {
-        if (figure instanceof StateFigure bar) {
-            return bar.isLast() && bar.state().outage().isPresent();
-        }
-        if (figure instanceof LeaderFigure bar) {
-            return bar.isLast() && (bar.symbol().isAlarm() || isShort(timeline, lane, item));
-        }
-        return figure.symbol().isAlarm() && item.offsetTo() >= timeline.mainEnd() && isShort(timeline, lane, item);
+        return switch (figure) {
+            case StateFigure bar -> bar.isLast() && bar.state().outage().isPresent();
+            case LeaderFigure bar -> bar.isLast() && (bar.symbol().isAlarm() || isShort(timeline, lane, item));
+            case ChangeFigure _, CheckFigure _, IncidentFigure _, BreakFigure _ ->
+                figure.symbol().isAlarm() && item.offsetTo() >= timeline.mainEnd() && isShort(timeline, lane, item);
+        };
     }
 
     private static boolean isShort(Timeline timeline, Lane lane, Item item) {
@@ -196,18 +198,20 @@ public record Ending(Map<String, List<LaneItem>> byRow) {
 
     /** Such as {@code 21 without leader}, {@code shut down} or {@code leader 3}. */
     private static String words(Item item) {
-        if (item.fact() instanceof Fact.Partitions partitions) {
-            String words = partitions.count() + (item.kind() == Kind.LEADERLESS ? " without leader" : " below min ISR");
-            return words.length() <= MOST_LETTERS ? words : Integer.toString(partitions.count());
-        }
-        if (item.fact() instanceof Fact.Voters voters) {
-            String doubt = voters.isOpen() ? "undecided: " : "";
-            String words = doubt + ids(item);
-            return Widths.fitted(words.length() <= MOST_LETTERS ? words : words.replace(", ", ","), Picture.LABEL_SIZE,
-                WIDEST - GAP - 8);
-        }
-        return item.fact() instanceof Fact.Epoch epoch && epoch.leader().isPresent() ? "leader " + epoch.leader().getAsInt()
-            : Widths.fitted(item.label(), Picture.LABEL_SIZE, WIDEST - GAP - 8);
+        return switch (item.fact()) {
+            case Fact.Partitions partitions -> {
+                String words = partitions.count() + (item.kind() == Kind.LEADERLESS ? " without leader" : " below min ISR");
+                yield words.length() <= MOST_LETTERS ? words : Integer.toString(partitions.count());
+            }
+            case Fact.Voters voters -> {
+                String words = (voters.isOpen() ? "undecided: " : "") + ids(item);
+                yield Widths.fitted(words.length() <= MOST_LETTERS ? words : words.replace(", ", ","), Picture.LABEL_SIZE,
+                    WIDEST - GAP - 8);
+            }
+            case Fact.Epoch epoch when epoch.leader().isPresent() -> "leader " + epoch.leader().getAsInt();
+            case Fact.None _, Fact.Epoch _, Fact.Changing _, Fact.Member _, Fact.Phase _, Fact.Found _, Fact.Proven _,
+                Fact.Undone _ -> Widths.fitted(item.label(), Picture.LABEL_SIZE, WIDEST - GAP - 8);
+        };
     }
 
     /** The item at a distance from the end of the axis, in pixels. */

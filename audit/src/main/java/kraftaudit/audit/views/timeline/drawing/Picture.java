@@ -396,12 +396,12 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
 
         /** What says more than the first letters of the label; empty if nothing does. */
         private Optional<String> brief() {
-            if (item.fact() instanceof Fact.Epoch epoch) {
-                return Optional.of(Integer.toString(epoch.epoch()));
-            } else if (item.fact() instanceof Fact.Voters voters) {
-                return Optional.of(ids(voters.ids()));
-            }
-            return item.kind() == Kind.SILENCE ? Optional.of(item.kind().words()) : Optional.empty();
+            return switch (item.fact()) {
+                case Fact.Epoch epoch -> Optional.of(Integer.toString(epoch.epoch()));
+                case Fact.Voters voters -> Optional.of(ids(voters.ids()));
+                case Fact.None _, Fact.Changing _, Fact.Member _, Fact.Phase _, Fact.Partitions _, Fact.Found _, Fact.Proven _,
+                    Fact.Undone _ -> item.kind() == Kind.SILENCE ? Optional.of(item.kind().words()) : Optional.empty();
+            };
         }
 
         /** Such as {@code 1,2,4}, or {@code 1–4} for many consecutive ids. */

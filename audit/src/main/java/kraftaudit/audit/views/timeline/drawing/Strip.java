@@ -64,11 +64,12 @@ public final class Strip {
     }
 
     private static String brief(Item item) {
-        if (item.fact() instanceof Fact.Epoch epoch) {
-            return Integer.toString(epoch.epoch());
-        }
-        return item.fact() instanceof Fact.Voters voters
-            ? voters.ids().stream().map(String::valueOf).collect(Collectors.joining(",")) : "";
+        return switch (item.fact()) {
+            case Fact.Epoch epoch -> Integer.toString(epoch.epoch());
+            case Fact.Voters voters -> voters.ids().stream().map(String::valueOf).collect(Collectors.joining(","));
+            case Fact.None _, Fact.Changing _, Fact.Member _, Fact.Phase _, Fact.Partitions _, Fact.Found _, Fact.Proven _,
+                Fact.Undone _ -> "";
+        };
     }
 
     /** A ruler of round numbers, each of which begins at its own column. */

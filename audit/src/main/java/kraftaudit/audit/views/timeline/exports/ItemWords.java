@@ -44,17 +44,26 @@ final class ItemWords {
     }
 
     private static String statement(Lane lane, Item item) {
-        if (item.fact() instanceof Fact.Epoch epoch) {
-            return epoch.leader().isPresent() ? "Controller " + epoch.leader().getAsInt() + " leads epoch " + epoch.epoch()
+        return switch (item.fact()) {
+            case Fact.Epoch epoch -> epoch.leader().isPresent()
+                ? "Controller " + epoch.leader().getAsInt() + " leads epoch " + epoch.epoch()
                 : "Epoch " + epoch.epoch() + " has a leader that no copy names";
-        } else if (item.fact() instanceof Fact.Voters voters) {
-            String source = voters.fromZeroCheckpoint() ? " as formatted" : item.status().isEmpty() ? " as configured" : "";
-            int index = lane.items().indexOf(item);
-            boolean staySame = index > 0 && lane.items().get(index - 1).fact() instanceof Fact.Voters before
-                && before.number() == voters.number() && before.fromZeroCheckpoint() == voters.fromZeroCheckpoint();
-            return (staySame ? "The voters stay " : "Voters" + source + ": ")
-                + String.join(", ", voters.ids().stream().map(String::valueOf).toList());
-        }
+            case Fact.Voters voters -> voters(lane, item, voters);
+            case Fact.None _, Fact.Changing _, Fact.Member _, Fact.Phase _, Fact.Partitions _, Fact.Found _, Fact.Proven _,
+                Fact.Undone _ -> byKind(lane, item);
+        };
+    }
+
+    private static String voters(Lane lane, Item item, Fact.Voters voters) {
+        String source = voters.fromZeroCheckpoint() ? " as formatted" : item.status().isEmpty() ? " as configured" : "";
+        int index = lane.items().indexOf(item);
+        boolean staySame = index > 0 && lane.items().get(index - 1).fact() instanceof Fact.Voters before
+            && before.number() == voters.number() && before.fromZeroCheckpoint() == voters.fromZeroCheckpoint();
+        return (staySame ? "The voters stay " : "Voters" + source + ": ")
+            + String.join(", ", voters.ids().stream().map(String::valueOf).toList());
+    }
+
+    private static String byKind(Lane lane, Item item) {
         return switch (item.kind()) {
             case LEVEL, LEADER, CONTROLLER_STATE, INCIDENT, BREAK, CHECK_NOT_APPLICABLE, ONLINE, FENCED,
                 STARTING_OR_STOPPING -> capital(lane.row()) + " is " + item.label();

@@ -19,9 +19,11 @@ import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.BreakFigure;
 import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.CheckFigure;
 import kraftaudit.audit.views.timeline.Clock;
 import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
@@ -200,10 +202,11 @@ public record EarlierLogs(Timeline present, Timeline earlier, Interval time, lon
 
     /** The last bar of an earlier log is not the last one of its lane. */
     private static Figure goingOn(Figure figure) {
-        if (figure instanceof LeaderFigure bar) {
-            return new LeaderFigure(bar.period(), false, bar.isSplit(), bar.isCalm());
-        }
-        return figure instanceof StateFigure bar ? new StateFigure(bar.state(), false, bar.isCalm()) : figure;
+        return switch (figure) {
+            case LeaderFigure bar -> new LeaderFigure(bar.period(), false, bar.isSplit(), bar.isCalm());
+            case StateFigure bar -> new StateFigure(bar.state(), false, bar.isCalm());
+            case ChangeFigure _, CheckFigure _, IncidentFigure _, BreakFigure _ -> figure;
+        };
     }
 
     private Lane changes(Lane lane) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import kraftaudit.audit.views.timeline.Clocks;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
@@ -32,6 +33,7 @@ final class RecordLanes {
         List<Lane> lanes = new ArrayList<>();
         // There are only a few different labels, and a million records can share them.
         Map<String, String> labels = new HashMap<>();
+        UnaryOperator<String> shared = label -> labels.computeIfAbsent(label, first -> first);
         for (Branch branch : history.branches()) {
             long first = branch.forkOffset().orElse(0);
             Map<Event, String> copies = new IdentityHashMap<>();
@@ -45,11 +47,15 @@ final class RecordLanes {
             List<Item> others = new ArrayList<>();
             for (LogState.Sourced sourced : branch.state().events()) {
                 if (sourced.event().at().offset() >= first) {
-                    broker(sourced.event()).ifPresent(label ->
-                        brokers.add(record(sourced, labels.computeIfAbsent(label, l -> l))));
-                    controller(sourced.event()).ifPresent(
-                        label -> controllers.add(record(sourced, labels.computeIfAbsent(label, l -> l))));
-                    other(sourced.event()).ifPresent(label -> others.add(record(sourced, labels.computeIfAbsent(label, l -> l))));
+                    switch (sourced.event()) {
+                        case Event.OfBroker event -> brokers.add(record(sourced, shared.apply(broker(event))));
+                        case Event.OfController event -> controllers.add(record(sourced, shared.apply(controller(event))));
+                        case Event.Unusable event ->
+                            unusable(event).map(shared).ifPresent(label -> others.add(record(sourced, label)));
+                        case Event.UnknownControl event ->
+                            others.add(record(sourced, shared.apply("control record of unknown type " + event.type())));
+                        case Event.Control _, Event.OfCluster _, Event.OfTransaction _ -> { }
+                    }
                 }
             }
             add(lanes, branch, clocks, "brokers", brokers);
@@ -83,54 +89,33 @@ final class RecordLanes {
             Places.locator(sourced));
     }
 
-    private static Optional<String> broker(Event event) {
-        if (event instanceof Event.RegisterBroker r) {
-            return Optional.of("RegisterBrokerRecord: broker " + r.brokerId() + ", broker epoch " + r.brokerEpoch()
-                + (r.fenced() ? ", fenced" : ""));
-        }
-        if (event instanceof Event.UnregisterBroker u) {
-            return Optional.of("UnregisterBrokerRecord: broker " + u.brokerId());
-        }
-        if (event instanceof Event.BrokerRegistrationChange c) {
-            String fenced = c.fenced() > 0 ? ", fenced" : c.fenced() < 0 ? ", unfenced" : "";
-            return Optional.of("BrokerRegistrationChangeRecord: broker " + c.brokerId() + fenced
-                + (c.controlledShutdown() > 0 ? ", in controlled shutdown" : ""));
-        }
-        if (event instanceof Event.FenceBroker f) {
-            return Optional.of("FenceBrokerRecord: broker " + f.brokerId());
-        }
-        if (event instanceof Event.UnfenceBroker u) {
-            return Optional.of("UnfenceBrokerRecord: broker " + u.brokerId());
-        }
-        if (event instanceof Event.ProducerIds p) {
-            return Optional.of("ProducerIdsRecord: broker " + p.brokerId());
-        }
-        return Optional.empty();
+    private static String broker(Event.OfBroker event) {
+        return switch (event) {
+            case Event.RegisterBroker r -> "RegisterBrokerRecord: broker " + r.brokerId() + ", broker epoch " + r.brokerEpoch()
+                + (r.fenced() ? ", fenced" : "");
+            case Event.UnregisterBroker u -> "UnregisterBrokerRecord: broker " + u.brokerId();
+            case Event.BrokerRegistrationChange c -> "BrokerRegistrationChangeRecord: broker " + c.brokerId()
+                + (c.fenced() > 0 ? ", fenced" : c.fenced() < 0 ? ", unfenced" : "")
+                + (c.controlledShutdown() > 0 ? ", in controlled shutdown" : "");
+            case Event.FenceBroker f -> "FenceBrokerRecord: broker " + f.brokerId();
+            case Event.UnfenceBroker u -> "UnfenceBrokerRecord: broker " + u.brokerId();
+            case Event.ProducerIds p -> "ProducerIdsRecord: broker " + p.brokerId();
+        };
     }
 
-    private static Optional<String> controller(Event event) {
-        if (event instanceof Event.RegisterController r) {
-            return Optional.of("RegisterControllerRecord: controller " + r.controllerId());
-        }
-        if (event instanceof Event.UnregisterController u) {
-            return Optional.of("UnregisterControllerRecord: controller " + u.controllerId());
-        }
-        return Optional.empty();
+    private static String controller(Event.OfController event) {
+        return switch (event) {
+            case Event.RegisterController r -> "RegisterControllerRecord: controller " + r.controllerId();
+            case Event.UnregisterController u -> "UnregisterControllerRecord: controller " + u.controllerId();
+        };
     }
 
-    private static Optional<String> other(Event event) {
-        if (event instanceof Event.UnknownControl u) {
-            return Optional.of("control record of unknown type " + u.type());
-        }
-        if (event instanceof Event.UnknownRecord u) {
-            return Optional.of("record of unknown key " + u.apiKey() + ", version " + u.version());
-        }
-        if (event instanceof Event.Undecodable u) {
-            return Optional.of("record that cannot be decoded: " + u.found() + ", expected " + u.expected());
-        }
-        if (event instanceof Event.Lookalike l) {
-            return Optional.of("record with key " + l.apiKey() + " that looks like another type");
-        }
-        return Optional.empty();
+    private static Optional<String> unusable(Event.Unusable event) {
+        return switch (event) {
+            case Event.UnknownRecord u -> Optional.of("record of unknown key " + u.apiKey() + ", version " + u.version());
+            case Event.Undecodable u -> Optional.of("record that cannot be decoded: " + u.found() + ", expected " + u.expected());
+            case Event.Lookalike l -> Optional.of("record with key " + l.apiKey() + " that looks like another type");
+            case Event.FirstOfType _ -> Optional.empty();
+        };
     }
 }
