@@ -29,7 +29,7 @@ record FactJudge(Played played, Account account) {
         account.links().forEach(fact -> rulings.add(judge(fact)));
         account.quorum().forEach(fact -> rulings.add(judge(fact)));
         account.partitions().forEach(fact -> fact.partitions().forEach(partition -> rulings.add(judge(partition, fact))));
-        account.losses().forEach(fact -> rulings.add(new LossJudge(played.truth(), account).judge(fact)));
+        account.losses().forEach(fact -> rulings.add(new LossJudge(played, account).judge(fact)));
         account.incidents().forEach(fact -> rulings.add(judge(fact)));
         return rulings;
     }

@@ -10,14 +10,14 @@ import kraftaudit.audit.judge.Truth.Loss;
  * Compares a reported loss with the messages that were not read back. No file shows which messages were acknowledged, so a fact
  * may count those that timed out as well.
  */
-record LossJudge(Truth truth, Account account) {
+record LossJudge(Played played, Account account) {
     Ruling judge(LossFact fact) {
         String text = "%s %s offsets %s to %s, count %s, leader %s".formatted(fact.partition(),
             fact.certain() ? "lost" : "may have lost", fact.firstOffset(), fact.lastOffset(), fact.count(), fact.leader());
         if (!isOfClients(fact)) {
             return Ruling.unobserved(text, "no client wrote to it");
         }
-        List<Loss> real = truth.losses().stream().filter(loss -> loss.partition().equals(fact.partition()))
+        List<Loss> real = played.truth().losses().stream().filter(loss -> loss.partition().equals(fact.partition()))
             .filter(loss -> fact.leader() == null || loss.leader() == fact.leader()).toList();
         Optional<String> flaw = real.stream().flatMap(this::leftOut).findFirst()
             .map(offset -> "the acknowledged message at offset " + offset + " is lost too");
@@ -27,8 +27,8 @@ record LossJudge(Truth truth, Account account) {
         return flaw.map(reason -> Ruling.isFalse(text, reason)).orElse(Ruling.isTrue(text));
     }
 
-    boolean isOfClients(LossFact fact) {
-        return truth.partitions().stream().anyMatch(partition -> partition.name().equals(fact.partition()));
+    private boolean isOfClients(LossFact fact) {
+        return played.truth().partitions().stream().anyMatch(partition -> partition.name().equals(fact.partition()));
     }
 
     /** Each message without an answer can account for one offset that the clients know nothing about. */
@@ -43,7 +43,8 @@ record LossJudge(Truth truth, Account account) {
 
     /** The lost messages that lie outside the offsets of every fact. A loss that went on during the copy has no end yet. */
     private Stream<Long> leftOut(Loss loss) {
-        return loss.acknowledged().stream().filter(_ -> loss.written().last() < truth.copied().first())
+        return loss.acknowledged().stream()
+            .filter(_ -> played.losses().contains(loss) && loss.written().last() < played.window().last())
             .filter(offset -> account.losses().stream()
                 .noneMatch(fact -> fact.partition().equals(loss.partition()) && covers(fact, offset)));
     }

@@ -12,6 +12,7 @@ import kraftaudit.audit.judge.Truth.Answer;
 import kraftaudit.audit.judge.Truth.Fault;
 import kraftaudit.audit.judge.Truth.Kind;
 import kraftaudit.audit.judge.Truth.Life;
+import kraftaudit.audit.judge.Truth.Loss;
 import kraftaudit.audit.judge.Truth.Stretch;
 import kraftaudit.audit.judge.Truth.Writes;
 
@@ -22,6 +23,8 @@ record Played(Truth truth) {
     private static final long SESSION_MS = 9000;
     /** A follower tries again after {@code replica.fetch.backoff.ms}. */
     private static final long FETCH_BACKOFF_MS = 1000;
+    /** The writes of two seconds. */
+    private static final int HANDOVER_MESSAGES = 8;
 
     /** @param states each of which is a true name for it. A removed voter has none */
     record Spell(Kind kind, int node, Set<NodeState> states, List<Integer> peers, When from, When until) implements Lasting {}
@@ -116,14 +119,30 @@ record Played(Truth truth) {
             && fault.outer().within(window()).length() > SESSION_MS);
     }
 
+    /** The acknowledged messages that an account has to report as lost. */
+    List<Loss> losses() {
+        return truth.losses().stream().filter(loss -> loss.count() > 0 && !isOfHandover(loss) && !isAfterTheCopy(loss)).toList();
+    }
+
+    /** Even in a healthy roll, a leader acknowledges some writes with {@code acks=1} before it hears that it was replaced. */
+    boolean isOfHandover(Loss loss) {
+        return loss.count() > 0 && loss.count() <= HANDOVER_MESSAGES && truth.faults().stream()
+            .anyMatch(fault -> fault.kind() == Kind.STOP && fault.node() == loss.leader() && fault.from().meets(loss.written()));
+    }
+
+    /** A leader that was copied while it was frozen only appends its waiting writes when it is thawed. */
+    private boolean isAfterTheCopy(Loss loss) {
+        return truth.faults().stream()
+            .anyMatch(fault -> fault.kind() == Kind.FREEZE && fault.node() == loss.leader() && fault.until() == null);
+    }
+
     /** Outages, stalls and losses that overlap are one trouble. */
     List<Trouble> troubles() {
         List<Lasting> parts = new ArrayList<>(truth.stalls());
         parts.addAll(truth.lateCommits());
         truth.partitions().forEach(partition -> parts.addAll(outages(partition.name())));
         parts.removeIf(part -> part.inner().within(window()).length() < NOTICEABLE_MS);
-        truth.losses().stream().filter(loss -> loss.count() > 0)
-            .forEach(loss -> parts.add(new Stretch(loss.written(), loss.written())));
+        losses().forEach(loss -> parts.add(new Stretch(loss.written(), loss.written())));
         return truth.healthy() ? List.of() : Lasting.joined(parts).stream()
             .map(trouble -> new Trouble(trouble.from(), trouble.until(), causesIn(trouble.outer()))).toList();
     }

@@ -85,8 +85,13 @@ record Score(String history, Played played, Account account) {
 
     /** How many partitions are named, although they lost no acknowledged message. */
     long needlessLosses() {
-        return partitions().filter(partition -> !hasLost(partition))
+        return partitions().filter(partition -> played.truth().losses().stream()
+                .noneMatch(loss -> loss.partition().equals(partition) && loss.count() > 0))
             .filter(partition -> account.losses().stream().anyMatch(fact -> fact.partition().equals(partition))).count();
+    }
+
+    long handoverLosses() {
+        return played.truth().losses().stream().filter(played::isOfHandover).count();
     }
 
     private boolean hasLost(String partition) {
@@ -94,7 +99,7 @@ record Score(String history, Played played, Account account) {
     }
 
     private Stream<Loss> lossesOf(String partition) {
-        return played.truth().losses().stream().filter(loss -> loss.partition().equals(partition) && loss.count() > 0);
+        return played.losses().stream().filter(loss -> loss.partition().equals(partition));
     }
 
     List<Naming> causes() {

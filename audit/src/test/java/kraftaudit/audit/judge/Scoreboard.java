@@ -75,7 +75,7 @@ record Scoreboard(Logs logs, List<Score> scores) {
     private Row losses() {
         List<String> missed = unnamed(Score::losses);
         return new Row(Claim.LOSSES_NAMED, namings(all(Score::losses)) + " as certain; " + sum(scores, Score::needlessLosses)
-            + " others named", missed.isEmpty(), missed);
+            + " needlessly; " + sum(scores, Score::handoverLosses) + " handovers not counted", missed.isEmpty(), missed);
     }
 
     /** The target is for the default archives. */

@@ -49,16 +49,19 @@ class ScoreboardTest {
         new QuorumFact(QuorumState.NONE_TO_SPARE, between(29, 32), between(53, 55)));
 
     private static Truth truth(boolean healthy) {
+        return truth(healthy, new Fault(Kind.KILL, 3, List.of(), 0, at(30), at(50)), 2);
+    }
+
+    private static Truth truth(boolean healthy, Fault second, int lost) {
         return new Truth("4.4.0", 1, "made up", healthy, List.of(1, 2, 3), List.of(11, 12, 13),
             List.of(new Partition("orders-0", List.of(11, 12), 2), new Partition("orders-1", List.of(12, 13), 2)),
             between(0, 100), between(98, 100),
-            List.of(new Fault(Kind.CUT_FROM_BROKERS, 11, List.of(12, 13), 0, at(20), at(80)),
-                new Fault(Kind.KILL, 3, List.of(), 0, at(30), at(50))),
+            List.of(new Fault(Kind.CUT_FROM_BROKERS, 11, List.of(12, 13), 0, at(20), at(80)), second),
             List.of(new Life(3, "4.4.0", between(50, 53), null, List.of())), List.of(), List.of(), List.of(), List.of(),
             List.of(new Stretch(between(29, 31), at(54))),
             List.of(new Writes("orders-0", Answer.TIMED_OUT, 11, false, between(20, 21), at(60)),
                 new Writes("orders-0", Answer.REFUSED, 11, false, at(60), at(81))),
-            List.of(new Loss("orders-0", 11, 2, List.of(10L, 12L), List.of(11L, 13L), 0, between(20, 22))));
+            List.of(new Loss("orders-0", 11, lost, List.of(10L, 12L), List.of(11L, 13L), 0, between(20, 22))));
     }
 
     @Test
@@ -138,6 +141,14 @@ class ScoreboardTest {
     void aPossibleLossIsNamedAndOneTooManyIsCounted() {
         assertEquals(List.of(), missedWith(LOSS, new LossFact("orders-0", false, null, null, null, null)));
         assertEquals(1, score(false, replaced(null, new LossFact("orders-1", false, null, null, null, null))).needlessLosses());
+    }
+
+    @Test
+    void onlyAFewMessagesInAnOrderlyHandoverNeedNoReport() {
+        Fault stop = new Fault(Kind.STOP, 11, List.of(), 0, between(20, 23), at(50));
+        assertEquals(List.of(), new Played(truth(false, stop, 2)).losses());
+        assertEquals(1, new Played(truth(false, stop, 9)).losses().size());
+        assertEquals(1, new Played(truth(false, new Fault(Kind.STOP, 12, List.of(), 0, stop.from(), at(50)), 2)).losses().size());
     }
 
     @Test

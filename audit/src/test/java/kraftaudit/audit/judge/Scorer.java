@@ -1,13 +1,9 @@
 package kraftaudit.audit.judge;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import kraftaudit.audit.judge.Truth.Logs;
 
 /**
@@ -22,7 +18,7 @@ public final class Scorer {
         boolean shows = arguments[0].equals("show");
         List<Path> histories = new ArrayList<>();
         for (String folder : List.of(arguments).subList(1, shows ? 2 : arguments.length)) {
-            histories.addAll(historiesIn(Path.of(folder)));
+            histories.addAll(Truth.historiesIn(Path.of(folder)));
         }
         if (histories.isEmpty()) {
             System.err.println("There is no history in " + arguments[1]);
@@ -40,14 +36,6 @@ public final class Scorer {
         boards.forEach(board -> board.misses().forEach(System.out::println));
         boards.forEach(board -> System.out.println("\n" + String.join("\n", board.table())));
         System.exit(boards.stream().allMatch(board -> board.missed().isEmpty()) ? 0 : 1);
-    }
-
-    /** The folder itself, or those in it. A history that is still being played is hidden. */
-    static List<Path> historiesIn(Path folder) throws IOException {
-        try (Stream<Path> children = Files.list(folder)) {
-            return Stream.concat(Stream.of(folder), children.filter(child -> !child.getFileName().toString().startsWith(".")))
-                .filter(Truth::isIn).sorted(Comparator.comparingLong(history -> Truth.read(history).seed())).toList();
-        }
     }
 
     static Scoreboard score(List<Path> histories, Logs logs) throws Exception {

@@ -1,9 +1,12 @@
 package kraftaudit.audit.judge;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -96,8 +99,13 @@ public record Truth(String release, long seed, String story, boolean healthy, Li
     public record Loss(String partition, int leader, int count, List<Long> acknowledged, List<Long> unacknowledged,
         int unanswered, When written) {}
 
-    static boolean isIn(Path folder) {
-        return Files.exists(folder.resolve(FILE));
+    /** The folder itself, or those in it, by seed. A history that is still being played is hidden. */
+    public static List<Path> historiesIn(Path folder) throws IOException {
+        try (Stream<Path> children = Files.list(folder)) {
+            return Stream.concat(Stream.of(folder), children.filter(child -> !child.getFileName().toString().startsWith(".")))
+                .filter(history -> Files.exists(history.resolve(FILE)))
+                .sorted(Comparator.comparingLong(history -> read(history).seed())).toList();
+        }
     }
 
     public static Truth read(Path history) {
