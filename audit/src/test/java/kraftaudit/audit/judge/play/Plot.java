@@ -91,7 +91,7 @@ final class Plot {
             case CUT_FROM_CONTROLLERS -> withAnother(step(Kind.CUT_FROM_CONTROLLERS, broker, 0, between(18, 30)));
             case CUT_FROM_BROKERS -> withAnother(step(Kind.CUT_FROM_BROKERS, broker, 0, between(52, 62)));
             case CUT_FROM_ALL -> List.of(step(Kind.CUT_FROM_ALL, broker, 0, between(18, 30)));
-            case SLOW_LINK -> withAnother(step(Kind.SLOW_LINK, random.nextInt(3) > 0 ? broker : leader, 0, between(22, 35)));
+            case SLOW_LINK -> withAnother(step(Kind.SLOW_LINK, mostly(broker, leader), 0, between(22, 35)));
             case QUORUM_LEADER -> List.of(step(any(Kind.KILL, Kind.FREEZE, Kind.CUT_FROM_ALL), leader, 0, between(20, 30)),
                 step(any(Kind.KILL, Kind.FREEZE, Kind.STOP), followers.getFirst(), between(6, 10), between(12, 25)));
             case WRONG_VOTER -> List.of(step(Kind.KILL, followers.getFirst(), 0, between(32, 42)),
@@ -99,7 +99,7 @@ final class Plot {
             case VOTER_CHANGE -> List.of(step(Kind.REMOVE_VOTER, followers.getFirst(), 0, 34_000),
                 step(any(Kind.KILL, Kind.FREEZE), any(followers.getLast(), leader, broker), between(6, 9), between(14, 22)));
             case NO_QUORUM_TO_FENCE -> withoutQuorum(shuffled(CONTROLLERS), broker);
-            case EARLY_ROLL -> earlyRoll(shuffled(random.nextInt(3) > 0 ? brokers : CONTROLLERS));
+            case EARLY_ROLL -> earlyRoll(shuffled(mostly(brokers, CONTROLLERS)));
         };
     }
 
@@ -134,6 +134,10 @@ final class Plot {
 
     private int between(int fromSeconds, int toSeconds) {
         return random.nextInt(1000 * fromSeconds, 1000 * toSeconds);
+    }
+
+    private <T> T mostly(T usual, T rare) {
+        return random.nextInt(3) > 0 ? usual : rare;
     }
 
     private int any(int... nodes) {
