@@ -60,12 +60,12 @@
         <configuration>
           <!-- The simulated controllers write what Kafka logs to their server.log. -->
           <systemPropertyVariables>
-            <slf4j.provider>kraftaudit.audit.raft.KafkaLogging</slf4j.provider>
+            <slf4j.provider>kraftaudit.replay.raft.KafkaLogging</slf4j.provider>
             <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- The tests of the window play histories on Kafka's Raft client too. -->
+      <!-- The tests of the window run commands too. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -76,7 +76,6 @@
             <configuration>
               <includes>
                 <include>kraftaudit/**</include>
-                <include>org/apache/kafka/raft/**</include>
               </includes>
             </configuration>
           </execution>

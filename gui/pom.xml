@@ -61,7 +61,7 @@
           <!-- They wait for the window half of the time, so it takes four processes to keep two cores busy. -->
           <forkCount>4</forkCount>
           <systemPropertyVariables>
-            <slf4j.provider>kraftaudit.audit.raft.KafkaLogging</slf4j.provider>
+            <slf4j.provider>kraftaudit.replay.raft.KafkaLogging</slf4j.provider>
             <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
             <glass.platform>Unseen</glass.platform>
             <prism.order>sw</prism.order>
@@ -104,6 +104,12 @@
         <dependency>
           <groupId>kraftaudit</groupId>
           <artifactId>reader</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>kraftaudit</groupId>
+          <artifactId>replay</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

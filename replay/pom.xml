@@ -24,6 +24,18 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <!-- The simulated controllers have classes in a package of Kafka's, which the module path forbids. -->
+              <useModulePath>false</useModulePath>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- CatalogueJarsTest looks for the text of each known message in three releases of Kafka. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -69,7 +81,10 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The simulated controllers write what Kafka logs to their server.log. -->
           <systemPropertyVariables>
+            <slf4j.provider>kraftaudit.replay.raft.KafkaLogging</slf4j.provider>
+            <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
             <kafka.jars>${project.build.directory}/kafka-jars</kafka.jars>
           </systemPropertyVariables>
         </configuration>

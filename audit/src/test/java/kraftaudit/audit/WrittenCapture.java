@@ -23,6 +23,7 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.branch.ReplayOptions;
+import kraftaudit.replay.quorum.Loaded;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.Control;
@@ -38,7 +39,7 @@ import kraftaudit.written.WrittenVoter;
 public record WrittenCapture(SortedMap<String, NodeDirectory> nodes, Profile profile, ReplayOptions options,
     Consumer<Path> meanwhile) {
     /** The cluster id of every {@link #node}. */
-    public static final String ID = "kRaftAuditSampleClust0";
+    public static final String ID = Loaded.ID;
     private static final AtomicInteger FOLDERS = new AtomicInteger();
 
     public WrittenCapture {

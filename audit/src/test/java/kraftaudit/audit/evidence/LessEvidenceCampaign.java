@@ -2,8 +2,8 @@ package kraftaudit.audit.evidence;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import kraftaudit.audit.raft.RaftHistory;
 import kraftaudit.audit.verdict.compliance.TrialCopies;
+import kraftaudit.replay.raft.RaftHistory;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 

@@ -14,12 +14,15 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.raft.Score.Logs;
-import kraftaudit.audit.raft.Score.Question;
-import kraftaudit.audit.raft.Score.Result;
 import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.raft.RaftHistory;
+import kraftaudit.replay.raft.Score;
+import kraftaudit.replay.raft.Score.Logs;
+import kraftaudit.replay.raft.Score.Question;
+import kraftaudit.replay.raft.Score.Result;
+import kraftaudit.replay.raft.Truth;
 
 /** Looks for a PASS that a history does not deserve. No assumption excuses one. */
 record VerdictJudge(RaftHistory.Played history, Logs logs, Score score) {
