@@ -67,8 +67,9 @@ final class FoundProfile {
             directory.scans().stream().flatMap(file -> file.events().stream()).forEach(event -> {
                 switch (event) {
                     case Event.ClusterId record -> underAssumedKey.add(record.clusterId());
-                    case Event.FirstOfType decoded when decoded.apiKey() != assumed.apiKey() ->
+                    case Event.FirstOfType decoded when decoded.apiKey() != assumed.apiKey() -> {
                         otherwiseUsed.add(decoded.apiKey());
+                    }
                     case Event.Control _, Event.FeatureLevel _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
                         Event.Unusable _ -> { }
                 }
@@ -91,10 +92,12 @@ final class FoundProfile {
     private static void add(List<Event> events, Profile assumed, Map<Integer, Set<String>> idsByKey) {
         for (Event event : events) {
             switch (event) {
-                case Event.Lookalike record when record.controllerId().isEmpty() && record.clusterId().isPresent() ->
+                case Event.Lookalike record when record.controllerId().isEmpty() && record.clusterId().isPresent() -> {
                     idsByKey.computeIfAbsent(record.apiKey(), _ -> new HashSet<>()).add(record.clusterId().get());
-                case Event.ClusterId record ->
+                }
+                case Event.ClusterId record -> {
                     idsByKey.computeIfAbsent(assumed.apiKey(), _ -> new HashSet<>()).add(record.clusterId());
+                }
                 case Event.Control _, Event.FeatureLevel _, Event.OfTransaction _, Event.OfBroker _, Event.OfController _,
                     Event.Unusable _ -> { }
             }

@@ -84,8 +84,9 @@ final class PeriodFilter {
                 boolean outlastsIncident = needsAction(assessment) && !incident.lasts();
                 yield outlastsIncident ? Optional.of(Interval.since(incident.began())) : Optional.empty();
             }
-            case RootCause.Shared root when root == RootCause.Shared.NODES_DOWN || root == RootCause.Shared.FAILED_ELECTIONS ->
-                Optional.of(Interval.since(period.last().timestamp()));
+            case RootCause.Shared root when root == RootCause.Shared.NODES_DOWN || root == RootCause.Shared.FAILED_ELECTIONS -> {
+                yield Optional.of(Interval.since(period.last().timestamp()));
+            }
             case RootCause.Shared _, RootCause.OfRule _, RootCause.OfLateCommits _, RootCause.OfFault _, RootCause.Look _,
                 RootCause.Own _ -> Optional.of(assessment.urgency() == Urgency.OVER
                     ? Interval.at(assessment.time().orElse(written)) : Interval.since(assessment.time().orElse(-1)));

@@ -104,8 +104,9 @@ public final class QuorumMarks {
             return story.diagnosis().filter(diagnosis -> reports(diagnosis, change.get())).isPresent();
         }
         return switch (figures.get(item)) {
-            case BreakFigure mark ->
-                story.diagnosis().filter(one -> one.summary().equals(BreakWords.sentence(mark.event()))).isPresent();
+            case BreakFigure mark -> {
+                yield story.diagnosis().filter(one -> one.summary().equals(BreakWords.sentence(mark.event()))).isPresent();
+            }
             case IncidentFigure band -> story.incident().filter(incident -> incident == band.incident()).isPresent();
             case LeaderFigure bar -> story.diagnosis().filter(diagnosis -> reports(diagnosis, bar)).isPresent()
                 || bar.period().stalled() && story.incident().stream()

@@ -141,8 +141,9 @@ final class LoggedBreaks {
         NavigableMap<Long, NodeLog.RaftLine> beforeStart = new TreeMap<>();
         for (NodeLog.RaftLine line : node.raftLines().stream().filter(one -> !one.mayBeForged()).toList()) {
             switch (line.message()) {
-                case RaftMessage.Voters voters when line.time().utc().orElse(-1) >= places.start() ->
+                case RaftMessage.Voters voters when line.time().utc().orElse(-1) >= places.start() -> {
                     held.put(voters.offset(), line);
+                }
                 case RaftMessage.Break kind when kind == RaftMessage.Break.START -> {
                     beforeStart.putAll(held);
                     held.clear();

@@ -167,8 +167,9 @@ final class Side {
     static OptionalInt followerIn(Event event, long offset) {
         return switch (event) {
             case Event.RegisterController controller -> OptionalInt.of(controller.controllerId());
-            case Event.BrokerRegistrationChange change when change.fenced() < 0 && change.brokerEpoch() >= offset ->
-                OptionalInt.of(change.brokerId());
+            case Event.BrokerRegistrationChange change when change.fenced() < 0 && change.brokerEpoch() >= offset -> {
+                yield OptionalInt.of(change.brokerId());
+            }
             case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.OfBroker _, Event.UnregisterController _,
                 Event.Unusable _ -> OptionalInt.empty();
         };

@@ -42,10 +42,11 @@ public final class MomentNotes {
             switch (moment) {
                 case Moment.Offset _, Moment.AtRecord _ -> offset(option.getKey(), moment, cluster, period).ifPresent(notes::add);
                 case Moment.Clock clock
-                    when given.size() == 1 && LogSpan.of(cluster).filter(span -> span.repeats(clock)).isPresent() ->
-                        notes.add(option.getKey() + " " + clock.clock() + " is taken as "
-                            + Times.ifKnown(clock.time(cluster).orElseThrow())
-                            + "; the log has earlier days too, which need a date.");
+                    when given.size() == 1 && LogSpan.of(cluster).filter(span -> span.repeats(clock)).isPresent() -> {
+                    notes.add(option.getKey() + " " + clock.clock() + " is taken as "
+                        + Times.ifKnown(clock.time(cluster).orElseThrow())
+                        + "; the log has earlier days too, which need a date.");
+                }
                 case Moment.OffsetOrTime _, Moment.End _, Moment.Before _, Moment.Time _, Moment.Clock _ -> { }
             }
         }

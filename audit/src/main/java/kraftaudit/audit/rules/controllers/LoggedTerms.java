@@ -54,8 +54,9 @@ final class LoggedTerms {
                 case RaftMessage.Break _ -> open = Optional.empty();
                 case RaftMessage.Entered entered -> open = entered.leads()
                     ? Optional.of(new Leadership(time, time, log.nodeId(), entered.epoch(), false)) : Optional.empty();
-                case RaftMessage.Committed _ ->
+                case RaftMessage.Committed _ -> {
                     open.ifPresent(term -> byElection.put(term.from(), term.between(term.from(), time)));
+                }
                 case RaftMessage.Left _ -> {
                     open.ifPresent(term -> byElection.put(term.from(), term.between(term.from(), time)));
                     open = Optional.empty();

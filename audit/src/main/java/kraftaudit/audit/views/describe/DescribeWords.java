@@ -23,12 +23,11 @@ final class DescribeWords {
             case Reason.Replaced(Break by) -> "this log ended with " + BreakWords.name(by);
             case Reason.LogInDoubt doubt -> AnswerWords.reason(doubt.present());
             case Reason.NotExamined outside -> Standing.NOT_EXAMINED.word() + ": " + ProvisoWords.why(outside.where());
-            case Reason.EpochNotExposed(int epoch, long offset, boolean isFinal) ->
-                "nothing proves that the high watermark passed the first record of epoch " + epoch + ", at offset " + offset
-                    + (isFinal ? ", although that record can no longer be lost" : "");
-            case Reason.EpochWithoutRecord(int epoch) ->
-                "a leader of epoch " + epoch + " was elected, and no record of that epoch on this branch shows its high "
-                    + "watermark";
+            case Reason.EpochNotExposed(int epoch, long offset, boolean isFinal) -> "nothing proves that the high watermark "
+                + "passed the first record of epoch " + epoch + ", at offset " + offset
+                + (isFinal ? ", although that record can no longer be lost" : "");
+            case Reason.EpochWithoutRecord(int epoch) -> "a leader of epoch " + epoch
+                + " was elected, and no record of that epoch on this branch shows its high watermark";
             case Reason.BeyondCopies(long highWatermark) -> "no copy reaches high watermark " + highWatermark;
             case Reason.OfSpan of -> of.span().map(VoterSpan::why).orElse("");
             case Reason.Written(Cause cause) -> named(cause);

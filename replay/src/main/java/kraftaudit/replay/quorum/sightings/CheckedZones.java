@@ -79,8 +79,9 @@ public final class CheckedZones {
             boolean keepsUp = time.written() >= keepsUpFrom;
             switch (lines.get(i).message()) {
                 case RaftMessage.Break kind when kind == RaftMessage.Break.START -> offset = time.offset();
-                case RaftMessage.Entered entered ->
+                case RaftMessage.Entered entered -> {
                     keepsUpFrom = time.written() + (entered.leads() ? 0 : NodeReplay.CATCHING_UP_MS);
+                }
                 case RaftMessage.Committed commit when keepsUp -> {
                     boolean held = main.held().has(commit.endOffset() - 1, commit.epoch());
                     offset = held ? offsetBetween(time, clock.timeAt(commit.endOffset() - 1)) : Optional.empty();

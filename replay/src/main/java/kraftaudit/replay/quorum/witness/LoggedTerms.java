@@ -44,13 +44,16 @@ final class LoggedTerms {
         for (RaftLine line : lines) {
             switch (line.message()) {
                 case RaftMessage.Voters _ -> lastRead = Optional.of(line);
-                case RaftMessage.Entered entered when entered.leads() && !line.mayBeForged() ->
+                case RaftMessage.Entered entered when entered.leads() && !line.mayBeForged() -> {
                     leaderByEpoch.put(entered.epoch(), node);
-                case RaftMessage.Led led when line.state().role() != Role.LEADER ->
+                }
+                case RaftMessage.Led led when line.state().role() != Role.LEADER -> {
                     add(led.epoch(), new End(node, line, led.voters(), lastRead));
+                }
                 case RaftMessage.Initialized(Optional<RaftMessage.Entered> stored)
-                    when stored.filter(RaftMessage.Entered::leads).isPresent() ->
-                        add(stored.get().epoch(), new End(node, line, line.state().voters(), lastRead));
+                    when stored.filter(RaftMessage.Entered::leads).isPresent() -> {
+                    add(stored.get().epoch(), new End(node, line, line.state().voters(), lastRead));
+                }
                 case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
                     RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
             }

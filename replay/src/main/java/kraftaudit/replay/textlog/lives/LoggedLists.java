@@ -53,8 +53,9 @@ public final class LoggedLists {
             switch (line.message()) {
                 case RaftMessage.Entered entered -> lists.tailMap(entered.epoch()).clear();
                 case RaftMessage.Led led when !line.mayBeForged() && line.time().millis() < dynamicSince
-                    && log.nodeId().stream().anyMatch(led.voters()::contains) ->
-                        lists.put(led.epoch(), new StaticList(led.voters(), StaticList.Basis.LEADER, line.line().toString()));
+                    && log.nodeId().stream().anyMatch(led.voters()::contains) -> {
+                    lists.put(led.epoch(), new StaticList(led.voters(), StaticList.Basis.LEADER, line.line().toString()));
+                }
                 case RaftMessage.OfLog _, RaftMessage.OfRole _, RaftMessage.OfWatermark _, RaftMessage.OfFollowers _,
                     RaftMessage.OfController _, RaftMessage.Configured _, RaftMessage.LastLine _, RaftMessage.Break _ -> { }
             }
