@@ -83,7 +83,7 @@ final class ClusterLogs {
     /** A fatal error is reported even if its cluster is unknown, but its node id could then mean a node of any of them. */
     private static NodeLog ofUnknownNode(NodeLog log) {
         return new NodeLog(OptionalInt.empty(), log.clusterId(), log.files(), log.zoneSource(), log.offsets(), log.processes(),
-                log.events(), List.of(), List.of(), List.of(), log.coverage(), Optional.empty());
+                log.events(), List.of(), List.of(), List.of(), List.of(), log.coverage(), Optional.empty());
     }
 
     /** A process of an unknown cluster says nothing about the node in its folder, unless the log ends with its failure. */

@@ -91,6 +91,7 @@ record LineageBuilder(List<Break> copied) {
             node.processes().stream().filter(process -> process.first().millis() < end).toList(),
             node.events().stream().filter(event -> event.first().millis() < end).toList(),
             node.failedCalls().stream().filter(calls -> calls.first().millis() < end).toList(),
+            node.delays().stream().filter(delay -> delay.time().millis() < end).toList(),
             without(node, Interval.since(end)).raftLines(), node.controllerLines(), node.coverage(), Optional.empty());
     }
 
@@ -118,6 +119,6 @@ record LineageBuilder(List<Break> copied) {
         List<NodeLog.RaftLine> lines = node.raftLines().stream().filter(line -> line.message() == RaftMessage.Break.GAP
             || line.message() instanceof RaftMessage.LastLine || !time.overlaps(Interval.at(line.time().millis()))).toList();
         return new NodeLog(node.nodeId(), node.clusterId(), node.files(), node.zoneSource(), node.offsets(), node.processes(),
-            node.events(), node.failedCalls(), lines, node.controllerLines(), node.coverage(), node.continuedIn());
+            node.events(), node.failedCalls(), node.delays(), lines, node.controllerLines(), node.coverage(), node.continuedIn());
     }
 }

@@ -18,6 +18,7 @@ import kraftaudit.replay.copy.traces.RaftMessage;
  * @param processes in the order of their starts
  * @param events    by their first time; without those whose role is {@link Role#LIFE}
  * @param failedCalls its latest calls to other nodes that failed, by their first time
+ * @param delays    what it logged about followers that fell behind, and about a slow disk, in the order of time
  * @param raftLines what it logged about its voters and its metadata log, in order
  * @param controllerLines what it logged as the active controller about the time that its events took, and about its last writes
  * @param coverage  the times in which a missing line means something
@@ -25,13 +26,15 @@ import kraftaudit.replay.copy.traces.RaftMessage;
  */
 public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
     List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls,
-    List<RaftLine> raftLines, List<RaftLine> controllerLines, LogCoverage coverage, Optional<NodeLog> continuedIn) {
+    List<Delay> delays, List<RaftLine> raftLines, List<RaftLine> controllerLines, LogCoverage coverage,
+    Optional<NodeLog> continuedIn) {
     public NodeLog {
         files = List.copyOf(files);
         offsets = List.copyOf(offsets);
         processes = List.copyOf(processes);
         events = List.copyOf(events);
         failedCalls = List.copyOf(failedCalls);
+        delays = List.copyOf(delays);
         raftLines = List.copyOf(raftLines);
         controllerLines = List.copyOf(controllerLines);
     }

@@ -90,7 +90,8 @@ class LineageBuilderTest {
             .map(line -> new FailedCalls(2, FailedCalls.Purpose.QUORUM, true, line.time(), line.time(), line.line(), 0, 0))
                     .toList();
         TextLogs logs = new TextLogs(List.of(new NodeLog(node.nodeId(), node.clusterId(), node.files(), node.zoneSource(),
-                node.offsets(), node.processes(), errors, calls, node.raftLines(), List.of(), node.coverage(), Optional.empty())),
+                node.offsets(), node.processes(), errors, calls, List.of(), node.raftLines(), List.of(), node.coverage(),
+                Optional.empty())),
             List.of());
         SortedCopies sorted = WrittenLineage.sort(
             WrittenLineage.write(folder, CopiedBreaksTest.RESTORED, CopiedBreaksTest.TWO_DAYS));

@@ -101,8 +101,9 @@ final class WrittenLineage {
                 Optional.empty(), Optional.empty(), Optional.empty(), List.of()));
         }
         return new NodeLog(OptionalInt.of(Integer.parseInt(node.split(":")[0].strip())), Optional.of(WrittenCopies.CLUSTER),
-                List.of("server.log"), NodeLog.ZoneSource.LINES, List.of(ZoneOffset.UTC), processes, List.of(), List.of(), lines,
-                List.of(), LogCoverage.NONE, Optional.empty());
+                List.of("server.log"), NodeLog.ZoneSource.LINES, List.of(ZoneOffset.UTC), processes, List.of(), List.of(),
+                List.of(),
+                lines, List.of(), LogCoverage.NONE, Optional.empty());
     }
 
     private static RaftMessage message(String[] words) {

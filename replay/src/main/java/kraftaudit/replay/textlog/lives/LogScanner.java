@@ -228,6 +228,7 @@ public final class LogScanner {
         if (entry.level().isAtLeast(Level.WARN) || !finder.clientText.isInReach()) {
             run.controller.accept(text, from, stamp, entry.line());
             run.lastWrites.accept(text, from, stamp, entry.line());
+            run.delays.accept(text, from, stamp, entry.line());
         }
         boolean isRepeatable = text.startsWith(RaftMessages.LATEST_VOTERS, from);
         Optional<RaftMessage> parsed = isRepeatable ? voterSets.get(text, same -> RaftMessages.parse(text, from))

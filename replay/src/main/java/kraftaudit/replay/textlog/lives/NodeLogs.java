@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.KnownWords;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.textlog.Delay;
 import kraftaudit.replay.textlog.FailedCalls;
 import kraftaudit.replay.textlog.Field;
 import kraftaudit.replay.textlog.KafkaProcess;
@@ -107,7 +108,8 @@ public final class NodeLogs {
 
     private static NodeLog continued(NodeLog part, NodeLog last) {
         return new NodeLog(part.nodeId(), part.clusterId(), part.files(), part.zoneSource(), part.offsets(), part.processes(),
-            part.events(), part.failedCalls(), part.raftLines(), part.controllerLines(), part.coverage(), Optional.of(last));
+            part.events(), part.failedCalls(), part.delays(), part.raftLines(), part.controllerLines(), part.coverage(),
+            Optional.of(last));
     }
 
     /** Some layouts have whole seconds, so that only the file shows the order. */
@@ -157,11 +159,13 @@ public final class NodeLogs {
             .flatMap(mark -> mark.time().offset().stream()).distinct().toList();
         List<FailedCalls> calls = runs.stream().flatMap(run -> run.spells.calls(run.line.file(), stamp -> clock.time(run, stamp)))
             .sorted(Comparator.comparing(FailedCalls::first)).toList();
+        List<Delay> delays = runs.stream().flatMap(run -> run.delays.all(run.line.file(), stamp -> clock.time(run, stamp)))
+            .sorted(Comparator.comparing(Delay::time)).toList();
         List<NodeLog.RaftLine> raftLines = runs.stream().filter(trust::accepts).flatMap(run -> trail.linesOf(run).stream())
             .toList();
         return new NodeLog(nodeId, clusterId,
             runs.stream().map(run -> run.line.file()).distinct().toList(), clock.source(), offsets, processes, events, calls,
-            QuorumLines.of(raftLines, coverage, order), TimedLines.of(runs, clock), coverage, Optional.empty());
+            delays, QuorumLines.of(raftLines, coverage, order), TimedLines.of(runs, clock), coverage, Optional.empty());
     }
 
     private static List<Mark> marks(Run run, NodeClock clock) {

@@ -17,7 +17,8 @@ final class Openings {
     private static final BitSet BEGUN = new BitSet(MASK);
 
     static {
-        Stream.of(Catalogue.builtIn().openings(), CallSpells.OPENINGS, CutTails.OPENINGS, ExpiredOnArrival.OPENINGS,
+        Stream.of(Catalogue.builtIn().openings(), CallSpells.OPENINGS, CutTails.OPENINGS, Delays.OPENINGS,
+            ExpiredOnArrival.OPENINGS,
             LastWrites.OPENINGS, LoadedWatermarks.OPENINGS, LogEnds.OPENINGS, LogLoading.OPENINGS, LogScanner.OPENINGS,
                     QuietLoggers.OPENINGS,
             RaftMessages.OPENINGS, Standstills.OPENINGS, TimedLines.OPENINGS, UnknownComplaints.OPENINGS).flatMap(List::stream)

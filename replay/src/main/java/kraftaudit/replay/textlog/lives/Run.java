@@ -30,6 +30,7 @@ final class Run {
     final List<Burst> bursts = new ArrayList<>();
     final List<Burst> unknownComplaints = new ArrayList<>(0);
     final CallSpells spells = new CallSpells();
+    final Delays delays = new Delays();
     final LogEnds ends = new LogEnds();
     final RaftLines raft = new RaftLines();
     final TimedLines controller = new TimedLines();

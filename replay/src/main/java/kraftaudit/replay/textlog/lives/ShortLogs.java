@@ -68,7 +68,7 @@ final class ShortLogs {
         }
         events.sort(Comparator.comparing(LogEvent::first));
         return new NodeLog(log.nodeId(), log.clusterId(), log.files(), log.zoneSource(), log.offsets(), log.processes(), events,
-            log.failedCalls(), log.raftLines(), log.controllerLines(), log.coverage(), log.continuedIn());
+            log.failedCalls(), log.delays(), log.raftLines(), log.controllerLines(), log.coverage(), log.continuedIn());
     }
 
     private Optional<LogEvent> shortfall(int node, Loaded load, LogTime gone) {
