@@ -13,6 +13,8 @@ module kraftaudit.replay {
     exports kraftaudit.replay.state;
     exports kraftaudit.replay.textlog;
 
+    exports kraftaudit.replay.account to kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.replay.account.facts to kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.replay.account.nodes to kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.replay.copy.equality to kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.replay.copy.order to kraftaudit.audit, kraftaudit.gui;

@@ -27,6 +27,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.access.AclHistory;
+import kraftaudit.replay.account.Account;
 import kraftaudit.replay.account.nodes.Absences;
 import kraftaudit.replay.cluster.ClusterWalk;
 import kraftaudit.replay.cluster.Coverage;
@@ -91,7 +92,7 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
         Map<Integer, ServerSettings> settings = analysis.settingsInForce();
         HealthObserver observer = new HealthObserver(broker -> settings.containsKey(broker) ? settings.get(broker).minIsr()
             : OptionalInt.empty(), uncappedUntil(main), analysis.absences().brief().stream()
-            .map(fault -> new Departures.Fault(fault.node(), fault.from())).toList());
+            .map(fault -> new Departures.Fault(fault.node(), fault.from())).toList(), Account.suspicions(analysis.quorum()));
         Journal journal = new Journal(0);
         List<CheckpointCheck.Result> checkpoints = new ArrayList<>();
         AclHistory acls = new AclHistory(main.held().epochAt(0).isEmpty() ? OptionalLong.empty()

@@ -26,6 +26,7 @@ public final class HealthObserver implements Observer {
     private final EarlyHealth early;
     private final PartitionHealth partitions;
     private final Departures departures;
+    private final Dependencies dependencies;
     private boolean hasPartitions;
 
     /**
@@ -33,7 +34,8 @@ public final class HealthObserver implements Observer {
      * @param faults        those that the text logs show, and that may be over before Kafka notices them
      */
     public HealthObserver(IntFunction<OptionalInt> minIsrOfFile, Map<Integer, Long> uncappedUntil,
-            List<Departures.Fault> faults) {
+            List<Departures.Fault> faults, List<Dependencies.Suspicion> suspicions) {
+        dependencies = new Dependencies(suspicions);
         departures = new Departures(faults);
         minIsr = new MinIsr(minIsrOfFile, uncappedUntil);
         early = new EarlyHealth(minIsr);
@@ -48,6 +50,7 @@ public final class HealthObserver implements Observer {
         hasPartitions |= !changes.isEmpty();
         changes.forEach(change -> changed(state, change));
         departures.decided(decision, state, brokers);
+        dependencies.decided(decision, state, brokers);
         for (Change setting : settings) {
             Cause cause = new Cause(Cause.Type.MIN_ISR_CHANGED, -1, setting.at());
             ConfigResource resource = setting.entity().resource().orElseThrow();
@@ -131,8 +134,10 @@ public final class HealthObserver implements Observer {
     public Health finish(ClusterState end) {
         partitions.end(end);
         departures.reach(Long.MAX_VALUE, end);
+        dependencies.reach(Long.MAX_VALUE, end);
         brokers.end(null);
         episodes.sort(Incidents.BY_START);
-        return new Health(episodes, brokers.phases(), counts, hasPartitions, minIsr.wasAssumed(), early.close(), departures);
+        return new Health(episodes, brokers.phases(), counts, hasPartitions, minIsr.wasAssumed(), early.close(), departures,
+            dependencies);
     }
 }

@@ -22,7 +22,7 @@ import kraftaudit.replay.state.Origin;
  */
 public record Sighting(Origin last, CopyNotes.Kafka process, long noted, boolean isObserver) {
     /** By node id. */
-    static Map<Integer, Sighting> of(CaptureHistory history) {
+    public static Map<Integer, Sighting> of(CaptureHistory history) {
         Map<Integer, Sighting> all = new TreeMap<>();
         Optional<VoterSet> voters = history.main().flatMap(Branch::lastVoters);
         for (CopyHistory copy : history.series().current()) {

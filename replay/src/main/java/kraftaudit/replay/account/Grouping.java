@@ -1,0 +1,238 @@
+package kraftaudit.replay.account;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.replay.account.facts.Evidence;
+import kraftaudit.replay.account.facts.Fault;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.Loss;
+import kraftaudit.replay.account.facts.Milestone;
+import kraftaudit.replay.account.facts.PartitionSpell;
+import kraftaudit.replay.account.facts.QuorumSpell;
+import kraftaudit.replay.account.facts.Span;
+import kraftaudit.replay.account.facts.TopicImpact;
+import kraftaudit.replay.account.facts.VoterStep;
+import kraftaudit.replay.account.facts.When;
+import kraftaudit.replay.account.faults.Leadership;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.TimeIndex;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.copy.traces.Silences;
+import kraftaudit.replay.health.Health;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
+import kraftaudit.replay.textlog.LogCoverage.Lines;
+
+/** Puts the facts together that belong to one incident: trouble that overlaps, and the faults behind it. */
+final class Grouping {
+    /** A fault that has lasted for longer is only the background of new trouble. */
+    private static final long TOGETHER_MS = 15 * 60_000;
+    private static final long NO_BREAK_MS = 2_000;
+
+    private final Causes causes;
+    private final Leadership leadership;
+    private final Recorded recorded;
+    private final TextLogs logs;
+    private final long filesEnd;
+    private final Set<Integer> brokers = new HashSet<>();
+    private final NavigableMap<Long, List<Milestone>> milestones = new TreeMap<>();
+
+    /** @param time when it and its cause were at work */
+    private record Part(Interval time, Consumer<Group> adding) {
+    }
+
+    private static final class Group {
+        private final List<Fault> faults = new ArrayList<>();
+        private final List<QuorumSpell> quorum = new ArrayList<>();
+        private final List<PartitionSpell> partitions = new ArrayList<>();
+        private final List<Loss> losses = new ArrayList<>();
+        private Interval time;
+        private long lastStart;
+    }
+
+    Grouping(Causes causes, Leadership leadership, Health health, Recorded recorded, QuorumEvidence quorum, long filesEnd) {
+        this.causes = causes;
+        this.leadership = leadership;
+        this.recorded = recorded;
+        logs = quorum.textLogs();
+        this.filesEnd = filesEnd;
+        for (Health.BrokerPhase phase : health.brokers()) {
+            brokers.add(phase.broker());
+            if (!phase.from().checkpoint() && (phase.phase() == Broker.Phase.FENCED || phase.phase() == Broker.Phase.ONLINE)) {
+                add(new Milestone(phase.phase() == Broker.Phase.FENCED ? Milestone.Kind.FENCED : Milestone.Kind.UNFENCED,
+                    phase.broker(), phase.from().timestamp(), Evidence.proven(phase.from().offset())));
+            }
+        }
+        quorum.cluster().main().stream().flatMap(main -> main.state().elections())
+            .forEach(election -> add(new Milestone(Milestone.Kind.ELECTED, election.leaderId(), election.at().timestamp(),
+                Evidence.proven(election.at().offset()))));
+    }
+
+    private void add(Milestone milestone) {
+        milestones.computeIfAbsent(milestone.time(), _ -> new ArrayList<>()).add(milestone);
+    }
+
+    List<IncidentAccount> of(List<Fault> faults, List<QuorumSpell> quorum, List<PartitionSpell> partitions, List<Loss> losses) {
+        List<Part> parts = new ArrayList<>();
+        faults.stream().filter(fault -> !fault.mayBeOrderly())
+            .forEach(fault -> whileNeeded(fault).ifPresent(time -> parts.add(new Part(time, group -> group.faults.add(fault)))));
+        quorum.stream().filter(this::isTrouble)
+            .forEach(spell -> parts.add(new Part(spell.span().core(), group -> group.quorum.add(spell))));
+        partitions.stream().filter(spell -> !spell.isRoutine())
+            .forEach(spell -> parts.add(new Part(withCause(spell.span().core(), spell.faults().reversed().stream().findFirst()),
+                group -> group.partitions.add(spell))));
+        losses.stream().filter(loss -> loss.costsMessages() || loss.kind() == Loss.Kind.COMMITTED).forEach(
+            loss -> parts.add(new Part(withCause(Interval.at(loss.time()), loss.fault()), group -> group.losses.add(loss))));
+        List<Group> groups = grouped(parts);
+        NavigableMap<Long, Group> byStart = new TreeMap<>();
+        groups.forEach(group -> byStart.put(group.time.first(), group));
+        // What would be no incident by itself is told with the one in which it happened.
+        quorum.stream().filter(spell -> spell.holdsUpWrites() && !isTrouble(spell))
+            .forEach(spell -> at(byStart, spell.span().from().latest()).ifPresent(group -> group.quorum.add(spell)));
+        losses.stream().filter(loss -> !loss.costsMessages() && loss.kind() != Loss.Kind.COMMITTED)
+            .filter(loss -> loss.kind() != Loss.Kind.COMMITTED_METADATA)
+            .forEach(loss -> at(byStart, loss.time()).ifPresent(group -> group.losses.add(loss)));
+        TimeIndex<QuorumSpell> margins = new TimeIndex<>();
+        quorum.stream().filter(spell -> !spell.holdsUpWrites()).forEach(spell -> margins.add(spell, spell.span().core()));
+        return groups.stream().map(group -> incident(group, margins)).sorted(worstFirst()).toList();
+    }
+
+    private static Optional<Group> at(NavigableMap<Long, Group> byStart, long time) {
+        return Optional.ofNullable(byStart.floorEntry(time + NO_BREAK_MS)).map(Map.Entry::getValue)
+            .filter(group -> time <= Math.min(group.time.last(), group.lastStart + TOGETHER_MS) + NO_BREAK_MS);
+    }
+
+    /** A controller that is no voter is needed by nobody, so its fault ends when it is removed. */
+    private Optional<Interval> whileNeeded(Fault fault) {
+        Interval time = fault.span().core();
+        int node = fault.nodes().getFirst();
+        List<Integer> voters = leadership.votersAt(fault.span().from().latest());
+        if (fault.isOfLink() || brokers.contains(node) || voters.isEmpty()) {
+            return Optional.of(time);
+        }
+        List<VoterStep> changes = leadership.changes(time);
+        boolean isNeeded = voters.contains(node) || changes.stream().anyMatch(change -> change.added().contains(node));
+        return Optional.of(new Interval(time.first(), changes.stream().filter(change -> change.removed().contains(node))
+            .mapToLong(VoterStep::time).findFirst().stream().filter(_ -> fault.span().lasts()).findFirst().orElse(time.last())))
+            .filter(_ -> isNeeded);
+    }
+
+    /** An ordinary election is no trouble, and neither is a planned stop of the whole cluster or of its only voter. */
+    private boolean isTrouble(QuorumSpell spell) {
+        if (!spell.holdsUpWrites()) {
+            return false;
+        }
+        Span span = spell.span();
+        long length = Math.min(filesEnd, span.end().earliest()) - Math.min(span.from().latest(),
+            Math.max(span.from().earliest(), span.from().latest() - TOGETHER_MS) + Leadership.PATIENCE_MS);
+        if (spell.state() == QuorumSpell.State.LATE_COMMITS || spell.stalled().isPresent()) {
+            return true;
+        }
+        List<Fault> behind = causes.of(spell).faults().toList();
+        boolean isOrderly = behind.stream().allMatch(Fault::mayBeOrderly);
+        boolean lacksSpare = leadership.votersAt(span.from().latest()).size() < 3;
+        return length >= Silences.USUAL_MS && !(isOrderly && recorded.isCalm(span.core())
+            && (lacksSpare || behind.isEmpty() && !span.lasts() || hasNoBroker(span)));
+    }
+
+    /** Whether the last thing that each broker did before the end of a spell was not to come online. */
+    private boolean hasNoBroker(Span span) {
+        return recorded.incidents().stream().anyMatch(
+            incident -> incident.type() == Incident.Type.FULL_SHUTDOWN && new Interval(incident.from().timestamp() - TOGETHER_MS,
+                incident.lasts() ? When.NEVER : incident.until().timestamp()).overlaps(span.core()))
+            || span.lasts() && filesEnd - span.from().latest() < Absences.SLACK_MS;
+    }
+
+    private static Interval withCause(Interval time, Optional<Fault> cause) {
+        return cause.map(fault -> fault.span().core().first()).filter(began -> time.first() - began <= TOGETHER_MS)
+            .map(began -> time.with(Interval.at(began))).orElse(time);
+    }
+
+    private static List<Group> grouped(List<Part> parts) {
+        List<Group> groups = new ArrayList<>();
+        for (Part part : parts.stream().sorted(Comparator.comparingLong(one -> one.time().first())).toList()) {
+            long start = part.time().first();
+            if (groups.isEmpty() || start > groups.getLast().time.last() + NO_BREAK_MS
+                || start - groups.getLast().lastStart > TOGETHER_MS) {
+                groups.add(new Group());
+                groups.getLast().time = part.time();
+            }
+            Group group = groups.getLast();
+            group.time = group.time.with(part.time());
+            group.lastStart = start;
+            part.adding().accept(group);
+        }
+        return groups;
+    }
+
+    private IncidentAccount incident(Group group, TimeIndex<QuorumSpell> margins) {
+        group.partitions.sort(Comparator.comparingLong(spell -> spell.span().from().latest()));
+        group.losses.sort(Loss.WORST_FIRST);
+        Causes.Explanation why = causes.of(
+            group.partitions.stream().sorted(Comparator.comparingLong(spell -> -length(spell.span()) * spell.partitions().size()))
+                .toList(),
+            group.losses, group.quorum.stream().sorted(Comparator.comparingLong(spell -> -length(spell.span()))).toList(),
+            group.faults, filesEnd);
+        List<Fault> faults = Stream.concat(why.faults(), group.faults.stream()).distinct()
+            .sorted(Comparator.comparingLong(fault -> fault.span().from().latest())).toList();
+        Interval told =
+            faults.stream().map(fault -> withCause(group.time, Optional.of(fault))).reduce(group.time, Interval::with);
+        List<QuorumSpell> quorum = Stream
+            .concat(group.quorum.stream(), margins.near(group.time).filter(spell -> spell.span().core().overlaps(group.time)))
+            .sorted(Comparator.comparingLong(spell -> spell.span().from().latest())).toList();
+        long last = Math.min(told.last(), group.lastStart + TOGETHER_MS) + NO_BREAK_MS;
+        Set<Integer> nodes = faults.stream().flatMap(fault -> fault.nodes().stream()).collect(Collectors.toSet());
+        List<Milestone> own = milestones.subMap(told.first(), true, Math.max(told.first(), last), true).values().stream()
+            .flatMap(List::stream).filter(one -> one.kind() == Milestone.Kind.ELECTED || nodes.contains(one.node())).toList();
+        return new IncidentAccount(span(group), group.time, why.triggers(), why.factors(), Impacts.of(group.partitions, filesEnd),
+            group.losses, faults, quorum, group.partitions, leadership.changes(new Interval(told.first(), last)), own,
+            unseen(faults));
+    }
+
+    private Span span(Group group) {
+        return Stream.concat(group.partitions.stream().map(PartitionSpell::span), group.quorum.stream().map(QuorumSpell::span))
+            .reduce(Span::with).or(() -> group.faults.stream().map(this::untilRemoved).reduce(Span::with))
+            .orElseGet(() -> Span.of(When.at(group.losses.getFirst().time()), When.at(group.losses.getFirst().time())));
+    }
+
+    private Span untilRemoved(Fault fault) {
+        long end = whileNeeded(fault).orElseThrow().last();
+        return fault.span().lasts() && When.isKnown(end) ? Span.of(fault.span().from(), When.at(end)) : fault.span();
+    }
+
+    private List<Integer> unseen(List<Fault> faults) {
+        return faults.stream()
+            .flatMap(fault -> fault.nodes().stream()
+                .filter(node -> logs.ofNode(node).stream()
+                    .noneMatch(log -> log.coverage().of(Lines.LIFE).stream()
+                        .anyMatch(stretch -> fault.span().core()
+                            .overlaps(new Interval(stretch.from().millis(), stretch.until().millis() + TOGETHER_MS))))))
+            .distinct().sorted().toList();
+    }
+
+    private long length(Span span) {
+        return Math.max(0, Math.min(filesEnd, span.core().last()) - span.core().first());
+    }
+
+    /** A loss, then partitions times the time without writes, then the time without commits. */
+    private Comparator<IncidentAccount> worstFirst() {
+        return Comparator.comparing((IncidentAccount incident) -> !incident.hasSeriousLoss())
+            .thenComparingLong(incident -> -incident.impact().stream().filter(TopicImpact::isCertain)
+                .mapToLong(topic -> length(topic.longest()) * topic.partitions().size()).sum())
+            .thenComparingLong(incident -> -incident.heldUp().stream().mapToLong(spell -> length(spell.span())).sum())
+            .thenComparing(incident -> incident.impact().isEmpty())
+            .thenComparingLong(incident -> incident.span().from().latest());
+    }
+}

@@ -1,0 +1,217 @@
+package kraftaudit.replay.account;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.replay.account.facts.Evidence;
+import kraftaudit.replay.account.facts.Fault;
+import kraftaudit.replay.account.facts.Inference;
+import kraftaudit.replay.account.facts.Loss;
+import kraftaudit.replay.account.facts.NodeState;
+import kraftaudit.replay.account.facts.When;
+import kraftaudit.replay.account.faults.Faults;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.health.Cause;
+import kraftaudit.replay.health.Dependencies;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.LogCoverage.Lines;
+import kraftaudit.replay.textlog.LogLine;
+import kraftaudit.replay.textlog.NodeLog;
+
+/**
+ * Finds the messages that are gone. A former leader logs what it truncates when it follows its successor. Where no text log
+ * covers that moment, the loss is only possible.
+ */
+final class Losses {
+    private static final long MOMENT_MS = 1_000;
+    /** A leader that is stopped in order truncates its last writes when it starts again, and that can be long after. */
+    private static final long SAME_FAULT_MS = 60_000;
+    /** Kafka's own topics are always written with acks=all. */
+    private static final Pattern OF_KAFKA = Pattern.compile("__(consumer_offsets|transaction_state|share_group_state)-[0-9]+");
+
+    private final QuorumEvidence quorum;
+    private final Account.Replayed replayed;
+    private final FaultIndex faults;
+    private final Map<Integer, NavigableSet<Long>> unfenced = new HashMap<>();
+    /** When each partition was taken from a leader without a controlled shutdown. */
+    private final Map<Led, NavigableSet<Long>> deposed = new HashMap<>();
+
+    private record Led(String partition, int broker) {
+    }
+
+    Losses(QuorumEvidence quorum, Account.Replayed replayed, FaultIndex faults) {
+        this.quorum = quorum;
+        this.replayed = replayed;
+        this.faults = faults;
+        replayed.health().brokers().stream().filter(phase -> phase.phase() == Broker.Phase.ONLINE)
+            .forEach(phase -> unfenced.computeIfAbsent(phase.broker(), _ -> new TreeSet<>()).add(phase.from().timestamp()));
+    }
+
+    List<Loss> all() {
+        List<Dependencies.Share> replaced =
+            replayed.health().dependencies().relieved().stream().filter(Dependencies.Share::led).toList();
+        List<Loss> certain = new ArrayList<>(replayed.counted());
+        List<Cut> cuts = Faults.dated(quorum.textLogs()).stream().flatMap(Losses::cuts).toList();
+        if (!cuts.isEmpty()) {
+            replaced
+                .forEach(share -> deposed.computeIfAbsent(new Led(share.partition().name(), share.broker()), _ -> new TreeSet<>())
+                    .add(share.relief().orElseThrow().timestamp()));
+            Set<String> counted = certain.stream().flatMap(loss -> loss.partitions().stream()).collect(Collectors.toSet());
+            cuts.stream()
+                .collect(
+                    Collectors.groupingBy(cut -> List.of(cut.partition(), cut.offset()), LinkedHashMap::new, Collectors.toList()))
+                .values().stream().map(this::logged)
+                .filter(loss -> loss.kind() != Loss.Kind.COMMITTED || !counted.containsAll(loss.partitions()))
+                .forEach(certain::add);
+        }
+        return Stream.of(certain, possible(replaced, certain), unclean(certain), handedOver()).flatMap(List::stream)
+            .sorted(Loss.WORST_FIRST).toList();
+    }
+
+    /** @param isCommitted whether the offsets were below the replica's high watermark */
+    private record Cut(int broker, String partition, long offset, long count, boolean isCommitted, long time, LogLine line) {
+    }
+
+    private static Stream<Cut> cuts(NodeLog log) {
+        int broker = log.nodeId().getAsInt();
+        Stream<Cut> tails = log.events().stream().filter(event -> event.is("TAIL_CUT") && !event.fields().isEmpty())
+            .map(event -> new Cut(broker, event.fields().get(Field.PARTITION), Long.parseLong(event.fields().get(Field.OFFSET)),
+                Long.parseLong(event.fields().get(Field.NUMBER)), false, event.first().millis(), event.line()));
+        Stream<Cut> committed = log.truncations().stream().map(cut -> new Cut(broker, cut.partition(), cut.offset(),
+            cut.highWatermark() - cut.offset(), true, cut.time().millis(), cut.line()));
+        return Stream.concat(tails.filter(cut -> !isOfKafka(cut.partition())), committed)
+            .filter(cut -> !cut.partition().equals("__cluster_metadata-0"));
+    }
+
+    /** Several replicas can drop the same offsets, and the former leader has the most of them. */
+    private Loss logged(List<Cut> same) {
+        Cut cut = same.stream().max(Comparator.comparing(Cut::isCommitted).thenComparingLong(Cut::count)).orElseThrow();
+        Optional<Long> replaced = Optional.ofNullable(deposed.get(new Led(cut.partition(), cut.broker())))
+            .map(times -> times.floor(cut.time() + MOMENT_MS));
+        Optional<Fault> own = faults.last(cut.broker(), new Interval(cut.time() - SAME_FAULT_MS, cut.time()));
+        boolean hadLed = replaced.filter(time -> own.isPresent() && own.get().span().possible().first() <= time).isPresent();
+        // A follower can be ahead of the replica that takes over from a failed leader.
+        Optional<Fault> fault = hadLed ? own : faults.during(new Interval(cut.time() - SAME_FAULT_MS, cut.time()))
+            .filter(other -> !other.isOfLink() && deposed.containsKey(new Led(cut.partition(), other.nodes().getFirst()))
+                && deposed.get(new Led(cut.partition(), other.nodes().getFirst())).ceiling(other.span().core().first()) != null)
+            .reduce((_, later) -> later).or(() -> own);
+        boolean isOrderly = fault.filter(one -> !one.mayBeOrderly()).isEmpty() && !hadLed;
+        Loss.Kind kind = cut.isCommitted() ? Loss.Kind.COMMITTED : isOrderly ? Loss.Kind.HANDED_OVER : Loss.Kind.UNREPLICATED;
+        OptionalInt leader = fault.filter(one -> kind == Loss.Kind.UNREPLICATED && (hadLed || !one.isOf(cut.broker()))).stream()
+            .mapToInt(one -> one.nodes().getFirst()).findFirst();
+        return new Loss(kind, true, List.of(cut.partition()), OptionalLong.of(cut.offset()), OptionalLong.of(cut.count()), leader,
+            leader.isPresent() ? written(fault.orElseThrow(), cut.time()) : When.by(cut.time()), cut.time(), fault,
+            Evidence.logged(cut.line()));
+    }
+
+    /** A leader that is cut off goes on accepting writes until it learns that it was replaced. */
+    private static When written(Fault fault, long discarded) {
+        When from = fault.span().from();
+        return new When(from.earliest() - MOMENT_MS,
+            Math.min(discarded, fault.hasEnded() ? from.latest() : fault.span().end().latest()));
+    }
+
+    private List<Loss> possible(List<Dependencies.Share> replaced, List<Loss> certain) {
+        record Replacement(int broker, long time, boolean hadSuccessor) {
+        }
+        Map<Replacement, List<Dependencies.Share>> byTime = replaced.stream()
+            .collect(Collectors.groupingBy(share -> new Replacement(share.broker(), share.relief().orElseThrow().timestamp(),
+                share.before().replicaCount() != 1), LinkedHashMap::new, Collectors.toList()));
+        Map<Optional<Fault>, Set<String>> known = certain.stream().collect(
+            Collectors.groupingBy(Loss::fault, Collectors.flatMapping(loss -> loss.partitions().stream(), Collectors.toSet())));
+        List<Loss> possible = new ArrayList<>();
+        byTime.forEach((at, shares) -> faults.last(at.broker(), new Interval(at.time() - MOMENT_MS, at.time()))
+            .filter(fault -> at.hadSuccessor() ? !fault.states().equals(Set.of(NodeState.STOPPED)) && !isCovered(fault, at.time())
+                : fault.reason().filter(Losses::losesWrites).isPresent())
+            .ifPresent(fault -> {
+                List<String> names =
+                    shares.stream().map(share -> share.partition().name()).filter(name -> !at.hadSuccessor() || !isOfKafka(name))
+                        .filter(name -> !known.getOrDefault(Optional.of(fault), Set.of()).contains(name)).toList();
+                if (!names.isEmpty()) {
+                    possible.add(new Loss(at.hadSuccessor() ? Loss.Kind.UNREPLICATED : Loss.Kind.COMMITTED, false, names,
+                        OptionalLong.empty(), OptionalLong.empty(), OptionalInt.of(at.broker()),
+                        at.hadSuccessor() ? written(fault, When.NEVER) : When.by(fault.span().from().latest()), at.time(),
+                        Optional.of(fault),
+                        Evidence.proven(shares.getFirst().relief().orElseThrow().offset()).by(Inference.REPLACED_LEADER)));
+                }
+            }));
+        return possible;
+    }
+
+    /** A leader acknowledges writes with acks=1 until it learns that it has handed over. */
+    private List<Loss> handedOver() {
+        List<Loss> possible = new ArrayList<>();
+        for (Dependencies.Handover handover : replayed.health().dependencies().handovers()) {
+            long time = handover.at().timestamp();
+            Optional<Fault> stop = faults.last(handover.broker(), new Interval(time - MOMENT_MS, time + MOMENT_MS));
+            List<String> names = stop.filter(fault -> isCovered(fault, time)).isPresent() ? List.of()
+                : handover.partitions().stream().map(Entity::name).filter(name -> !isOfKafka(name)).toList();
+            if (!names.isEmpty()) {
+                possible.add(new Loss(Loss.Kind.HANDED_OVER, false, names, OptionalLong.empty(), OptionalLong.empty(),
+                    OptionalInt.of(handover.broker()), When.at(time).widened(MOMENT_MS), time, stop,
+                    Evidence.proven(handover.at().offset()).by(Inference.REPLACED_LEADER)));
+            }
+        }
+        return possible;
+    }
+
+    private static boolean isOfKafka(String partition) {
+        return partition.startsWith("__") && OF_KAFKA.matcher(partition).matches();
+    }
+
+    private static boolean losesWrites(CauseKind reason) {
+        return reason == CauseKind.POWER_LOSS || reason == CauseKind.DISK_REPLACED || reason == CauseKind.DISK_RESTORED;
+    }
+
+    /** A broker follows the new leaders before it is unfenced, so by then it has logged every truncation. */
+    private boolean isCovered(Fault fault, long replaced) {
+        int broker = fault.nodes().getFirst();
+        Long back = unfenced.getOrDefault(broker, Collections.emptyNavigableSet()).higher(replaced);
+        if (back == null || fault.reason().filter(Losses::losesWrites).isPresent()) {
+            return false;
+        }
+        long from = fault.hasEnded() ? Math.min(back, fault.span().end().earliest()) : replaced;
+        return quorum.textLogs().ofNode(broker).stream()
+            .anyMatch(log -> log.coverage().covers(Lines.CALLS, from, back - MOMENT_MS)
+                && quorum.textLogs().files().stream().filter(file -> log.files().contains(file.name()))
+                    .allMatch(file -> file.overLimit() == 0 && file.shortened() == 0));
+    }
+
+    /** An election of a replica that was out of sync, if nothing counts what it cost. */
+    private List<Loss> unclean(List<Loss> certain) {
+        Set<String> counted = certain.stream().filter(loss -> loss.kind() == Loss.Kind.COMMITTED)
+            .flatMap(loss -> loss.partitions().stream()).collect(Collectors.toSet());
+        return Episode.only(Episode.Type.UNCLEAN_ELECTION, replayed.health().episodes()).stream()
+            .filter(election -> !counted.contains(election.partition().orElseThrow().name()))
+            .collect(Collectors.groupingBy(election -> election.began().time(), LinkedHashMap::new, Collectors.toList())).values()
+            .stream().map(elections -> unclean(elections.getFirst(),
+                elections.stream().map(election -> election.partition().orElseThrow().name()).toList()))
+            .toList();
+    }
+
+    private Loss unclean(Episode first, List<String> partitions) {
+        long time = first.began().time();
+        Optional<Fault> fault = faults.last(first.trigger().node(), new Interval(first.trigger().time() - MOMENT_MS, time))
+            .filter(_ -> first.trigger().type() != Cause.Type.UNCLEAN_ELECTION);
+        return new Loss(Loss.Kind.COMMITTED, false, partitions, OptionalLong.empty(), OptionalLong.empty(), OptionalInt.empty(),
+            When.by(time), time, fault, Evidence.proven(first.from().offset()));
+    }
+}

@@ -1,0 +1,178 @@
+package kraftaudit.replay.account;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.replay.account.facts.Evidence;
+import kraftaudit.replay.account.facts.Fault;
+import kraftaudit.replay.account.facts.Inference;
+import kraftaudit.replay.account.facts.NodeState;
+import kraftaudit.replay.account.facts.PartitionSpell;
+import kraftaudit.replay.account.facts.Span;
+import kraftaudit.replay.account.facts.When;
+import kraftaudit.replay.account.faults.Leadership;
+import kraftaudit.replay.account.faults.Timeouts;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.health.Cause;
+import kraftaudit.replay.health.Dependencies;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
+import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.PartitionState;
+
+/**
+ * Finds when partitions took no writes with acks=all. The records prove that for a partition without a leader or below
+ * min.insync.replicas. Before Kafka notices a fault, it follows from the {@link Dependencies} on the broker.
+ */
+final class PartitionSpells {
+    /** The brokers act on a record within this time. */
+    private static final long EFFECT_MS = 1_000;
+    private static final long SLACK_MS = 3_000;
+    /** A replica that has come back can need this long to catch up. */
+    private static final long CATCH_UP_MS = 30 * 60_000;
+
+    private final QuorumEvidence quorum;
+    private final Account.Replayed replayed;
+    private final Leadership leadership;
+    private final Timeouts timeouts;
+    private final FaultIndex faults;
+    private final Recorded recorded;
+    private final long filesEnd;
+    private final Shares shares;
+    private final List<PartitionSpell> found = new ArrayList<>();
+
+    PartitionSpells(QuorumEvidence quorum, Account.Replayed replayed, Leadership leadership, Timeouts timeouts, FaultIndex faults,
+                    Recorded recorded, long filesEnd) {
+        this.quorum = quorum;
+        this.replayed = replayed;
+        this.leadership = leadership;
+        this.timeouts = timeouts;
+        this.faults = faults;
+        this.recorded = recorded;
+        this.filesEnd = filesEnd;
+        shares = new Shares(replayed.health().dependencies(), replayed.end());
+    }
+
+    List<PartitionSpell> all() {
+        long logStart = replayed.coverage().from().map(Origin::timestamp).orElse(When.NEVER);
+        faults.all().stream().filter(fault -> fault.span().from().latest() >= logStart)
+            .filter(fault -> !quorum.isUndone(fault.span().from().latest())).forEach(this::addBeforeNotice);
+        recorded.incidents().forEach(this::addRecorded);
+        found.sort(Comparator.comparingLong(spell -> spell.span().from().latest()));
+        return Overlaps.trimmed(found);
+    }
+
+    /** What partitions have in common if they share a spell. */
+    private record Kind(PartitionSpell.State state, boolean isCertain, Span span) {
+    }
+
+    private void addBeforeNotice(Fault fault) {
+        Map<Kind, List<Dependencies.Share>> byKind = new LinkedHashMap<>();
+        for (Dependencies.Share share : shares.of(fault)) {
+            kind(fault, share).filter(kind -> isFelt(kind.span()))
+                .ifPresent(kind -> byKind.computeIfAbsent(kind, _ -> new ArrayList<>()).add(share));
+        }
+        boolean isRoutine = fault.mayBeOrderly() && !byKind.isEmpty() && recorded.isCalm(fault.span().core());
+        byKind.forEach(
+            (kind,
+             own) -> found.add(new PartitionSpell(own.stream().map(Dependencies.Share::partition).distinct().toList(),
+                 kind.state(), kind.isCertain(), kind.span(), fault.evidence().by(Inference.NEEDED_REPLICA), List.of(fault),
+                 own.getFirst().relief().filter(at -> at.timestamp() == kind.span().end().earliest()), isRoutine)));
+    }
+
+    private boolean isFelt(Span span) {
+        return span.lasts() ? filesEnd - span.from().latest() > SLACK_MS
+            : span.end().latest() - span.from().earliest() > 2 * EFFECT_MS;
+    }
+
+    private Optional<Kind> kind(Fault fault, Dependencies.Share share) {
+        Span span = fault.span();
+        Optional<When> relieved = share.relief().map(at -> new When(at.timestamp(), at.timestamp() + EFFECT_MS));
+        if (share.isDrop()) {
+            return Optional.of(new Kind(PartitionSpell.State.WAITS, true, untilDrop(fault, relieved.orElseThrow())));
+        }
+        PartitionSpell.State state = share.led() ? PartitionSpell.State.LEADER_DOWN : PartitionSpell.State.WAITS;
+        boolean cameBackNew = fault.states().contains(NodeState.DEAD) && !span.lasts() && !fault.mayBeOrderly();
+        // A new process serves nothing before its registration has taken its partitions away.
+        Optional<When> until =
+            fault.hasEnded() || cameBackNew ? relieved.or(() -> span.until().filter(end -> When.isKnown(end.latest())))
+                : relieved.map(end -> end.orSooner(span.end())).or(span::until);
+        if (fault.states().equals(Set.of(NodeState.STOPPED))) {
+            return Optional.of(new Kind(state, true, new Span(span.from(), until)))
+                .filter(kind -> relieved.isPresent() && kind.span().atLeast(filesEnd) > EFFECT_MS);
+        }
+        if (fault.isDown() && !fault.mayBeOrderly() || cameBackNew) {
+            return Optional.of(new Kind(state, true, new Span(span.from(), until)));
+        }
+        Optional<Span> unreplicated = fault.reach().replication().filter(_ -> hasPartnerIn(share, fault.reach().brokers()))
+            .map(replication -> new Span(replication.from(), until)).filter(time -> time.atLeast(filesEnd) > EFFECT_MS);
+        if (unreplicated.isPresent()) {
+            return Optional.of(new Kind(PartitionSpell.State.WAITS, true, unreplicated.get()));
+        }
+        boolean mayBeUnreachable =
+            !fault.isOfLink() && (relieved.isPresent() || fault.isDown() || !fault.reach().controllers().isEmpty());
+        return Optional.of(new Kind(state, false, new Span(span.from(), until)))
+            .filter(_ -> mayBeUnreachable && (!fault.mayBeOrderly() || !recorded.isCalm(span.core())));
+    }
+
+    /** A follower is dropped once it has been behind for a time, so an earlier start of its fault did not yet hold up writes. */
+    private Span untilDrop(Fault fault, When dropped) {
+        When began = fault.reach().replication().orElse(fault.span()).from();
+        When byLag = new When(leadership.before(dropped.earliest(), timeouts.lag().most() * 3 / 2 + SLACK_MS),
+            dropped.earliest() - timeouts.lag().least() + EFFECT_MS);
+        return Span.of(began.overlaps(byLag) ? began.notBefore(byLag.earliest()).notAfter(byLag.latest()) : byLag, dropped);
+    }
+
+    /** Whether the broker replicates the partition from one of these, or one of these from it. */
+    private static boolean hasPartnerIn(Dependencies.Share share, List<Integer> brokers) {
+        return share.led() ? brokers.stream().anyMatch(other -> other != share.broker() && share.before().isInSync(other))
+            : brokers.contains(share.before().leader());
+    }
+
+    private void addRecorded(Incident incident) {
+        record Same(Episode.Type type, long from, Optional<Long> until, List<Integer> replicas, List<Integer> lacking) {
+        }
+        Map<Same, List<Episode>> bySame = new LinkedHashMap<>();
+        for (Episode episode : incident.episodes()) {
+            if (episode.isOutage()) {
+                PartitionState state = episode.state();
+                List<Integer> replicas = state.replicas().stream().sorted().boxed().toList();
+                bySame.computeIfAbsent(
+                    new Same(episode.type(), episode.began().time(), episode.ended().map(Cause::time), replicas,
+                        replicas.stream().filter(id -> state.leader() < 0 || !state.isInSync(id)).toList()),
+                    _ -> new ArrayList<>()).add(episode);
+            }
+        }
+        bySame.forEach((same, episodes) -> found
+            .add(recorded(episodes, faultsOf(same.replicas(), same.lacking(), same.from()), incident.planned())));
+    }
+
+    private PartitionSpell recorded(List<Episode> episodes, List<Fault> lacking, boolean isPlanned) {
+        Episode first = episodes.getFirst();
+        long time = first.began().time();
+        Optional<When> until = first.ended()
+            .map(end -> end.type() == Cause.Type.GAP ? When.after(end.time()) : new When(end.time(), end.time() + EFFECT_MS));
+        return new PartitionSpell(episodes.stream().map(episode -> episode.partition().orElseThrow()).toList(),
+            first.type() == Episode.Type.OFFLINE ? PartitionSpell.State.NO_LEADER : PartitionSpell.State.REFUSES, true,
+            new Span(first.from().checkpoint() ? When.by(time) : new When(time, time + EFFECT_MS), until),
+            Evidence.proven(first.from().offset()), lacking,
+            first.ended().filter(end -> end.type() != Cause.Type.GAP).map(Cause::at),
+            isPlanned && lacking.stream().allMatch(Fault::mayBeOrderly));
+    }
+
+    /** For each replica that a partition lacks: the fault of its link to the leader, or else its own last one. */
+    private List<Fault> faultsOf(List<Integer> replicas, List<Integer> lacking, long time) {
+        Interval now = new Interval(time - SLACK_MS, time + EFFECT_MS);
+        return lacking.stream()
+            .flatMap(broker -> faults.last(broker, now)
+                .or(() -> faults.during(now)
+                    .filter(fault -> fault.reach().brokers().contains(broker) && replicas.containsAll(fault.nodes())).findFirst())
+                .or(() -> faults.last(broker, new Interval(time - CATCH_UP_MS, time))).stream())
+            .distinct().sorted(Comparator.comparingLong(fault -> fault.span().from().latest())).toList();
+    }
+}

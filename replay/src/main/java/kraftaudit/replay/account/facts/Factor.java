@@ -1,0 +1,30 @@
+package kraftaudit.replay.account.facts;
+
+import java.util.List;
+
+/** Why a fault became an outage, or why the outage lasted longer. */
+public sealed interface Factor {
+    /** A voter was away already, so the quorum had none to spare. */
+    record NoVoterToSpare(Fault away, When since) implements Factor {
+    }
+
+    /** A working voter was removed while another one was away. */
+    record WorkingVoterRemoved(VoterStep change) implements Factor {
+    }
+
+    /** A replica of the same partitions was away already. */
+    record NoReplicaToSpare(Fault away) implements Factor {
+    }
+
+    /** A node was stopped before the one before it was back, or back in sync. */
+    record RolledTooEarly(Fault stopped, Fault earlier) implements Factor {
+    }
+
+    /** While nothing is committed, no broker is fenced and no ISR shrinks. */
+    record NobodyCouldFence(QuorumSpell spell, List<Trigger> triggers) implements Factor {
+    }
+
+    /** Another fault did harm of its own at the same time. */
+    record OtherFault(Fault fault) implements Factor {
+    }
+}

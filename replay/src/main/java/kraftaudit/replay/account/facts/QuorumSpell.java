@@ -1,0 +1,27 @@
+package kraftaudit.replay.account.facts;
+
+import java.util.Optional;
+
+/**
+ * A time in which the quorum was in trouble.
+ *
+ * @param stalled the voter change that could not be committed, if there was one
+ */
+public record QuorumSpell(State state, Span span, Evidence evidence, Optional<VoterStep> stalled) {
+    public enum State {
+        NO_COMMITS,
+        /** The leader kept writing, and its writes waited for seconds. */
+        LATE_COMMITS,
+        /** It worked, but one more failed voter would have stopped it. */
+        NONE_TO_SPARE
+    }
+
+    public QuorumSpell(State state, Span span, Evidence evidence) {
+        this(state, span, evidence, Optional.empty());
+    }
+
+    /** Whether admin requests, fencings and ISR changes had to wait. */
+    public boolean holdsUpWrites() {
+        return state != State.NONE_TO_SPARE;
+    }
+}
