@@ -3,6 +3,7 @@ package kraftaudit.audit.cli;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -24,6 +25,7 @@ import kraftaudit.audit.views.incidents.IncidentsCsv;
 import kraftaudit.audit.views.incidents.IncidentsDocument;
 import kraftaudit.audit.views.incidents.IncidentsDocument.ClusterIncidents;
 import kraftaudit.audit.views.incidents.IncidentsText;
+import kraftaudit.audit.views.incidents.PostMortemMarkdown;
 import kraftaudit.replay.access.Authorizer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,10 +38,21 @@ import picocli.CommandLine.Option;
     description = {"", "Outages, unclean elections, failed brokers and quorum problems: when each began, what triggered",
         "it, what it affected, what ended it and what changed just before. Routine events share one line.", ""},
     footer = {"", "Examples:", "  kraft-audit incidents --details /captures/incident-42",
+        "  kraft-audit incidents --format markdown /captures/incident-42 > post-mortem.md",
         "  kraft-audit incidents --since -1d --topic orders node1", "  kraft-audit incidents --format csv node1 > incidents.csv"})
 final class IncidentsCommand extends CaptureCommand {
-    @Mixin
-    private FormatOption format;
+    enum Format {
+        TEXT, CSV, JSON, MARKDOWN;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    @Option(names = "--format", paramLabel = "FORMAT", defaultValue = "text",
+        description = "${COMPLETION-CANDIDATES} (default text)")
+    private Format format = Format.TEXT;
 
     @Mixin
     private IncidentFilter wanted;
@@ -47,7 +60,7 @@ final class IncidentsCommand extends CaptureCommand {
     @Mixin
     private PeriodOptions period;
 
-    @Option(names = "--details", description = "text: the timeline of each incident, and every routine event")
+    @Option(names = "--details", description = "text: the whole post-mortem of each incident, and every routine event")
     private boolean details;
 
     @Mixin
@@ -55,7 +68,8 @@ final class IncidentsCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(IncidentsCsv.TABLE.header(), Map.of("incidents", IncidentsDocument.class));
+        return new Formats(IncidentsCsv.TABLE.header(), Map.of("incidents", IncidentsDocument.class),
+            List.of("Markdown: the post-mortem of each incident, for a ticket."));
     }
 
     @Override
@@ -78,7 +92,7 @@ final class IncidentsCommand extends CaptureCommand {
             ChosenIncidents chosen = ChosenIncidents.of(account.narrowed().orThrow(), filter);
             List<String> outside = chosen.endedBy().isPresent() && !period.isGiven() ? List.of()
                 : MissingLog.outside(chosen.cluster(), part.timeFrom(), part.timeTo());
-            if (format.format() == FormatOption.Format.TEXT) {
+            if (format == Format.TEXT) {
                 IncidentsText.write(clusters.isEmpty() ? page : page.blank(), chosen,
                     (period.isGiven() ? part.given() : "") + (filter.equals(FaultFilter.ALL) ? "" : " for these options"),
                     details);
@@ -89,8 +103,9 @@ final class IncidentsCommand extends CaptureCommand {
             }
             clusters.add(chosen);
         }
-        print(switch (format.format()) {
+        print(switch (format) {
             case TEXT -> page.toString();
+            case MARKDOWN -> PostMortemMarkdown.render(clusters);
             case CSV -> IncidentsCsv.render(clusters, csvForm());
             case JSON -> json(IncidentsDocument.of(clusters.stream().map(ClusterIncidents::of).toList()));
         });

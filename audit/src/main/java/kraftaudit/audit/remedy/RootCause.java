@@ -60,6 +60,10 @@ public sealed interface RootCause {
     record LossIn(Incident incident, Urgency urgency) implements RootCause {
     }
 
+    /** The writes that a replaced leader had not replicated. No transaction is among them, because those use acks=all. */
+    record Unreplicated(long time) implements RootCause {
+    }
+
     /**
      * Something about the present that is worth a look, although nothing shows that it does harm. It rules out an all-clear,
      * and gives way to a pressing diagnosis of its nodes.

@@ -52,6 +52,7 @@ import tools.jackson.databind.ObjectMapper;
 class CompliancePackageTest {
     private static final Set<String> FILES =
         new TreeSet<>(Set.of("report.txt", "report.html", "outcomes.csv", "findings.csv", "incidents.csv", "voters.csv",
+            "post-mortems.md",
             "voter-changes.csv", "controls.csv", "quorum-history.csv", "witnesses.csv",
             "columns.html", "coverage.csv", "diagnoses.csv", "plan.csv", "gaps.csv", "quorum.csv", "access-changes.csv",
             "evidence.csv", "evidence.sha256",

@@ -211,7 +211,7 @@ class GoldenTest {
             String command = question.get(0);
             String format = question.get(2);
             if (!Set.of("timeline", "dump", "recover").contains(command) && !format.equals("sarif")) {
-                formats.put(command + "." + format.replace("text", "txt"),
+                formats.put(command + "." + format.replace("text", "txt").replace("markdown", "md"),
                     command + (format.equals("text") ? "" : " --format " + format) + " SAMPLE");
             }
         }

@@ -83,6 +83,7 @@ public final class AuditHtml {
         pageOne.write(caseFile, !files.isEmpty(), evidence, quorumPicture(timelines));
         int contents = page.mark();
 
+        PostMortemHtml.write(page, clusters.stream().map(cluster -> cluster.report().analysis()).toList());
         TriageHtml.write(page, answers.triage(), answers.nodeFacts());
         pageOne.writeRest();
         HistoryHtml history = new HistoryHtml(page, answers, clusters);

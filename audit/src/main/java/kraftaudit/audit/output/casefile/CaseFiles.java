@@ -39,6 +39,7 @@ public final class CaseFiles {
         table("gaps.csv", CoverageCsv.GAPS, "What changed during each gap in the coverage."),
         table("access-changes.csv", AccessChangesCsv.TABLE, "Every access rule that was added or removed."),
         table("access.csv", AccessRow.TABLE, "Who could do what, from when until when.").only("--with-access"),
+        always("post-mortems.md", "One page for each incident, as Markdown for a ticket."),
         table("incidents.csv", IncidentsCsv.TABLE, "Every incident, and routine events such as restarts."),
         table("logs.csv", LogsDocument.TABLE, "The starts, stops, errors and denied requests in Kafka's text logs."),
         table("voters.csv", VotersCsv.TABLE, "Each voter with its address and the proofs, also for changes that were lost."),

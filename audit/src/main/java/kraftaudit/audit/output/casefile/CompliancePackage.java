@@ -39,6 +39,7 @@ import kraftaudit.audit.views.check.CheckDocument;
 import kraftaudit.audit.views.check.Checked;
 import kraftaudit.audit.views.incidents.ChosenIncidents;
 import kraftaudit.audit.views.incidents.IncidentsCsv;
+import kraftaudit.audit.views.incidents.PostMortemMarkdown;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.drawing.Palette;
@@ -160,8 +161,11 @@ public final class CompliancePackage {
         outputs.put("coverage.csv", period.acrossGenerations().coverage());
         outputs.put("outcomes.csv", AuditCsv.render(report, form.isRaw()));
         outputs.put("findings.csv", AuditCsv.findings(report, form.isRaw()));
-        outputs.put("incidents.csv", IncidentsCsv.render(period.forIncidents().narrowed().analyses().stream()
-            .map(ChosenIncidents::of).toList(), form));
+        List<ChosenIncidents> incidents = period.forIncidents().narrowed().analyses().stream().map(ChosenIncidents::of).toList();
+        outputs.put("incidents.csv", IncidentsCsv.render(incidents, form));
+        if (incidents.stream().anyMatch(cluster -> !cluster.accounts().isEmpty())) {
+            outputs.put("post-mortems.md", PostMortemMarkdown.render(incidents));
+        }
         if (!capture.textLogs().files().isEmpty()) {
             outputs.put("logs.csv", period.logs());
         }

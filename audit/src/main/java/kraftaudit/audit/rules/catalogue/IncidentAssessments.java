@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.Accounts;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.lineage.BreakIncidents;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
@@ -70,6 +71,9 @@ record IncidentAssessments(Analysis analysis, Incident incident) {
             .affecting(partitions).because(rest).because(why()).inShort(cause()).needs(actions()).needs(precautions());
         if (analysis.lineage().breaks().stream().anyMatch(event -> BreakIncidents.isReturnFrom(event, incident))) {
             return whole.as(Assessment.Role.DETAIL);
+        }
+        if (Accounts.incidents(analysis).stream().anyMatch(account -> Accounts.replaces(account, incident))) {
+            return Assessment.of(whole.urgency(), RootCause.of(incident), whole.summary()).as(Assessment.Role.DETAIL);
         }
         List<RootCause> same = ofOwnBrokers();
         if (incident.type() == Incident.Type.ELECTION_STORM) {

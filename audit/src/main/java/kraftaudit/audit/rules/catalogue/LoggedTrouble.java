@@ -14,6 +14,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
+import kraftaudit.audit.facts.history.Accounts;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.nodes.Nodes;
@@ -190,7 +191,8 @@ final class LoggedTrouble {
             case SURVIVED -> ofSurvived(trouble, outdated);
             case UNRECOGNIZED -> Optional.of(Urgency.UNCERTAIN)
                 .filter(any -> trouble.node().nodeId().isPresent() && !sameEvent.passedWithIncidents(trouble));
-            case TAILS_CUT -> Optional.of(Urgency.UNCERTAIN).filter(any -> !sameEvent.followsElections(trouble));
+            case TAILS_CUT -> Optional.of(Urgency.UNCERTAIN).filter(any -> !sameEvent.followsElections(trouble)
+                && !trouble.events().stream().allMatch(Accounts.explainsTruncation(input.analysis())));
             case TRUNCATED, VANISHED -> Optional.empty();
         };
     }

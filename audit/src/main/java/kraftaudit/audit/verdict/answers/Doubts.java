@@ -67,6 +67,7 @@ final class Doubts {
             .ifPresent(doubts::add);
         doubts.addAll(PastStalls.of(report.analysis()));
         doubts.addAll(LateQuorum.of(report.analysis()));
+        doubts.addAll(AccountDiagnoses.of(report.analysis()));
         LostContacts.of(report.analysis()).ifPresent(doubts::add);
         BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, BeyondCopies.class,
             IncidentWords.sentence(Nodes.of(report.analysis()).name(List.of(leader.id())) + " led epoch " + leader.epoch()

@@ -144,7 +144,8 @@ public final class Diagnoser {
         boolean electedUncleanly = lead.rootCause() instanceof RootCause.LossIn part && !part.incident().unclean().isEmpty();
         boolean wentOnUnrepaired = lead.rootCause() == Shared.OVERTAKEN_REPAIR;
         boolean mayHaveLost = electedUncleanly || wentOnUnrepaired
-            || lead.urgency() == Urgency.LOST && !lead.partitions().isEmpty();
+            || lead.urgency() == Urgency.LOST && !lead.partitions().isEmpty()
+                && !(lead.rootCause() instanceof RootCause.Unreplicated);
         return mayHaveLost && group.cluster().flatMap(cluster -> cluster.analysis().end())
             .flatMap(end -> end.topic("__transaction_state")).isPresent();
     }

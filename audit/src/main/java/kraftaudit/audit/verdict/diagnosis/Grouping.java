@@ -270,6 +270,7 @@ final class Grouping {
             .thenComparing(group -> group.lead().isLook() != looksLead)
             .thenComparing(group -> group.lead().isLook() && group.actions().isEmpty())
             .thenComparing(urgencies::get)
+            .thenComparing(group -> group.lead().rootCause() instanceof RootCause.Unreplicated)
             .thenComparing(group -> urgencies.get(group) == Urgency.OVER && group.lead().role() == Role.CONSEQUENCE)
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && !group.stopsQuorum())
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && group.isOnlyLoggedByNodesThatAreUp())

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.facts.history.Accounts;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.facts.history.Histories;
@@ -29,6 +31,7 @@ import kraftaudit.audit.rules.controllers.MajorityWords;
 import kraftaudit.audit.rules.controllers.MissedFetches;
 import kraftaudit.audit.rules.controllers.Replacements;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.cluster.Coverage;
@@ -54,13 +57,15 @@ import kraftaudit.replay.state.Change;
  * @param stalls     the stalled voter changes that stopped the quorum
  * @param late       the times in which it committed late or not at all
  * @param endedBy    the restore or wipe that replaced this log
+ * @param accounts   the incidents of the account, worst first
  * @param discards   the writes that were discarded, beyond the usual end of a term
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
     List<Unrecorded> unrecorded, List<Change> changes, List<Integer> brokers,
                               Map<Incident, List<String>> lostMajorities, long truncatedChanges,
                               Map<Break, List<String>> breaks, List<Stall> stalls, List<LateSpell> late,
-                                      Optional<Break> endedBy, List<Discard> discards, Analysis analysis) {
+                                      Optional<Break> endedBy, List<Discard> discards, List<IncidentAccount> accounts,
+                                      Analysis analysis) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -92,16 +97,22 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
                 }
             }
         }
-        return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents,
-            Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
-            period.journal().changes().stream().filter(filter::wants).toList(),
-            Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities), truncatedChanges(period),
-            breaks(period, incidents, filter), stalls, filter.wants(FaultFilter.Own.LATE_COMMITS) ? StallOutages.late(period)
-                    : List.of(),
-            Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()),
+        List<Unrecorded> unrecorded =
+            Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList();
+        List<LateSpell> late = filter.wants(FaultFilter.Own.LATE_COMMITS) ? StallOutages.late(period) : List.of();
+        // These three are chosen whatever they did to the partitions that were asked for.
+        Predicate<Told> tellsOthers = page -> filter.things().name().isEmpty() && (unrecorded.stream().anyMatch(page::tells)
+            || stalls.stream().anyMatch(page::tells) || late.stream().anyMatch(page::tells));
+        List<IncidentAccount> accounts = Accounts.incidents(period).stream().map(Told::new)
+            .filter(page -> filter.wants(page.account()) || incidents.stream().anyMatch(page::tells) || tellsOthers.test(page))
+            .map(Told::account).toList();
+        return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents, unrecorded,
+            period.journal().changes().stream().filter(filter::wants).toList(), Nodes.of(period).brokers(),
+            Collections.unmodifiableMap(lostMajorities), truncatedChanges(period), breaks(period, incidents, filter), stalls,
+            late, Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()),
             DiscardedWrites.of(period).all().stream().filter(lost -> lost.isNotable()
-                    && filter.wants(FaultFilter.Own.DISCARDED_WRITES)
-                && Interval.at(lost.from()).overlaps(period.times())).toList(), period);
+                && filter.wants(FaultFilter.Own.DISCARDED_WRITES) && Interval.at(lost.from()).overlaps(period.times())).toList(),
+            accounts, period);
     }
 
     private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents, FaultFilter filter) {
@@ -186,12 +197,15 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         if (breaks.keySet().stream().anyMatch(event -> event.isCertain() && event.kind().isSuccession())) {
             return Optional.of(Severity.VIOLATION);
         }
-        if (unrecorded.isEmpty() && breaks.isEmpty() && stalls.isEmpty() && late.isEmpty() && incidents.stream()
-                .allMatch(Incident::planned)) {
+        if (unrecorded.isEmpty() && breaks.isEmpty() && stalls.isEmpty() && late.isEmpty() && accounts.isEmpty()
+            && incidents.stream().allMatch(Incident::planned)) {
             return Optional.empty();
         }
         Set<RootCause> shown = incidents.stream().map(RootCause::of).collect(Collectors.toSet());
         Histories histories = Histories.of(audit.analysis());
+        if (accounts.stream().anyMatch(IncidentAccount::hasSeriousLoss)) {
+            return Optional.of(Severity.VIOLATION);
+        }
         Severity worst = stalls.stream().anyMatch(Stall::isOngoing) || late.stream().anyMatch(LateSpell::isOngoing)
                 ? Severity.IRREGULAR : Severity.NOTE;
         for (Finding finding : audit.findings()) {

@@ -5,15 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.views.changes.Wanted;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 
 /** Chooses faults by node, name and kind. A fault needs only one of the given types of incident or kinds of thing. */
@@ -41,6 +44,15 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
     boolean wants(Own kind) {
         return own.contains(kind)
             || wantsKind(Incident.Type.NO_QUORUM_LEADER, Set.of(Kind.CONTROLLER, Kind.CLUSTER));
+    }
+
+    /** The account has no types, so only a name or a node can choose one of its incidents. */
+    boolean wants(IncidentAccount incident) {
+        Wanted named = named(OptionalInt.empty());
+        Set<Integer> nodes = incident.faults().stream().flatMap(fault -> fault.nodes().stream()).collect(Collectors.toSet());
+        Stream<Entity> partitions = incident.partitions().stream().flatMap(spell -> spell.partitions().stream());
+        return types.isEmpty() && breaks.isEmpty() && own.isEmpty() && things.kinds().isEmpty()
+            && things.broker().stream().allMatch(nodes::contains) && (named.isAll() || partitions.anyMatch(named::wants));
     }
 
     boolean wants(Change change) {

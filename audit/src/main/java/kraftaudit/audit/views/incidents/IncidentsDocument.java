@@ -37,7 +37,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
      */
     public record ClusterIncidents(String clusterId, AnswersDocument.CoverageAnswer coverage, boolean assumedMinIsr,
         List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded, Optional<List<BreakEntry>> breaks,
-        Optional<List<StallEntry>> stalls, Optional<List<LateEntry>> lateCommits, Optional<List<DiscardEntry>> discarded) {
+        Optional<List<StallEntry>> stalls, Optional<List<LateEntry>> lateCommits, Optional<List<DiscardEntry>> discarded,
+        Optional<AccountDocument> account) {
         public static ClusterIncidents of(ChosenIncidents cluster) {
             return new ClusterIncidents(Words.clusterId(cluster.cluster()), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
                 cluster.assumedMinIsr(), entries(cluster),
@@ -46,7 +47,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
                         .toList()),
                 Optional.of(cluster.stalls().stream().map(StallEntry::of).toList()),
                 Optional.of(cluster.late().stream().map(LateEntry::of).toList()),
-                Optional.of(cluster.discards().stream().map(DiscardEntry::of).toList()));
+                Optional.of(cluster.discards().stream().map(DiscardEntry::of).toList()),
+                Optional.of(AccountDocument.of(cluster)));
         }
     }
 

@@ -3,6 +3,8 @@ package kraftaudit.audit.views.incidents;
 import java.util.List;
 import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
+import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.history.Accounts;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.trouble.StatedCause;
 import kraftaudit.audit.facts.words.CoverageWords;
@@ -18,6 +20,7 @@ import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.answers.Overview;
 import kraftaudit.audit.views.audit.Words;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
@@ -36,20 +39,21 @@ public final class IncidentsText {
 
     /**
      * @param chosenBy   words for a period or a filter, to follow "No incident"; empty if there is none
-     * @param details    whether to tell the course of each incident, and to list the routine
+     * @param details    whether to print the post-mortem of each incident, and to list the routine
      */
     public static void write(Page page, ChosenIncidents chosen, String chosenBy, boolean details) {
-        List<Unrecorded> told = chosen.late().stream().flatMap(spell -> chosen.faultsIn(spell).stream()).toList();
-        List<String> unrecorded = chosen.unrecorded().stream().filter(fault -> !told.contains(fault))
-            .map(fault -> IncidentWords.sentence(fault.clause())).toList();
-        ChosenIncidents.WorstFirst faults = chosen.worstFirst();
-        page.line(0, 2, Words.cluster(chosen.cluster()) + Overview.period(chosen.coverage()).map(period -> ", " + period)
-            .orElse("") + chosen.endedBy().map(end -> ", before " + BreakWords.name(end)).orElse(""));
+        List<IncidentAccount> pages = details ? chosen.accounts() : List.of();
+        Untold others = Untold.of(chosen, pages);
+        List<String> unrecorded = others.unrecorded().stream().map(fault -> IncidentWords.sentence(fault.clause())).toList();
+        List<IncidentAccount> beyond = details ? List.of()
+            : chosen.accounts().stream().filter(Accounts::goesBeyondRecords).toList();
+        ChosenIncidents.WorstFirst faults = others.numbered();
+        page.line(0, 2, title(chosen));
         String none = "The metadata log records no incident, but other files do";
-        if (unrecorded.isEmpty()) {
+        if (unrecorded.isEmpty() && beyond.isEmpty()) {
             none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";
         }
-        int count = faults.count();
+        int count = pages.size() + faults.count();
         page.line(0, 2, (count == 0 ? none : English.count(count, "incident")) + chosenBy + (count > 1 ? ", worst first." : "."));
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
         List<Interval> bursts = LateCommits.unobserved(chosen.analysis().quorum()).stream()
@@ -60,17 +64,27 @@ public final class IncidentsText {
         }
         PrimitiveIterator.OfInt ranks = IntStream.rangeClosed(1, count).iterator();
         faults.breaks().forEach(event -> historyBreak(page, ranks.next(), event, chosen));
+        pages.forEach(account -> PostMortemText.write(page, ranks.next(),
+            PostMortem.of(account, chosen.analysis(), NAMED_IN_DETAIL), new Told(account).further(chosen, NAMED_IN_DETAIL)));
         faults.worse().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
         faults.stalls().forEach(stall -> stall(page, ranks.next(), stall));
         faults.late().forEach(spell -> late(page, ranks.next(), spell, chosen));
         faults.lesser().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
+        if (!beyond.isEmpty()) {
+            page.heading("Lost messages and faults of replication");
+            for (IncidentAccount account : beyond) {
+                String cause = PostMortem.cause(account, chosen.analysis()).map(sentence -> sentence + " ").orElse("");
+                page.line(2, 4, cause + PostMortem.headline(account, chosen.analysis()));
+            }
+            page.line(2, 4, "--details has the post-mortem of each.");
+        }
         if (!unrecorded.isEmpty()) {
             page.heading("Not recorded in the metadata log");
             unrecorded.forEach(line -> page.line(2, 4, line));
         }
-        if (!chosen.discardsByThemselves().isEmpty()) {
+        if (!others.discards().isEmpty()) {
             page.heading("Discarded writes");
-            chosen.discardsByThemselves().forEach(lost -> page.line(2, 4, IncidentWords.sentence(DiscardWords.clause(lost))));
+            others.discards().forEach(lost -> page.line(2, 4, IncidentWords.sentence(DiscardWords.clause(lost))));
         }
         if (chosen.truncatedChanges() > 0) {
             page.blank().line(0, 2, "The text logs also show " + English.count(chosen.truncatedChanges(), "lost voter change")
@@ -81,6 +95,11 @@ public final class IncidentsText {
         chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
             page.line(2, 4, Times.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "
             + IncidentWords.summary(routine)));
+    }
+
+    static String title(ChosenIncidents chosen) {
+        return Words.cluster(chosen.cluster()) + Overview.period(chosen.coverage()).map(period -> ", " + period).orElse("")
+            + chosen.endedBy().map(end -> ", before " + BreakWords.name(end)).orElse("");
     }
 
     private static void historyBreak(Page page, int rank, Break event, ChosenIncidents chosen) {
@@ -133,7 +152,7 @@ public final class IncidentsText {
         if (chosen.lostMajorities().containsKey(incident)) {
             fact(page, "Why", String.join(" ", chosen.lostMajorities().get(incident)));
         }
-        List<Chronology.Entry> steps = details ? Chronology.of(incident, chosen.analysis()) : List.of();
+        List<RecordedCourse.Entry> steps = details ? RecordedCourse.of(incident, chosen.analysis()) : List.of();
         for (int i = 0; i < steps.size(); i++) {
             fact(page, i == 0 ? "Timeline" : "", Times.second(steps.get(i).time(), incident.from().timestamp())
                 + "  " + steps.get(i).words());

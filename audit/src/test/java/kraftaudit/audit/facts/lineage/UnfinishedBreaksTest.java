@@ -106,7 +106,8 @@ class UnfinishedBreaksTest {
 
     @Test
     void aHaltIsNotDatedAtTheNextStart() {
-        assertSays("Began 2027-01-02 06:47:36Z", run("incidents --details", "standalone-repaired", "repaired"));
+        assertSays("Began 2027-01-02 06:47:36Z", run("incidents", "standalone-repaired", "repaired"));
+        assertSays("Cause At 06:47:3", run("incidents --details", "standalone-repaired", "repaired"));
     }
 
     @Slow

@@ -83,7 +83,7 @@ class PostMortemTest {
     @Test
     void theChronologyIsInTheOrderOfTime() {
         String text = run("incidents", "firewall", "--details").flat();
-        assertTrue(text.matches(".*node 12 was killed.*as a replica.*was fenced.*began to start.*was unfenced.*"), text);
+        assertTrue(text.matches(".*12 was killed.*had no working leader.*was fenced.*took writes again.*was unfenced.*"), text);
     }
 
     /** Node 1 was cut off from 09:39:34.2 to 09:39:40.4, which was too short for its broker to be fenced. */
@@ -98,10 +98,12 @@ class PostMortemTest {
         }
     }
 
+    /** Node 1 logged the truncations when it was back in touch. */
     @Test
-    void theOutageTakesTheHeadlineFromTheTruncationThatEndedIt() {
+    void theMessagesThatACutOffLeaderLostTakeTheHeadline() {
         Ran ran = run("audit", "short-cut");
-        assertTrue(ran.out().startsWith("OVER") && ran.flat().contains("UNCERTAIN Node 1 truncated orders-2"), ran.out());
+        assertTrue(ran.flat().startsWith("LOST Partitions orders-2 and orders-1 lost 20 messages"), ran.out());
+        assertEquals(1, ran.code());
     }
 
     /** The four nodes whose clocks were right lost their connections to node 2 at 03:22:56. */
@@ -115,7 +117,7 @@ class PostMortemTest {
     @Test
     void aPartitionThatWentOfflineIsNotRelieved() {
         String text = run("incidents", "killed-then-frozen", "--details").flat();
-        assertTrue(text.contains("14:41:25Z 2 partitions no longer depended on broker 12 as the leader"), text);
+        assertTrue(text.matches(".*41:25Z Partition solo-1 had no leader.*41:45Z Partition solo-1 took writes again.*"), text);
     }
 
     /** Writes to solo-1, which has one replica, failed from 14:41:11.4 to 14:41:45.9. */

@@ -27,8 +27,8 @@ import kraftaudit.replay.textlog.Ending;
 import kraftaudit.replay.textlog.KafkaProcess;
 import kraftaudit.replay.textlog.LogTime;
 
-/** What happened during an incident, in the order of time: its records, and what its nodes logged. */
-final class Chronology {
+/** The course of an incident that has no page in the account: its records, and what its nodes logged. */
+final class RecordedCourse {
     /** A start or an end this close to an incident belongs to it. */
     private static final long NEAR_MS = 2000;
 
@@ -41,14 +41,14 @@ final class Chronology {
     public record Entry(long time, String words) {
     }
 
-    private Chronology(Incident incident, Analysis analysis) {
+    private RecordedCourse(Incident incident, Analysis analysis) {
         this.incident = incident;
         this.analysis = analysis;
         clock = CommonClock.at(analysis, incident.began());
     }
 
     public static List<Entry> of(Incident incident, Analysis analysis) {
-        Chronology all = new Chronology(incident, analysis);
+        RecordedCourse all = new RecordedCourse(incident, analysis);
         incident.absences().stream().filter(absence -> absence.isFault() && AbsenceWords.isExplained(absence))
             .forEach(absence -> all.add(all.clock.of(absence), AbsenceWords.clauses(List.of(absence)).get(0)
                 + (absence.isMissedLate() ? ", then or earlier" : "")));

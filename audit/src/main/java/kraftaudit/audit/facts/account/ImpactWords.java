@@ -1,0 +1,76 @@
+package kraftaudit.audit.facts.account;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.PartitionSpell;
+import kraftaudit.replay.account.facts.QuorumSpell;
+import kraftaudit.replay.account.facts.TopicImpact;
+
+/** What an incident meant for clients. Clauses have no full stop. */
+public record ImpactWords(long filesEnd) {
+    /** The worst of it; empty if neither a partition nor the quorum was in trouble. */
+    public Optional<String> worst(IncidentAccount incident) {
+        List<TopicImpact> certain = incident.impact().stream().filter(TopicImpact::isCertain).toList();
+        if (!certain.isEmpty()) {
+            return Optional.of(topics(certain));
+        }
+        return incident.heldUp().stream().max(Comparator.comparingLong(spell -> spell.span().atLeast(filesEnd))).map(this::clause)
+            .or(() -> Optional.of(incident.impact()).filter(all -> !all.isEmpty()).map(this::topics));
+    }
+
+    private String topics(List<TopicImpact> all) {
+        TopicImpact worst = all.getFirst();
+        int partitions = all.stream().mapToInt(topic -> topic.partitions().size()).sum();
+        String names = all.size() > 3 ? Names.count(all.size(), "topic")
+            : English.and(all.stream().map(topic -> Names.topic(topic.topic())).toList());
+        String subject = partitions == 1 ? "partition " + worst.partitions().getFirst().name()
+            : Names.count(partitions, "partition") + " of " + names;
+        String length = SpanWords.length(worst.longest(), filesEnd);
+        return subject + what(worst.isCertain(), all.stream().allMatch(TopicImpact::stoppedAllClients))
+            + (partitions == 1 ? " " : ", the worst of them ") + length;
+    }
+
+    private static String what(boolean isCertain, boolean lackedLeader) {
+        if (lackedLeader) {
+            return (isCertain ? " had" : " may have had") + " no working leader";
+        }
+        return (isCertain ? " took" : " may have taken") + " no writes with acks=all";
+    }
+
+    /** Such as {@code payments: 2 of 3 partitions had no working leader, the worst for 41 s}. */
+    String topic(TopicImpact topic, int of) {
+        int count = topic.partitions().size();
+        return Names.topic(topic.topic()) + ": " + Names.number(count)
+            + (of >= count ? " of " + Names.count(of, "partition") : count == 1 ? " partition" : " partitions")
+            + what(topic.isCertain(), topic.stoppedAllClients()) + (count == 1 ? " " : ", the worst ")
+            + SpanWords.length(topic.longest(), filesEnd);
+    }
+
+    String clause(QuorumSpell spell) {
+        String length = SpanWords.length(spell.span(), filesEnd);
+        return switch (spell.state()) {
+            case NO_COMMITS -> "the quorum committed nothing " + length;
+            case LATE_COMMITS -> "the quorum committed late " + length;
+            case NONE_TO_SPARE -> "the quorum had no voter to spare " + length;
+        };
+    }
+
+    static String partitions(List<String> names) {
+        return names.size() <= 3 ? English.and(names) : Names.count(names.size(), "partition");
+    }
+
+    /** What some partitions were like from the start of a spell on. */
+    static String begins(PartitionSpell.State state, boolean isCertain, String partitions) {
+        String condition = isCertain ? "" : "unless clients and followers still reached the broker, ";
+        return condition + switch (state) {
+            case NO_LEADER -> partitions + " had no leader";
+            case LEADER_DOWN -> partitions + " had no working leader";
+            case REFUSES -> partitions + " had too few replicas in sync for acks=all";
+            case WAITS -> "writes with acks=all to " + partitions + " waited for a replica";
+        };
+    }
+}

@@ -1,0 +1,91 @@
+package kraftaudit.audit.facts.account;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.facts.nodes.Nodes;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Times;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.Loss;
+import kraftaudit.replay.account.facts.When;
+
+/** What was lost. Clauses have no full stop. */
+public record LostWords(Nodes nodes, long named) {
+    static final List<String> HEADER = List.of("partition", "offsets", "count", "written", "leader", "kind");
+
+    /** The messages that are certainly gone; empty if there are none. */
+    public static Optional<String> worst(List<Loss> losses) {
+        List<Loss> gone = losses.stream().filter(Loss::costsMessages).toList();
+        return gone.stream().findFirst().map(worst -> {
+            List<Loss> same = gone.stream().filter(loss -> loss.kind() == worst.kind()).toList();
+            String count = Names.count(same.stream().mapToLong(loss -> loss.count().orElse(0)).sum(), "message");
+            List<String> all = same.stream().map(loss -> loss.partitions().getFirst()).distinct().toList();
+            String names = (all.size() > 3 ? "" : all.size() == 1 ? "partition " : "partitions ") + ImpactWords.partitions(all);
+            return worst.kind() == Loss.Kind.COMMITTED ? names + " lost " + count.replace(" message", " committed message")
+                : names + " lost " + count + " that had not been replicated";
+        });
+    }
+
+    /** For the losses that nobody has acknowledged for sure. */
+    public static Optional<String> meaning(List<Loss> losses) {
+        return losses.stream().filter(loss -> loss.costsMessages() && loss.kind() == Loss.Kind.UNREPLICATED).findFirst()
+            .map(_ -> "Producers with acks=1 had been told that these writes succeeded. Those with acks=all had not.");
+    }
+
+    /** Such as {@code clicks-2, offsets 29 to 85}. */
+    public static String range(Loss loss) {
+        return where(loss)
+            + (loss.first().isPresent() ? ", offset" + (loss.count().orElse(0) == 1 ? " " : "s ") + offsets(loss) : "");
+    }
+
+    private static String where(Loss loss) {
+        return loss.partitions().isEmpty() ? "metadata" : ImpactWords.partitions(loss.partitions());
+    }
+
+    private static String offsets(Loss loss) {
+        return loss.first().isEmpty() ? "not known" : loss.last().isEmpty() ? "from " + loss.first().getAsLong()
+            : loss.first().getAsLong() + (loss.count().getAsLong() == 1 ? "" : " to " + loss.last().getAsLong());
+    }
+
+    /** The cells under {@link #HEADER}. */
+    List<String> row(Loss loss) {
+        When written = loss.written();
+        String time = !When.isKnown(written.earliest()) || !When.isKnown(written.latest()) ? SpanWords.at(written, named)
+            : Times.second(written.earliest(), named) + " to " + Times.second(written.latest(), named);
+        return List.of(where(loss), offsets(loss), loss.count().isPresent() ? Names.number(loss.count().getAsLong()) : "",
+            When.isKnown(written.earliest()) || When.isKnown(written.latest()) ? time : "",
+            loss.leader().isPresent() ? Integer.toString(loss.leader().getAsInt()) : "",
+            (loss.isCertain() ? "" : "perhaps, ") + switch (loss.kind()) {
+                case COMMITTED -> "committed";
+                case UNREPLICATED -> "not replicated";
+                case HANDED_OVER -> "not replicated in a restart";
+                case COMMITTED_METADATA -> "committed";
+                case UNCOMMITTED_METADATA -> "never committed";
+            });
+    }
+
+    /** The line that stands before the table, or in its place. */
+    public String summary(IncidentAccount incident) {
+        List<Loss> ofMessages = incident.losses().stream().filter(loss -> !loss.partitions().isEmpty()).toList();
+        Optional<String> gone = worst(ofMessages).map(IncidentWords::sentence);
+        if (gone.isPresent()) {
+            return gone.get() + meaning(ofMessages).map(words -> " " + words).orElse("");
+        }
+        if (ofMessages.stream().anyMatch(loss -> loss.kind() == Loss.Kind.COMMITTED)) {
+            return "Not known. A new leader may lack committed messages, and no copy counts them.";
+        }
+        if (ofMessages.stream().anyMatch(loss -> !loss.isCertain())) {
+            List<Integer> leaders = ofMessages.stream().filter(loss -> !loss.isCertain())
+                .flatMapToInt(loss -> loss.leader().stream()).distinct().sorted().boxed().toList();
+            return "Not known for writes with acks=1. No text log shows whether " + nodes.brief(leaders)
+                + " had messages that the next leaders lacked.";
+        }
+        if (!ofMessages.isEmpty()) {
+            return "Only the last writes with acks=1 before an orderly change of leader.";
+        }
+        return incident.replacedLeader()
+            ? "No messages. The text logs cover the return of each replaced leader, and show no truncation."
+            : "No loss is known. No replica took over from a failed leader.";
+    }
+}

@@ -1,0 +1,100 @@
+package kraftaudit.audit.facts.account;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.Accounts;
+import kraftaudit.audit.facts.nodes.Nodes;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.print.Names;
+import kraftaudit.replay.account.facts.Fault;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.Trigger;
+import kraftaudit.replay.state.Entity;
+
+/**
+ * The page of one incident, in sentences. The text, the Markdown and the HTML report print the same.
+ *
+ * @param losses    a table with its header; empty if there are none
+ * @param questions what the files leave open
+ */
+public record PostMortem(String headline, String period, String cause, List<String> factors, List<String> impact, String lost,
+                         List<List<String>> losses, List<Chronology.Entry> chronology, List<String> questions) {
+    /** A name and its lines, as they stand at the top of the page. */
+    public record Field(String name, List<String> lines) {
+    }
+
+    /** @param most how many topics, losses and factors are listed */
+    public static PostMortem of(IncidentAccount incident, Analysis analysis, int most) {
+        Nodes nodes = Nodes.of(analysis.whole());
+        long filesEnd = Accounts.of(analysis).filesEnd();
+        long named = SpanWords.listed(incident.span().from());
+        FaultWords faults = new FaultWords(nodes);
+        WhyWords why = new WhyWords(faults, named, filesEnd);
+        ImpactWords impact = new ImpactWords(filesEnd);
+        LostWords lost = new LostWords(nodes, named);
+        List<List<String>> rows = incident.losses().isEmpty() ? List.of()
+            : Stream.concat(Stream.of(LostWords.HEADER), incident.losses().stream().limit(most).map(lost::row)).toList();
+        return new PostMortem(headline(incident, analysis), SpanWords.period(incident.span()),
+            why.cause(incident.triggers()).orElse("The files do not show it."),
+            limited(incident.factors().stream().map(why::factor).distinct().toList(), most, "factor"),
+            impact(incident, impact, analysis, most),
+            lost.summary(incident) + (incident.losses().size() > most
+                ? " The table has the worst " + most + " of " + Names.number(incident.losses().size()) + " rows." : ""),
+            rows, Chronology.of(incident, nodes), questions(incident, faults, most));
+    }
+
+    /** The worst thing about it, as a sentence. */
+    public static String headline(IncidentAccount incident, Analysis analysis) {
+        Nodes nodes = Nodes.of(analysis.whole());
+        List<Fault> faults = Trigger.faults(incident.triggers());
+        return IncidentWords
+            .sentence(LostWords.worst(incident.losses()).filter(_ -> incident.hasSeriousLoss() || incident.faults().isEmpty())
+                .or(() -> new ImpactWords(Accounts.of(analysis).filesEnd()).worst(incident)).orElseGet(
+                    () -> faults.isEmpty() ? "a new leader may lack committed messages" : new FaultWords(nodes).clause(faults)));
+    }
+
+    /** A sentence; empty if the files do not show the cause. */
+    public static Optional<String> cause(IncidentAccount incident, Analysis analysis) {
+        return new WhyWords(new FaultWords(Nodes.of(analysis.whole())), -1, Accounts.of(analysis).filesEnd())
+            .cause(incident.triggers());
+    }
+
+    private static List<String> limited(List<String> all, int most, String noun) {
+        return all.size() <= most ? all : Stream
+            .concat(all.stream().limit(most), Stream.of("and " + Names.count(all.size() - most, "more " + noun))).toList();
+    }
+
+    private static List<String> impact(IncidentAccount incident, ImpactWords words, Analysis analysis, int most) {
+        List<String> lines = new ArrayList<>();
+        incident.impact().stream().limit(most)
+            .forEach(topic -> lines.add(words.topic(topic, analysis.end().flatMap(end -> end.topic(topic.topic().name()))
+                .filter(topic.topic()::equals).map(Entity::partitionCount).orElse(0))));
+        if (incident.impact().size() > most) {
+            lines.add("and " + Names.count(incident.impact().size() - most, "more topic"));
+        }
+        lines.addAll(limited(incident.heldUp().stream().map(words::clause).toList(), most, "time"));
+        incident.quorum().stream().filter(spell -> !spell.holdsUpWrites())
+            .max(Comparator.comparingLong(spell -> spell.span().atLeast(words.filesEnd())))
+            .ifPresent(spell -> lines.add(words.clause(spell)));
+        return lines.isEmpty() ? List.of("No outage of a partition or of the quorum is shown.") : lines;
+    }
+
+    private static List<String> questions(IncidentAccount incident, FaultWords faults, int most) {
+        List<String> questions = new ArrayList<>(limited(incident.faults().stream()
+            .flatMap(fault -> faults.question(fault).stream()).map(IncidentWords::sentence).distinct().toList(), most, "fault"));
+        if (!incident.unseen().isEmpty()) {
+            questions.add("No text log of " + faults.nodes().brief(incident.unseen()) + " covers this time.");
+        }
+        return questions;
+    }
+
+    public List<Field> fields() {
+        return Stream.of(new Field("When", List.of(period)), new Field("Cause", List.of(cause)),
+            new Field("Made worse by", factors), new Field("Impact", impact), new Field("Lost", List.of(lost)))
+            .filter(field -> !field.lines().isEmpty()).toList();
+    }
+}

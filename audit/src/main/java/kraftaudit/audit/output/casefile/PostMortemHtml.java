@@ -1,0 +1,72 @@
+package kraftaudit.audit.output.casefile;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.account.Chronology;
+import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.history.Accounts;
+import kraftaudit.audit.print.HtmlPage;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Times;
+import kraftaudit.audit.views.audit.Words;
+import kraftaudit.audit.views.incidents.ChosenIncidents;
+import kraftaudit.audit.views.incidents.Told;
+import kraftaudit.replay.account.facts.IncidentAccount;
+
+/** The pages of the worst incidents in the HTML report. */
+final class PostMortemHtml {
+    private static final int PAGES = 3;
+    private static final int LISTED = 8;
+
+    private PostMortemHtml() {
+    }
+
+    /** Nothing if the account has no incident. */
+    static void write(HtmlPage page, List<Analysis> clusters) {
+        List<ChosenIncidents> troubled =
+            clusters.stream().filter(cluster -> !Accounts.incidents(cluster).isEmpty()).map(ChosenIncidents::of).toList();
+        if (troubled.isEmpty()) {
+            return;
+        }
+        page.section("post-mortems", "Post-mortems");
+        for (ChosenIncidents chosen : troubled) {
+            if (clusters.size() > 1) {
+                page.element("h3", Words.cluster(chosen.cluster()));
+            }
+            chosen.accounts().stream().limit(PAGES).forEach(account -> incident(page, account, chosen));
+            if (chosen.accounts().size() > PAGES) {
+                page.element("p",
+                    "post-mortems.md has all " + Names.count(chosen.accounts().size(), "incident") + ", worst first.");
+            }
+        }
+        page.close("section");
+    }
+
+    private static void incident(HtmlPage page, IncidentAccount account, ChosenIncidents chosen) {
+        PostMortem report = PostMortem.of(account, chosen.analysis(), LISTED);
+        page.open("article", account.span().lasts() ? "lasts" : "").element("h3", report.headline());
+        page.facts(rows(Stream.concat(report.fields().stream(), new Told(account).further(chosen, LISTED).stream())));
+        if (!report.losses().isEmpty()) {
+            page.table(report.losses(), List.of());
+        }
+        long first = report.chronology().stream().mapToLong(Chronology.Entry::time).findFirst().orElse(0);
+        page.table(
+            Stream
+                .concat(Stream.of(List.of("time", "what happened", "basis", "source")),
+                    report.chronology().stream().map(
+                        entry -> List.of(Times.second(entry.time(), first), entry.sentence(), entry.basis(), entry.source())))
+                .toList(),
+            List.of());
+        if (!report.questions().isEmpty()) {
+            page.facts(rows(Stream.of(new PostMortem.Field("Not known", report.questions()))));
+        }
+        page.close("article");
+    }
+
+    private static List<List<String>> rows(Stream<PostMortem.Field> fields) {
+        return fields.flatMap(field -> IntStream.range(0, field.lines().size())
+            .mapToObj(i -> List.of(i == 0 ? field.name() : "", field.lines().get(i)))).toList();
+    }
+}

@@ -1,0 +1,89 @@
+package kraftaudit.audit.views.incidents;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.account.Chronology;
+import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.words.CoverageWords;
+import kraftaudit.audit.print.Quote;
+import kraftaudit.audit.print.Times;
+import kraftaudit.replay.account.facts.IncidentAccount;
+
+/** The pages of the incidents as Markdown, for a ticket. */
+public final class PostMortemMarkdown {
+    private static final int LISTED = 20;
+
+    private final StringBuilder text = new StringBuilder();
+
+    private PostMortemMarkdown() {
+    }
+
+    public static String render(List<ChosenIncidents> clusters) {
+        PostMortemMarkdown all = new PostMortemMarkdown();
+        clusters.forEach(all::cluster);
+        return all.text.toString().stripTrailing() + "\n";
+    }
+
+    private void cluster(ChosenIncidents chosen) {
+        text.append("# ").append(Quote.markdown(IncidentsText.title(chosen))).append("\n\n");
+        CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(this::paragraph);
+        for (int i = 0; i < chosen.accounts().size(); i++) {
+            IncidentAccount account = chosen.accounts().get(i);
+            page(i + 1, PostMortem.of(account, chosen.analysis(), LISTED), new Told(account).further(chosen, LISTED));
+        }
+        List<String> others = Untold.of(chosen, chosen.accounts()).sentences();
+        if (!others.isEmpty()) {
+            text.append("## Other events\n\n");
+            list(others);
+        } else if (chosen.accounts().isEmpty()) {
+            paragraph(chosen.coverage().from().isEmpty() ? "No record could be examined." : "No incident was found.");
+        }
+    }
+
+    private void page(int number, PostMortem report, List<PostMortem.Field> further) {
+        text.append("## ").append(number).append(". ").append(Quote.markdown(report.headline())).append("\n\n");
+        report.fields().forEach(this::field);
+        table(report.losses());
+        further.forEach(this::field);
+        long first = report.chronology().stream().mapToLong(Chronology.Entry::time).findFirst().orElse(0);
+        text.append("### Chronology\n\n");
+        table(
+            Stream
+                .concat(Stream.of(List.of("time", "what happened", "basis", "source")),
+                    report.chronology().stream().map(
+                        entry -> List.of(Times.second(entry.time(), first), entry.sentence(), entry.basis(), entry.source())))
+                .toList());
+        if (!report.questions().isEmpty()) {
+            text.append("### Not known\n\n");
+            list(report.questions());
+        }
+    }
+
+    private void field(PostMortem.Field field) {
+        text.append("**").append(field.name()).append(":**");
+        if (field.lines().size() == 1) {
+            text.append(' ');
+            paragraph(field.lines().getFirst());
+        } else {
+            text.append("\n\n");
+            list(field.lines());
+        }
+    }
+
+    private void paragraph(String words) {
+        text.append(Quote.markdown(words)).append("\n\n");
+    }
+
+    private void list(List<String> items) {
+        items.forEach(item -> text.append("- ").append(Quote.markdown(item)).append('\n'));
+        text.append('\n');
+    }
+
+    private void table(List<List<String>> rows) {
+        for (int i = 0; i < rows.size(); i++) {
+            text.append(rows.get(i).stream().map(Quote::markdown).collect(Collectors.joining(" | ", "| ", " |\n")));
+            text.append(i == 0 ? "|---".repeat(rows.get(i).size()) + "|\n" : "").append(i + 1 == rows.size() ? "\n" : "");
+        }
+    }
+}

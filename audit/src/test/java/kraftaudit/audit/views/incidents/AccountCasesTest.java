@@ -1,0 +1,141 @@
+package kraftaudit.audit.views.incidents;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.written.Captures;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Incidents on real Kafka that release 0.8.0 told wrongly. The expected values are from the {@code truth.json} of each capture:
+ * when the faults were played, and what a client saw. A name with {@code -2} is the same run with whole text logs.
+ */
+class AccountCasesTest {
+    private static String folder(String name) {
+        return Captures.unpacked(Path.of("src/test/resources/account", name + ".tar.xz")).toString();
+    }
+
+    private static JsonNode account(String name) throws Exception {
+        return Ran.run("incidents", "--format", "json", folder(name)).json().path("clusters").get(0).path("account");
+    }
+
+    private static void assertHolds(JsonNode interval, String time) {
+        Instant truth = Instant.parse("2027-01-08T" + time + "Z");
+        assertFalse(Instant.parse(interval.path("earliest").asString()).isAfter(truth), interval + " " + time);
+        assertFalse(Instant.parse(interval.path("latest").asString()).isBefore(truth), interval + " " + time);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "acknowledged-messages-lost, 3, CUT_OFF, 10:59:09.1", "acknowledged-messages-lost-2, 3, CUT_OFF, 10:59:09.1",
+        "replication-cut-blames-victim, 1, CUT_OFF, 10:30:34.1", "replication-cut-blames-victim-2, 1, CUT_OFF, 10:30:34.1",
+        "broker-dies-without-quorum, 3, FROZEN, 11:01:59.3", "broker-dies-without-quorum, 11, DEAD, 11:02:09.3",
+        "broker-dies-without-quorum-2, 11, DEAD, 11:02:09.35", "wrong-voter-removed, 2, DEAD, 11:12:06.05",
+        "wrong-voter-removed, 4, DEAD, 11:12:45.15", "outage-begins-when-fenced, 12, FROZEN, 10:40:43.95",
+        "outage-begins-when-fenced, 13, DEAD, 10:41:31.4", "backlog-called-leaderless, 2, DEAD, 11:16:36.15"})
+    void aFaultHasItsNodeItsStateAndItsTime(String name, int node, String state, String time) throws Exception {
+        JsonNode fault = account(name).path("nodes").valueStream().filter(one -> one.path("node").asInt() == node)
+            .filter(one -> one.path("states").toString().contains(state)).findFirst().orElseThrow();
+        assertHolds(fault.path("from"), time);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        replication-cut-blames-victim   | [1]  | []
+        broker-dies-without-quorum      | [11] | [NOBODY_COULD_FENCE [3], NO_VOTER_TO_SPARE [2]]
+        wrong-voter-removed             | [4]  | [WORKING_VOTER_REMOVED [3], NO_VOTER_TO_SPARE [2]]
+        dead-quorum-called-at-risk      | [3]  | [ROLLED_TOO_EARLY [2]]
+        acknowledged-messages-lost-2    | [3]  | [NOBODY_COULD_FENCE []]
+        """)
+    void theWorstIncidentHasTheCauseThatWasPlayed(String name, String cause, String factors) throws Exception {
+        JsonNode incident = account(name).path("incidents").get(0);
+        assertEquals(cause, incident.path("cause").path("nodes").toString());
+        assertEquals(factors, incident.path("factors").valueStream()
+            .map(factor -> factor.path("kind").asString() + " " + factor.path("nodes")).toList().toString());
+    }
+
+    @Test
+    void aLossHasItsOffsetsAndItsLeaderAndFailsTheAudit() throws Exception {
+        JsonNode loss = account("acknowledged-messages-lost-2").path("losses").get(0);
+        assertEquals("[\"clicks-2\"] 29 85 57 3", Stream.of("partitions", "firstOffset", "lastOffset", "count", "leader")
+            .map(field -> loss.path(field).toString()).collect(Collectors.joining(" ")));
+        assertHolds(loss.path("written"), "10:59:09.288");
+        assertHolds(loss.path("written"), "10:59:37.948");
+        Ran audit = Ran.run("audit", folder("acknowledged-messages-lost-2"));
+        assertTrue(audit.flat().contains("LOST Partitions") && audit.flat().contains("clicks-2, offsets 29 to 85"), audit.out());
+        assertEquals(1, audit.code());
+    }
+
+    /** The short logs of release 0.8.0 have no line about a truncation. */
+    @Test
+    void aLossIsPossibleWhereNoLogWouldShowIt() throws Exception {
+        assertTrue(account("acknowledged-messages-lost").path("losses").valueStream()
+            .anyMatch(loss -> !loss.path("certain").asBoolean() && loss.path("partitions").toString().contains("clicks-2")));
+        assertTrue(Ran.run("incidents", "--details", folder("acknowledged-messages-lost")).flat().contains("Lost Not known"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"payments-0, 10:31:35.9", "payments-1, 10:31:19.1", "payments-2, 10:31:18.2"})
+    void aFaultOfReplicationIsAnOutageFromItsStart(String partition, String end) throws Exception {
+        List<JsonNode> spells = account("replication-cut-blames-victim-2").path("partitions").valueStream()
+            .filter(spell -> spell.path("partitions").toString().contains(partition))
+            .filter(spell -> spell.path("from").path("latest").asString().compareTo("2027-01-08T10:30") > 0).toList();
+        assertHolds(spells.getFirst().path("from"), "10:30:34.1");
+        assertEquals(Instant.parse("2027-01-08T" + end + "Z").toEpochMilli(),
+            Instant.parse(spells.getLast().path("until").path("latest").asString()).toEpochMilli(), 3000);
+    }
+
+    @Test
+    void theFirstScreenNamesTheBrokerThatTheFailedLinksShare() {
+        String screen = Ran.run("audit", folder("replication-cut-blames-victim")).flat();
+        assertTrue(screen.contains("node 1 froze or could not replicate with brokers 2 and 3"), screen);
+        assertFalse(screen.contains("Node 3 fell out of sync"), screen);
+    }
+
+    /** The leader committed until it was killed at 11:16:36.1, and the next one was elected at 11:16:43. */
+    @Test
+    void aBacklogIsNoTimeWithoutCommits() throws Exception {
+        JsonNode stopped = account("backlog-called-leaderless").path("quorum").valueStream()
+            .filter(spell -> spell.path("state").asString().equals("NO_COMMITS")).findFirst().orElseThrow();
+        assertHolds(stopped.path("from"), "11:16:36.1");
+        assertTrue(stopped.path("from").path("earliest").asString().compareTo("2027-01-08T11:16:30") > 0, stopped.toString());
+    }
+
+    @Test
+    void aStoppedFollowerMakesCommitsLateIfTheOtherIsBehind() {
+        String text = Ran.run("incidents", "--details", folder("late-commits-blamed-on-burst")).flat();
+        assertTrue(text.matches(".*Cause At 10:47:1[12]Z, controller 3 was stopped.*") && !text.contains("a burst"), text);
+    }
+
+    @Test
+    void slowTransitionsShowASlowDisk() throws Exception {
+        assertEquals(List.of(0, 1, 2), account("slow-storage").path("nodes").valueStream()
+            .filter(fault -> fault.path("states").toString().contains("SLOW_DISK")).map(fault -> fault.path("node").asInt())
+            .distinct().sorted().toList());
+    }
+
+    @Test
+    void aHealthyUpgradeRaisesNoAlarm() throws Exception {
+        assertEquals(0, account("healthy-upgrade-alarms").path("incidents").size());
+        String screen = Ran.run("audit", "--running", folder("healthy-upgrade-alarms")).flat();
+        assertTrue(screen.startsWith("No problem found"), screen);
+    }
+
+    @Test
+    void theMarkdownHasThePageWithItsChronology() {
+        String page = Ran.run("incidents", "--format", "markdown", folder("broker-dies-without-quorum-2")).out();
+        assertTrue(page.matches("(?s).*## 1\\. 2 partitions of payments took no writes.*At 11:02:09Z, broker 11.*"
+            + "Controller 2 was stopped\\. \\| logged.*Controller 3 froze.*Broker 11 was fenced\\. \\| proven \\| offset 163.*"
+            + "### Not known.*"), page);
+    }
+}
