@@ -103,8 +103,8 @@ final class Causes {
         return switch (factor) {
             case Factor.NoVoterToSpare(Fault away, _) -> faults.contains(away);
             case Factor.OtherFault(Fault fault) -> faults.contains(fault);
-            case Factor.NoReplicaToSpare _,Factor.RolledTooEarly _,Factor.NobodyCouldFence _,Factor.WorkingVoterRemoved _ ->
-                false;
+            case Factor.NoReplicaToSpare _, Factor.RolledTooEarly _ -> false;
+            case Factor.NobodyCouldFence _, Factor.WorkingVoterRemoved _ -> false;
         };
     }
 

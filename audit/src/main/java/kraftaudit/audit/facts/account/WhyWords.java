@@ -46,20 +46,26 @@ public record WhyWords(FaultWords faults, long named, long filesEnd) {
 
     public String factor(Factor factor) {
         return IncidentWords.sentence(switch (factor) {
-            case Factor.NoVoterToSpare(Fault away, When since) ->
-                dated(List.of(away)) + (since.equals(away.span().from()) ? ", which left no voter to spare"
-                    : ". No voter was left to spare from " + Times.second(since.latest(), named) + " on");
+            case Factor.NoVoterToSpare(Fault away, When since) -> noneToSpare(away, since);
             case Factor.WorkingVoterRemoved(VoterStep change) -> at(When.at(change.time())) + ", "
                 + faults.nodes().brief(change.removed()) + " was removed from the voters, and not the voter that was away";
             case Factor.NoReplicaToSpare(Fault away) -> dated(List.of(away)) + ", so the partitions had no replica to spare";
-            case Factor.RolledTooEarly(Fault stopped, Fault earlier) ->
-                "the restarts went on too early: " + name(stopped) + " was stopped before " + name(earlier) + " was back"
-                    + (earlier.span().holdsAt(stopped.span().from().latest()) ? "" : " in sync");
+            case Factor.RolledTooEarly(Fault stopped, Fault earlier) -> tooEarly(stopped, earlier);
             case Factor.NobodyCouldFence(QuorumSpell spell, List<Trigger> triggers) -> "the quorum committed nothing "
                 + SpanWords.length(spell.span(), filesEnd) + ", so nobody could fence a broker or shrink an ISR"
                 + clause(triggers).map(why -> ". It stopped because, " + why).orElse("");
             case Factor.OtherFault(Fault fault) -> dated(List.of(fault));
         });
+    }
+
+    private String noneToSpare(Fault away, When since) {
+        return dated(List.of(away)) + (since.equals(away.span().from()) ? ", which left no voter to spare"
+            : ". No voter was left to spare from " + Times.second(since.latest(), named) + " on");
+    }
+
+    private String tooEarly(Fault stopped, Fault earlier) {
+        return "the restarts went on too early: " + name(stopped) + " was stopped before " + name(earlier) + " was back"
+            + (earlier.span().holdsAt(stopped.span().from().latest()) ? "" : " in sync");
     }
 
     private String name(Fault fault) {

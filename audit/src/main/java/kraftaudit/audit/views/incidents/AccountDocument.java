@@ -138,8 +138,8 @@ public record AccountDocument(List<NodeFact> nodes, List<LinkFact> links, List<Q
         static Reason of(Factor factor) {
             return switch (factor) {
                 case Factor.NoVoterToSpare(Fault away, _) -> of("NO_VOTER_TO_SPARE", away);
-                case Factor.WorkingVoterRemoved(VoterStep change) ->
-                    new Reason("WORKING_VOTER_REMOVED", change.removed(), List.of(), List.of());
+                case Factor.WorkingVoterRemoved(VoterStep change) -> new Reason("WORKING_VOTER_REMOVED", change.removed(),
+                    List.of(), List.of());
                 case Factor.NoReplicaToSpare(Fault away) -> of("NO_REPLICA_TO_SPARE", away);
                 case Factor.RolledTooEarly(_, Fault earlier) -> of("ROLLED_TOO_EARLY", earlier);
                 case Factor.NobodyCouldFence(_, List<Trigger> triggers) -> of("NOBODY_COULD_FENCE", triggers);

@@ -96,18 +96,17 @@ final class LoggedFaults {
             until = Optional.of(When.after(later.getLast().first().millis()));
         }
         Span silent = new Span(ending.isLogged() ? new When(last, nextStart) : afterLastRecord(new When(last, nextStart)), until);
+        Span stopping = silent.beginning(new When(stated, last));
+        Span unfinished = silent.beginning(new When(stated, Math.min(nextStart, last + MOMENT_MS)));
+        Span halting = silent.beginning(new When(stated - MOMENT_MS, last));
+        Set<NodeState> either = Set.of(NodeState.STOPPED, NodeState.DEAD);
         return switch (ending.kind()) {
-            case STOPPED,
-                SHUTDOWN_UNFINISHED -> Fault.of(node, Set.of(NodeState.STOPPED),
-                    silent.beginning(
-                        new When(stated, ending.kind() == Ending.Kind.STOPPED ? last : Math.min(nextStart, last + MOMENT_MS))),
-                    line, started);
-            case HALTED, FAILED_START ->
-                Fault.of(node, Set.of(NodeState.DEAD), silent.beginning(new When(stated - MOMENT_MS, last)), line, started)
-                    .because(CauseKind.of(ending));
+            case STOPPED -> Fault.of(node, Set.of(NodeState.STOPPED), stopping, line, started);
+            case SHUTDOWN_UNFINISHED -> Fault.of(node, Set.of(NodeState.STOPPED), unfinished, line, started);
+            case HALTED, FAILED_START -> Fault.of(node, Set.of(NodeState.DEAD), halting, line, started)
+                .because(CauseKind.of(ending));
             case VANISHED -> Fault.of(node, Set.of(NodeState.DEAD), silent, line.by(Inference.NO_SHUTDOWN), started);
-            case NOT_SHOWN ->
-                Fault.of(node, Set.of(NodeState.STOPPED, NodeState.DEAD), silent, line.by(Inference.NEW_PROCESS), started);
+            case NOT_SHOWN -> Fault.of(node, either, silent, line.by(Inference.NEW_PROCESS), started);
         };
     }
 
