@@ -9,6 +9,8 @@ import kraftaudit.audit.cli.Ran;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The facts in {@code incidents --format json}, read as any other program would read them, so that the judge shares no type with
@@ -21,11 +23,11 @@ record Account(List<NodeFact> nodes, List<LinkFact> links, List<QuorumFact> quor
         .withConfigOverride(List.class, list -> list.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
         .withConfigOverride(Set.class, set -> set.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY))).build();
 
-    enum NodeState { STOPPED, DEAD, FROZEN, CUT_OFF, SLOW, STARTING, FAILS_TO_START, WIPED }
+    enum NodeState { STOPPED, DEAD, FROZEN, CUT_OFF, SLOW, SLOW_DISK, DIRECTORY_FAILED }
 
     enum QuorumState { NO_COMMITS, LATE_COMMITS, NONE_TO_SPARE }
 
-    enum PartitionState { NO_LEADER, WAITS, REFUSES }
+    enum PartitionState { NO_LEADER, LEADER_DOWN, WAITS, REFUSES }
 
     record NodeFact(int node, Set<NodeState> states, List<Integer> peers, When from, When until) implements Lasting {}
 
@@ -33,9 +35,11 @@ record Account(List<NodeFact> nodes, List<LinkFact> links, List<QuorumFact> quor
 
     record QuorumFact(QuorumState state, When from, When until) implements Lasting {}
 
-    record PartitionFact(List<String> partitions, PartitionState state, When from, When until) implements Lasting {}
+    record PartitionFact(List<String> partitions, PartitionState state, boolean certain, When from, When until)
+        implements Lasting {}
 
-    record LossFact(String partition, boolean certain, Long firstOffset, Long lastOffset, Long count, Integer leader) {}
+    record LossFact(String partition, String kind, boolean certain, Long firstOffset, Long lastOffset, Long count,
+        Integer leader) {}
 
     record Incident(int number, When from, When until, Cause cause, List<Cause> factors) implements Lasting {}
 
@@ -51,7 +55,12 @@ record Account(List<NodeFact> nodes, List<LinkFact> links, List<QuorumFact> quor
     }
 
     static Account parse(String json) {
-        return JSON.readValue(json, Account.class);
+        ObjectNode account = (ObjectNode) JSON.readTree(json);
+        ArrayNode losses = JSON.createArrayNode();
+        // One row can name several partitions, and none for the metadata log.
+        account.path("losses").forEach(loss -> loss.path("partitions")
+            .forEach(name -> losses.add(((ObjectNode) loss).deepCopy().set("partition", name))));
+        return JSON.treeToValue(account.set("losses", losses), Account.class);
     }
 
     List<PartitionFact> about(String partition) {

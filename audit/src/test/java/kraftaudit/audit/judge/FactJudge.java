@@ -55,6 +55,12 @@ record FactJudge(Played played, Account account) {
     }
 
     private Ruling judge(String partition, PartitionFact fact) {
+        if (!fact.certain()) {
+            // It leaves open that the partition was writable, so it only claims a fault of one of its brokers.
+            String text = partition + " perhaps " + fact.state() + " " + Clock.of(fact);
+            return played.hadFaultyReplica(partition, fact.outer()) ? Ruling.isTrue(text)
+                : Ruling.isFalse(text, "none of its brokers had a fault then");
+        }
         return ofSampled(partition + " " + fact.state(), fact, played.ofPartition(partition, fact.state()),
             account.about(partition), fact.state() == PartitionState.WAITS ? SHORT_WAIT_MS : BETWEEN_WRITES_MS);
     }

@@ -46,7 +46,7 @@ record LossJudge(Played played, Account account) {
         return loss.acknowledged().stream()
             .filter(_ -> played.losses().contains(loss) && loss.written().last() < played.window().last())
             .filter(offset -> account.losses().stream()
-                .noneMatch(fact -> fact.partition().equals(loss.partition()) && covers(fact, offset)));
+                .noneMatch(fact -> loss.partition().equals(fact.partition()) && covers(fact, offset)));
     }
 
     private static boolean covers(LossFact fact, long offset) {

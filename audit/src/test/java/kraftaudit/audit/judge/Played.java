@@ -67,10 +67,8 @@ record Played(Truth truth) {
 
     /** The times in which the node was in one of these states. */
     List<Lasting> ofNode(int node, Set<NodeState> states) {
-        return Stream.<Lasting>concat(
-            spells().stream().filter(spell -> spell.node() == node && spell.states().stream().anyMatch(states::contains)),
-            livesOf(node).filter(_ -> states.contains(NodeState.STARTING))
-                .map(life -> new Stretch(life.starting(), life.starting()))).toList();
+        return spells().stream().filter(spell -> spell.node() == node && spell.states().stream().anyMatch(states::contains))
+            .map(Lasting.class::cast).toList();
     }
 
     /** The times in which two nodes did not reach each other, or only slowly, whatever the reason. */
@@ -96,10 +94,15 @@ record Played(Truth truth) {
 
     List<Writes> ofPartition(String partition, PartitionState state) {
         return truth.writes().stream().filter(writes -> writes.partition().equals(partition)).filter(writes -> switch (state) {
-            case NO_LEADER -> writes.leaderless() || writes.broker() == null || reachesNobody(writes);
+            case NO_LEADER, LEADER_DOWN -> writes.leaderless() || writes.broker() == null || reachesNobody(writes);
             case WAITS -> writes.answer() == Answer.TIMED_OUT || writes.answer() == Answer.UNANSWERED;
             case REFUSES -> writes.answer() == Answer.REFUSED;
         }).toList();
+    }
+
+    boolean hadFaultyReplica(String partition, When time) {
+        return truth.partitions().stream().filter(one -> one.name().equals(partition)).flatMap(one -> one.replicas().stream())
+            .anyMatch(broker -> spells().stream().anyMatch(spell -> spell.node() == broker && spell.outer().meets(time)));
     }
 
     /** Such a leader makes writes wait, and is also no leader that works. */

@@ -39,8 +39,9 @@ record Score(String history, Played played, Account account) {
     private Outage outageOf(String partition, Stretch real) {
         When failed = seen(real.inner());
         List<Stretch> told = Lasting.joined(account.about(partition)).stream().filter(one -> one.outer().meets(failed)).toList();
+        List<Stretch> certain = Lasting.joined(account.about(partition).stream().filter(Account.PartitionFact::certain).toList());
         return new Outage(partition + " " + Clock.of(real) + ", reported " + Clock.of(told), failed.length(),
-            overlap(told, Lasting::outer, failed), overlap(told, Lasting::inner, failed), told.isEmpty() ? List.of()
+            overlap(told, Lasting::outer, failed), overlap(certain, Lasting::inner, failed), told.isEmpty() ? List.of()
                 : List.of(error(told.getFirst().from(), real.from()), error(told.getLast().end(), real.end())));
     }
 
@@ -77,7 +78,7 @@ record Score(String history, Played played, Account account) {
     /** The partitions that lost acknowledged messages. */
     List<Naming> losses() {
         return partitions().filter(this::hasLost).map(partition -> {
-            List<LossFact> facts = account.losses().stream().filter(fact -> fact.partition().equals(partition)).toList();
+            List<LossFact> facts = account.losses().stream().filter(fact -> partition.equals(fact.partition())).toList();
             return new Naming(partition + ": " + lossesOf(partition).map(LossJudge::words).toList(), !facts.isEmpty(),
                 facts.stream().anyMatch(LossFact::certain));
         }).toList();
@@ -87,7 +88,7 @@ record Score(String history, Played played, Account account) {
     long needlessLosses() {
         return partitions().filter(partition -> played.truth().losses().stream()
                 .noneMatch(loss -> loss.partition().equals(partition) && loss.count() > 0))
-            .filter(partition -> account.losses().stream().anyMatch(fact -> fact.partition().equals(partition))).count();
+            .filter(partition -> account.losses().stream().anyMatch(fact -> partition.equals(fact.partition()))).count();
     }
 
     long handoverLosses() {
@@ -124,7 +125,8 @@ record Score(String history, Played played, Account account) {
     List<String> alarms() {
         return !played.truth().healthy() ? List.of() : Stream.concat(
             account.incidents().stream().map(incident -> "incident " + Clock.of(incident) + ", " + incident.cause()),
-            account.losses().stream().map(LossFact::toString)).toList();
+            // A healthy roll does lose the last writes with acks=1, and the account calls that routine.
+            account.losses().stream().filter(fact -> !"HANDED_OVER".equals(fact.kind())).map(LossFact::toString)).toList();
     }
 
     /** The widths of the starts and ends of these facts. An open bound counts up to the edge of the observed time. */

@@ -41,7 +41,7 @@ class ScoreboardTest {
     private static final NodeFact CUT = node(11, NodeState.CUT_OFF, between(18, 22), between(79, 82));
     private static final PartitionFact WAITS = orders(PartitionState.WAITS, between(19, 21), between(59, 61));
     private static final PartitionFact REFUSES = orders(PartitionState.REFUSES, between(59, 61), between(80, 82));
-    private static final LossFact LOSS = new LossFact("orders-0", true, 10L, 13L, 4L, 11);
+    private static final LossFact LOSS = new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 4L, 11);
     private static final Incident INCIDENT = incident(11, NodeState.CUT_OFF);
     private static final List<Record> RIGHT = List.of(CUT, WAITS, REFUSES, LOSS, INCIDENT,
         node(3, NodeState.DEAD, between(29, 32), between(51, 52)),
@@ -98,7 +98,8 @@ class ScoreboardTest {
 
     @Test
     void aPartitionFactNeedsThePartitionAndTheState() {
-        assertFalseFact(WAITS, new PartitionFact(List.of("orders-0", "orders-1"), WAITS.state(), WAITS.from(), WAITS.until()));
+        assertFalseFact(WAITS,
+            new PartitionFact(List.of("orders-0", "orders-1"), WAITS.state(), true, WAITS.from(), WAITS.until()));
         assertFalseFact(WAITS, orders(PartitionState.NO_LEADER, WAITS.from(), WAITS.until()));
         assertFalseFact(REFUSES, orders(PartitionState.WAITS, REFUSES.from(), REFUSES.until()));
     }
@@ -121,26 +122,28 @@ class ScoreboardTest {
     @Test
     void whatIsTooShortToSeeIsNeitherTrueNorFalseDuringAFault() {
         When moment = When.between(at(25).first(), at(25).first() + 100);
-        List<Record> facts = replaced(null, new PartitionFact(List.of("orders-1"), PartitionState.NO_LEADER, moment, moment));
+        List<Record> facts = replaced(null,
+            new PartitionFact(List.of("orders-1"), PartitionState.NO_LEADER, true, moment, moment));
         assertEquals(1, score(false, facts).rulings(Outcome.UNOBSERVED).size());
-        assertFalseFact(null, new PartitionFact(List.of("orders-1"), PartitionState.NO_LEADER, at(5), at(5)));
+        assertFalseFact(null, new PartitionFact(List.of("orders-1"), PartitionState.NO_LEADER, true, at(5), at(5)));
     }
 
     @Test
     void aLossNeedsItsOffsetsItsCountAndItsLeader() {
         assertEquals(List.of(Claim.LOSSES_NAMED), missedWith(LOSS, null));
-        assertFalseFact(LOSS, new LossFact("orders-0", true, 9L, 13L, null, 11));
-        assertFalseFact(LOSS, new LossFact("orders-0", true, 11L, 13L, null, 11));
-        assertFalseFact(LOSS, new LossFact("orders-0", true, 10L, 13L, 5L, 11));
-        assertFalseFact(LOSS, new LossFact("orders-0", true, 10L, 13L, 1L, 11));
-        assertFalseFact(LOSS, new LossFact("orders-0", true, 10L, 13L, 4L, 12));
-        assertFalseFact(null, new LossFact("orders-1", true, null, null, null, null));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 9L, 13L, null, 11));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 11L, 13L, null, 11));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 5L, 11));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 1L, 11));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 4L, 12));
+        assertFalseFact(null, new LossFact("orders-1", "UNREPLICATED", true, null, null, null, null));
     }
 
     @Test
     void aPossibleLossIsNamedAndOneTooManyIsCounted() {
-        assertEquals(List.of(), missedWith(LOSS, new LossFact("orders-0", false, null, null, null, null)));
-        assertEquals(1, score(false, replaced(null, new LossFact("orders-1", false, null, null, null, null))).needlessLosses());
+        assertEquals(List.of(), missedWith(LOSS, new LossFact("orders-0", "UNREPLICATED", false, null, null, null, null)));
+        assertEquals(1, score(false, replaced(null,
+            new LossFact("orders-1", "UNREPLICATED", false, null, null, null, null))).needlessLosses());
     }
 
     @Test
@@ -221,7 +224,7 @@ class ScoreboardTest {
     }
 
     private static PartitionFact orders(PartitionState state, When from, When until) {
-        return new PartitionFact(List.of("orders-0"), state, from, until);
+        return new PartitionFact(List.of("orders-0"), state, true, from, until);
     }
 
     private static Incident incident(int node, NodeState state) {
