@@ -196,9 +196,10 @@ public final class Histories {
      * only followed the failure of a broker.
      */
     public Optional<Blame> election(List<String> partitions) {
+        Set<String> names = new HashSet<>(partitions);
         List<Entity> elected = analysis.health().episodes().stream()
             .filter(episode -> episode.type() == Episode.Type.UNCLEAN_ELECTION).flatMap(episode -> episode.partition().stream())
-            .filter(partition -> partitions.contains(partition.name())).toList();
+            .filter(partition -> names.contains(partition.name())).toList();
         Stream<Value> changed = analysis.journal().changes().stream().filter(change -> change.has(UNCLEAN))
             .flatMap(change -> Stream.of(change.of(UNCLEAN).before(), change.of(UNCLEAN).after()));
         Stream<Value> kept = analysis.entitiesAtEnd(Kind.CONFIG).map(config -> config.value(UNCLEAN));
