@@ -19,7 +19,6 @@ import java.util.List;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.voters.Reconfigurations;
-import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.gui.panes.ProofsPane;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -139,9 +138,8 @@ class ArchitectureTest {
     /** {@code QuorumChange} is the model. The library has a form with words, and some reports list the copied records. */
     @Test
     void aVoterChangeHasOneModel() {
-        noClasses().that(not(belongToAnyOf(KraftAudit.class, Reconfiguration.class, Reconfigurations.class, QuorumTable.class)))
+        noClasses().that(not(belongToAnyOf(KraftAudit.class, Reconfiguration.class, Reconfigurations.class)))
             .should().dependOnClassesThat().belongToAnyOf(Reconfiguration.class, Reconfigurations.class).check(product);
-        noClasses().should().callMethod(QuorumTable.class, "changes").check(product);
         noClasses().that(in("kraftaudit.gui..", "kraftaudit.audit.views.timeline..", "kraftaudit.audit.output..",
             "kraftaudit.audit.verdict.compliance..")).should().dependOnClassesThat().belongToAnyOf(Transition.class)
             .check(product);

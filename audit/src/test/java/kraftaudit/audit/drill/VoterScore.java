@@ -18,6 +18,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.screen.CampaignScreens;
@@ -211,7 +212,7 @@ public final class VoterScore {
         for (ClusterReport cluster : Rules.checkQuorum(CaptureLoader.load(paths, Pipe.Settings.defaults().withStoppedNodes()))) {
             tables.add(QuorumTable.of(cluster));
         }
-        return new Listed(tables.stream().flatMap(table -> table.changes().stream()).toList(),
+        return new Listed(tables.stream().flatMap(table -> Reconfigurations.of(table.voterChanges()).stream()).toList(),
             tables.stream().map(QuorumTable::coverage).toList());
     }
 

@@ -13,10 +13,8 @@ import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.QuorumSpan;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.facts.history.StallOutages;
 import kraftaudit.audit.facts.lineage.Generations;
-import kraftaudit.audit.facts.voters.Reconfigurations;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Family;
@@ -101,11 +99,6 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         return earlier.stream().filter(part -> row.facts()
             .map(facts -> part.cluster.cluster().branches().contains(facts.voters().branch()))
             .orElseGet(() -> row.from() < part.period.lastTime().orElse(-1))).findFirst().orElse(this);
-    }
-
-    /** The voter changes in the form that the library returns. */
-    public List<Reconfiguration> changes() {
-        return Reconfigurations.of(voterChanges);
     }
 
     /** The changes of all generations. */
