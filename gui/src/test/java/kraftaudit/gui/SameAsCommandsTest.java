@@ -127,7 +127,7 @@ class SameAsCommandsTest {
 
     /** The CSV file has a stalled change as undecided, with true in its column stalled. */
     private static String outcome(String[] row) {
-        boolean isStalled = row[9].equals("UNDECIDED") && row[row.length - 5].equals("true");
+        boolean isStalled = row[9].equals("UNDECIDED") && row[row.length - 6].equals("true");
         return isStalled ? "STALLED" : row[9];
     }
 
