@@ -50,8 +50,10 @@ final class PlantedWeek {
                 found.stream().map(one -> one.type() + " in slot " + (one.from().timestamp() - first) / (5 * HOUR)).toList(),
                 "seed " + seed);
             String headline = capture.answers().headline();
-            assertEquals(planted || lagged, !headline.startsWith("No") && !headline.startsWith("The audit needs files from"),
-                headline);
+            // Until a follower that lags is dropped from the ISR, writes with acks=all wait for it.
+            boolean isQuiet = headline.startsWith("No") || headline.startsWith("The audit needs files from")
+                || headline.matches("Between [^,]*, broker [0-9]+ froze or could not replicate with .*");
+            assertEquals(planted || lagged, !isQuiet, headline);
         }
     }
 

@@ -1,9 +1,9 @@
 package kraftaudit.audit.verdict.answers;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.Chronology;
@@ -11,10 +11,13 @@ import kraftaudit.audit.facts.account.LostWords;
 import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.account.SpanWords;
 import kraftaudit.audit.facts.history.Accounts;
+import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.Loss;
 import kraftaudit.replay.account.nodes.Blame;
@@ -29,9 +32,32 @@ final class AccountDiagnoses {
     }
 
     static List<Assessment> of(Analysis analysis) {
-        return Accounts.incidents(analysis).stream()
-            .flatMap(incident -> Stream.concat(loss(incident, analysis).stream(), replication(incident, analysis).stream()))
-            .toList();
+        List<IncidentAccount> all = Accounts.incidents(analysis);
+        List<Assessment> found = new ArrayList<>(all.stream().flatMap(incident -> loss(incident, analysis).stream()).toList());
+        List<IncidentAccount> brief = new ArrayList<>();
+        for (IncidentAccount incident : all.stream().filter(one -> Accounts.ofReplication(one).isPresent()).toList()) {
+            if (recorded(incident, analysis).isEmpty() && !incident.faults().getFirst().span().lasts()) {
+                brief.add(incident);
+            } else {
+                found.add(replication(incident, analysis));
+            }
+        }
+        // Beside a recorded incident, their step would only distract from its own.
+        brief.stream().findFirst().map(worst -> withOthers(replication(worst, analysis), brief, analysis))
+            .map(folded -> analysis.unplanned().isEmpty() ? folded : folded.withoutActions()).ifPresent(found::add);
+        return found;
+    }
+
+    /** A follower can fall behind every day, so the past ones that left every partition enough replicas share a diagnosis. */
+    private static Assessment withOthers(Assessment worst, List<IncidentAccount> all, Analysis analysis) {
+        List<Integer> brokers =
+            all.stream().skip(1).flatMap(incident -> incident.faults().getFirst().nodes().stream()).distinct().sorted().toList();
+        return all.size() == 1 ? worst : worst.saying(worst.summary() + " That happened "
+            + Names.count(all.size() - 1L, "more time") + ", to " + Nodes.of(analysis).brief(brokers) + ".");
+    }
+
+    private static List<RootCause> recorded(IncidentAccount incident, Analysis analysis) {
+        return analysis.unplanned().stream().filter(one -> Accounts.replaces(incident, one)).map(RootCause::of).toList();
     }
 
     /** The rules about elections and truncations report the loss of committed messages. */
@@ -56,23 +82,19 @@ final class AccountDiagnoses {
                     .tool("incidents", "--details")));
     }
 
-    private static Optional<Assessment> replication(IncidentAccount incident, Analysis analysis) {
-        return Accounts.ofReplication(incident).map(fault -> {
-            List<RootCause> recorded =
-                analysis.unplanned().stream().filter(one -> Accounts.replaces(incident, one)).map(RootCause::of).toList();
-            boolean lasts = incident.partitions().stream().anyMatch(spell -> spell.span().lasts());
-            Urgency urgency = lasts ? Urgency.DOWN : fault.span().lasts() ? Urgency.AT_RISK : Urgency.OVER;
-            return Assessment
-                .of(urgency,
-                    Stream.concat(recorded.stream(), Stream.of(RootCause.own(AccountDiagnoses.class, incident.time()))).toList(),
-                    PostMortem.cause(incident, analysis).orElseThrow() + " " + PostMortem.headline(incident, analysis))
-                .at(SpanWords.listed(fault.span().from())).about(fault.nodes())
-                .blaming(new Blame(CauseKind.NOT_SHOWN, fault.nodes()))
-                .affecting(incident.impact().stream().flatMap(topic -> topic.partitions().stream()).map(Entity::name).toList())
-                .because("All links that failed have this broker in common. It kept its heartbeats, so it was not fenced.")
-                .shownBy(List.of(Chronology.source(fault.evidence())))
-                .needs(Action.of(fault.span().lasts() ? Action.Type.CHECK : Action.Type.FOLLOW_UP, fault.nodes(),
-                    "Check the network between this broker and the others, on the listener for replication, and its load."));
-        });
+    private static Assessment replication(IncidentAccount incident, Analysis analysis) {
+        Fault fault = incident.faults().getFirst();
+        boolean isOutage = incident.partitions().stream().anyMatch(spell -> spell.span().lasts());
+        Urgency urgency = isOutage ? Urgency.DOWN : fault.span().lasts() ? Urgency.AT_RISK : Urgency.OVER;
+        List<RootCause> roots = new ArrayList<>(recorded(incident, analysis));
+        roots.add(RootCause.own(AccountDiagnoses.class, incident.time()));
+        String summary = PostMortem.cause(incident, analysis).orElseThrow() + " " + PostMortem.headline(incident, analysis);
+        Action check = Action.of(fault.span().lasts() ? Action.Type.CHECK : Action.Type.FOLLOW_UP, fault.nodes(),
+            "Check this broker's load, and the network to the other brokers on the listener for replication.");
+        return Assessment.of(urgency, roots, summary).at(SpanWords.listed(fault.span().from())).about(fault.nodes())
+            .blaming(new Blame(CauseKind.NOT_SHOWN, fault.nodes()))
+            .affecting(incident.impact().stream().flatMap(topic -> topic.partitions().stream()).map(Entity::name).toList())
+            .because("All links that failed have this broker in common. It kept its heartbeats, so it was not fenced.")
+            .shownBy(List.of(Chronology.source(fault.evidence()))).needs(check);
     }
 }
