@@ -143,11 +143,11 @@ final class Grouping {
         List<Fault> behind = causes.of(spell).faults().toList();
         boolean isOrderly = behind.stream().allMatch(Fault::mayBeOrderly);
         boolean lacksSpare = leadership.votersAt(span.from().latest()).size() < 3;
-        return length >= Silences.USUAL_MS && !(isOrderly && recorded.isCalm(span.core())
-            && (lacksSpare || behind.isEmpty() && !span.lasts() || hasNoBroker(span)));
+        boolean isExpected = lacksSpare || behind.isEmpty() && !span.lasts() || hasNoBroker(span);
+        return length >= Silences.USUAL_MS && !(isOrderly && isExpected && recorded.isCalm(span.core()));
     }
 
-    /** Whether the last thing that each broker did before the end of a spell was not to come online. */
+    /** Whether the whole cluster was shut down, or its controllers were stopped just before they were copied. */
     private boolean hasNoBroker(Span span) {
         return recorded.incidents().stream().anyMatch(
             incident -> incident.type() == Incident.Type.FULL_SHUTDOWN && new Interval(incident.from().timestamp() - TOGETHER_MS,

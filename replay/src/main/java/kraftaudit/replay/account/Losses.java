@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ import kraftaudit.replay.health.Dependencies;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.textlog.Field;
 import kraftaudit.replay.textlog.LogCoverage.Lines;
 import kraftaudit.replay.textlog.LogLine;
@@ -51,7 +53,7 @@ final class Losses {
     private final Account.Replayed replayed;
     private final FaultIndex faults;
     private final Map<Integer, NavigableSet<Long>> unfenced = new HashMap<>();
-    /** When each partition was taken from a leader without a controlled shutdown. */
+    /** When each partition that was truncated had been taken from a leader. */
     private final Map<Led, NavigableSet<Long>> deposed = new HashMap<>();
 
     private record Led(String partition, int broker) {
@@ -71,19 +73,34 @@ final class Losses {
         List<Loss> certain = new ArrayList<>(replayed.counted());
         List<Cut> cuts = Faults.dated(quorum.textLogs()).stream().flatMap(Losses::cuts).toList();
         if (!cuts.isEmpty()) {
-            replaced
-                .forEach(share -> deposed.computeIfAbsent(new Led(share.partition().name(), share.broker()), _ -> new TreeSet<>())
-                    .add(share.relief().orElseThrow().timestamp()));
-            Set<String> counted = certain.stream().flatMap(loss -> loss.partitions().stream()).collect(Collectors.toSet());
-            cuts.stream()
-                .collect(
-                    Collectors.groupingBy(cut -> List.of(cut.partition(), cut.offset()), LinkedHashMap::new, Collectors.toList()))
-                .values().stream().map(this::logged)
-                .filter(loss -> loss.kind() != Loss.Kind.COMMITTED || !counted.containsAll(loss.partitions()))
-                .forEach(certain::add);
+            noteLeaders(replaced, cuts.stream().map(Cut::partition).collect(Collectors.toSet()));
         }
+        Set<String> counted = certain.stream().flatMap(loss -> loss.partitions().stream()).collect(Collectors.toSet());
+        Map<List<Object>, List<Cut>> byStart = new LinkedHashMap<>();
+        cuts.forEach(cut -> byStart.computeIfAbsent(List.of(cut.partition(), cut.offset()), _ -> new ArrayList<>()).add(cut));
+        byStart.values().stream().map(this::logged)
+            .filter(loss -> loss.kind() != Loss.Kind.COMMITTED || !counted.containsAll(loss.partitions())).forEach(certain::add);
         return Stream.of(certain, possible(replaced, certain), unclean(certain), handedOver()).flatMap(List::stream)
             .sorted(Loss.WORST_FIRST).toList();
+    }
+
+    private void noteLeaders(List<Dependencies.Share> replaced, Set<String> truncated) {
+        BiConsumer<Led, Origin> note = (led, at) -> {
+            if (truncated.contains(led.partition())) {
+                deposed.computeIfAbsent(led, _ -> new TreeSet<>()).add(at.timestamp());
+            }
+        };
+        replaced.forEach(share -> note.accept(new Led(share.partition().name(), share.broker()), share.relief().orElseThrow()));
+        for (Dependencies.Handover handover : replayed.health().dependencies().handovers()) {
+            handover.partitions().forEach(partition -> note.accept(new Led(partition.name(), handover.broker()), handover.at()));
+        }
+    }
+
+    /** Whether the node of a fault lost the lead of a partition through it, and by a time. */
+    private boolean led(Fault fault, String partition, long by) {
+        Long replaced = deposed.getOrDefault(new Led(partition, fault.nodes().getFirst()), Collections.emptyNavigableSet())
+            .floor(by + MOMENT_MS);
+        return !fault.isOfLink() && replaced != null && replaced >= fault.span().core().first() - MOMENT_MS;
     }
 
     /** @param isCommitted whether the offsets were below the replica's high watermark */
@@ -104,21 +121,20 @@ final class Losses {
     /** Several replicas can drop the same offsets, and the former leader has the most of them. */
     private Loss logged(List<Cut> same) {
         Cut cut = same.stream().max(Comparator.comparing(Cut::isCommitted).thenComparingLong(Cut::count)).orElseThrow();
-        Optional<Long> replaced = Optional.ofNullable(deposed.get(new Led(cut.partition(), cut.broker())))
-            .map(times -> times.floor(cut.time() + MOMENT_MS));
-        Optional<Fault> own = faults.last(cut.broker(), new Interval(cut.time() - SAME_FAULT_MS, cut.time()));
-        boolean hadLed = replaced.filter(time -> own.isPresent() && own.get().span().possible().first() <= time).isPresent();
+        Interval before = new Interval(cut.time() - SAME_FAULT_MS, cut.time());
+        Optional<Fault> own = faults.last(cut.broker(), before);
         // A follower can be ahead of the replica that takes over from a failed leader.
-        Optional<Fault> fault = hadLed ? own : faults.during(new Interval(cut.time() - SAME_FAULT_MS, cut.time()))
-            .filter(other -> !other.isOfLink() && deposed.containsKey(new Led(cut.partition(), other.nodes().getFirst()))
-                && deposed.get(new Led(cut.partition(), other.nodes().getFirst())).ceiling(other.span().core().first()) != null)
-            .reduce((_, later) -> later).or(() -> own);
-        boolean isOrderly = fault.filter(one -> !one.mayBeOrderly()).isEmpty() && !hadLed;
-        Loss.Kind kind = cut.isCommitted() ? Loss.Kind.COMMITTED : isOrderly ? Loss.Kind.HANDED_OVER : Loss.Kind.UNREPLICATED;
-        OptionalInt leader = fault.filter(one -> kind == Loss.Kind.UNREPLICATED && (hadLed || !one.isOf(cut.broker()))).stream()
-            .mapToInt(one -> one.nodes().getFirst()).findFirst();
-        return new Loss(kind, true, List.of(cut.partition()), OptionalLong.of(cut.offset()), OptionalLong.of(cut.count()), leader,
-            leader.isPresent() ? written(fault.orElseThrow(), cut.time()) : When.by(cut.time()), cut.time(), fault,
+        Optional<Fault> ofLeader = own.filter(fault -> led(fault, cut.partition(), cut.time()))
+            .or(() -> faults.during(before).filter(fault -> led(fault, cut.partition(), cut.time())).reduce((_, later) -> later));
+        Optional<Fault> fault = ofLeader.or(() -> own);
+        boolean isRoutine =
+            fault.filter(one -> !one.mayBeOrderly()).isEmpty() && (cut.count() < Loss.UNDER_WAY || ofLeader.isEmpty());
+        Loss.Kind kind = cut.isCommitted() ? Loss.Kind.COMMITTED : isRoutine ? Loss.Kind.HANDED_OVER : Loss.Kind.UNREPLICATED;
+        Optional<Fault> writer = ofLeader.filter(_ -> kind != Loss.Kind.COMMITTED);
+        When written = writer.map(one -> one.mayBeOrderly() ? When.by(one.span().from().latest()) : written(one, cut.time()))
+            .orElse(When.by(cut.time()));
+        return new Loss(kind, true, List.of(cut.partition()), OptionalLong.of(cut.offset()), OptionalLong.of(cut.count()),
+            writer.stream().mapToInt(one -> one.nodes().getFirst()).findFirst(), written, cut.time(), fault,
             Evidence.logged(cut.line()));
     }
 

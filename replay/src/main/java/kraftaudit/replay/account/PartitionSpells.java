@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.replay.account.facts.Evidence;
 import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.Inference;
@@ -22,6 +23,7 @@ import kraftaudit.replay.health.Dependencies;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
+import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionState;
 
@@ -73,16 +75,47 @@ final class PartitionSpells {
 
     private void addBeforeNotice(Fault fault) {
         Map<Kind, List<Dependencies.Share>> byKind = new LinkedHashMap<>();
+        Map<Entity, Long> tookOver = shares.handedOverDuring(fault);
         for (Dependencies.Share share : shares.of(fault)) {
-            kind(fault, share).filter(kind -> isFelt(kind.span()))
-                .ifPresent(kind -> byKind.computeIfAbsent(kind, _ -> new ArrayList<>()).add(share));
+            kind(fault, share).stream().flatMap(kind -> split(kind, Optional.ofNullable(tookOver.get(share.partition()))))
+                .filter(kind -> isFelt(kind.span()))
+                .forEach(kind -> byKind.computeIfAbsent(kind, _ -> new ArrayList<>()).add(share));
         }
         boolean isRoutine = fault.mayBeOrderly() && !byKind.isEmpty() && recorded.isCalm(fault.span().core());
-        byKind.forEach(
-            (kind,
-             own) -> found.add(new PartitionSpell(own.stream().map(Dependencies.Share::partition).distinct().toList(),
-                 kind.state(), kind.isCertain(), kind.span(), fault.evidence().by(Inference.NEEDED_REPLICA), List.of(fault),
-                 own.getFirst().relief().filter(at -> at.timestamp() == kind.span().end().earliest()), isRoutine)));
+        byKind.forEach((kind, own) -> found.add(spell(fault, kind, own, isRoutine)));
+    }
+
+    private static PartitionSpell spell(Fault fault, Kind kind, List<Dependencies.Share> own, boolean isRoutine) {
+        Optional<Origin> relief = own.getFirst().relief().filter(at -> at.timestamp() + EFFECT_MS == kind.span().end().latest());
+        return new PartitionSpell(own.stream().map(Dependencies.Share::partition).distinct().toList(), kind.state(),
+            kind.isCertain(), kind.span(), fault.evidence().by(Inference.NEEDED_REPLICA), List.of(fault), relief, isRoutine);
+    }
+
+    /** A broker that is stopped can hand the lead to one whose failure Kafka has not noticed yet. */
+    private static Stream<Kind> split(Kind kind, Optional<Long> tookOver) {
+        if (kind.state() != PartitionSpell.State.LEADER_DOWN || tookOver.filter(kind.span()::holdsAt).isEmpty()) {
+            return Stream.of(kind);
+        }
+        When moved = effect(tookOver.get());
+        return Stream.of(new Kind(PartitionSpell.State.WAITS, kind.isCertain(), Span.of(kind.span().from(), moved)),
+            new Kind(kind.state(), kind.isCertain(), kind.span().beginning(moved)));
+    }
+
+    private static When effect(long record) {
+        return new When(record, record + EFFECT_MS);
+    }
+
+    /** The record that took a partition from a failed broker, unless that served it again before. */
+    private static Optional<When> until(Fault fault, Dependencies.Share share, boolean hasEnded) {
+        Optional<When> relieved = share.relief().map(at -> effect(at.timestamp()));
+        // Followers and clients need a moment to connect again.
+        Optional<When> back = fault.span().until().map(end -> new When(end.earliest(), end.latest() + 2 * EFFECT_MS));
+        if (!hasEnded) {
+            return Stream.concat(relieved.stream(), back.stream()).reduce(When::orSooner);
+        }
+        // A new process leads nothing before it has registered, but it can fetch as a follower.
+        return relieved.map(end -> share.led() ? end : end.orSooner(When.after(fault.span().end().earliest())))
+            .or(() -> back.filter(end -> When.isKnown(end.latest())));
     }
 
     private boolean isFelt(Span span) {
@@ -92,16 +125,13 @@ final class PartitionSpells {
 
     private Optional<Kind> kind(Fault fault, Dependencies.Share share) {
         Span span = fault.span();
-        Optional<When> relieved = share.relief().map(at -> new When(at.timestamp(), at.timestamp() + EFFECT_MS));
+        Optional<When> relieved = share.relief().map(at -> effect(at.timestamp()));
         if (share.isDrop()) {
             return Optional.of(new Kind(PartitionSpell.State.WAITS, true, untilDrop(fault, relieved.orElseThrow())));
         }
         PartitionSpell.State state = share.led() ? PartitionSpell.State.LEADER_DOWN : PartitionSpell.State.WAITS;
         boolean cameBackNew = fault.states().contains(NodeState.DEAD) && !span.lasts() && !fault.mayBeOrderly();
-        // A new process serves nothing before its registration has taken its partitions away.
-        Optional<When> until =
-            fault.hasEnded() || cameBackNew ? relieved.or(() -> span.until().filter(end -> When.isKnown(end.latest())))
-                : relieved.map(end -> end.orSooner(span.end())).or(span::until);
+        Optional<When> until = until(fault, share, fault.hasEnded() || cameBackNew);
         if (fault.states().equals(Set.of(NodeState.STOPPED))) {
             return Optional.of(new Kind(state, true, new Span(span.from(), until)))
                 .filter(kind -> relieved.isPresent() && kind.span().atLeast(filesEnd) > EFFECT_MS);
@@ -109,13 +139,19 @@ final class PartitionSpells {
         if (fault.isDown() && !fault.mayBeOrderly() || cameBackNew) {
             return Optional.of(new Kind(state, true, new Span(span.from(), until)));
         }
+        return whileRunning(fault, share, state, until);
+    }
+
+    /** A broker that may have run only held up writes for certain if replication is seen to have failed. */
+    private Optional<Kind> whileRunning(Fault fault, Dependencies.Share share, PartitionSpell.State state, Optional<When> until) {
+        Span span = fault.span();
         Optional<Span> unreplicated = fault.reach().replication().filter(_ -> hasPartnerIn(share, fault.reach().brokers()))
             .map(replication -> new Span(replication.from(), until)).filter(time -> time.atLeast(filesEnd) > EFFECT_MS);
         if (unreplicated.isPresent()) {
             return Optional.of(new Kind(PartitionSpell.State.WAITS, true, unreplicated.get()));
         }
         boolean mayBeUnreachable =
-            !fault.isOfLink() && (relieved.isPresent() || fault.isDown() || !fault.reach().controllers().isEmpty());
+            !fault.isOfLink() && (share.relief().isPresent() || fault.isDown() || !fault.reach().controllers().isEmpty());
         return Optional.of(new Kind(state, false, new Span(span.from(), until)))
             .filter(_ -> mayBeUnreachable && (!fault.mayBeOrderly() || !recorded.isCalm(span.core())));
     }
@@ -155,13 +191,12 @@ final class PartitionSpells {
     private PartitionSpell recorded(List<Episode> episodes, List<Fault> lacking, boolean isPlanned) {
         Episode first = episodes.getFirst();
         long time = first.began().time();
-        Optional<When> until = first.ended()
-            .map(end -> end.type() == Cause.Type.GAP ? When.after(end.time()) : new When(end.time(), end.time() + EFFECT_MS));
+        Optional<When> until =
+            first.ended().map(end -> end.type() == Cause.Type.GAP ? When.after(end.time()) : effect(end.time()));
         return new PartitionSpell(episodes.stream().map(episode -> episode.partition().orElseThrow()).toList(),
             first.type() == Episode.Type.OFFLINE ? PartitionSpell.State.NO_LEADER : PartitionSpell.State.REFUSES, true,
-            new Span(first.from().checkpoint() ? When.by(time) : new When(time, time + EFFECT_MS), until),
-            Evidence.proven(first.from().offset()), lacking,
-            first.ended().filter(end -> end.type() != Cause.Type.GAP).map(Cause::at),
+            new Span(first.from().checkpoint() ? When.by(time) : effect(time), until), Evidence.proven(first.from().offset()),
+            lacking, first.ended().filter(end -> end.type() != Cause.Type.GAP).map(Cause::at),
             isPlanned && lacking.stream().allMatch(Fault::mayBeOrderly));
     }
 

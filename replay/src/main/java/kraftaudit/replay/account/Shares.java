@@ -20,14 +20,18 @@ import kraftaudit.replay.state.Entity;
 /** Finds the partitions that depended on the brokers of a fault. */
 final class Shares {
     private static final long SLACK_MS = 3_000;
+    /** A quorum that can record a handover has fenced a failed broker within this time. */
+    private static final long UNNOTICED_MS = 60_000;
 
     /** By the broker that was relieved, and the drops also by their leader. */
     private final Map<Integer, NavigableMap<Long, List<Dependencies.Share>>> relieved = new HashMap<>();
     private final Map<Integer, NavigableMap<Long, List<Dependencies.Share>>> noted = new HashMap<>();
+    private final NavigableMap<Long, Dependencies.Handover> handovers = new TreeMap<>();
     private final Optional<ClusterState> end;
 
     Shares(Dependencies dependencies, Optional<ClusterState> end) {
         this.end = end;
+        dependencies.handovers().forEach(handover -> handovers.put(handover.at().timestamp(), handover));
         for (Dependencies.Share share : dependencies.relieved()) {
             long time = share.relief().orElseThrow().timestamp();
             of(relieved, share.broker()).computeIfAbsent(time, _ -> new ArrayList<>()).add(share);
@@ -61,6 +65,17 @@ final class Shares {
             kept(node, span, from, until).stream().filter(share -> seen.add(share.partition())).forEach(shares::add);
         }
         return shares;
+    }
+
+    /** When other brokers gave up the lead of partitions in order, while a fault lasted that nobody had wanted. */
+    Map<Entity, Long> handedOverDuring(Fault fault) {
+        Map<Entity, Long> times = new HashMap<>();
+        long from = fault.span().from().latest();
+        if (!fault.mayBeOrderly()) {
+            handovers.subMap(from, true, Math.clamp(fault.span().end().earliest(), from, from + UNNOTICED_MS), true)
+                .forEach((time, handover) -> handover.partitions().forEach(partition -> times.put(partition, time)));
+        }
+        return times;
     }
 
     private static boolean isPartOf(Fault fault, int node, Dependencies.Share share) {

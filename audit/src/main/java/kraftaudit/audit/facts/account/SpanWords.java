@@ -7,7 +7,7 @@ import kraftaudit.replay.account.facts.When;
 /** Times and lengths that are only known within bounds. */
 public final class SpanWords {
     /** Bounds that are this close are given as one value. */
-    private static final long EXACT_MS = 3_000;
+    private static final long EXACT_MS = 3_500;
     private static final long EFFECT_MS = 1_000;
 
     private SpanWords() {

@@ -18,7 +18,6 @@ import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.Inference;
 import kraftaudit.replay.account.facts.Loss;
-import kraftaudit.replay.account.facts.NodeState;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.Chronicle;
@@ -48,9 +47,10 @@ public final class Accounts {
     public static List<IncidentAccount> incidents(Analysis period) {
         record InPeriod(List<IncidentAccount> incidents) {
         }
-        return period.derivedForPeriod(InPeriod.class, _ -> new InPeriod(of(period).incidents().stream()
-            .filter(incident -> incident.time().overlaps(period.times()))
-            .filter(incident -> incident.hasSeriousLoss() || !hasSkew(incident, period)).toList())).incidents();
+        return period.derivedForPeriod(InPeriod.class,
+            _ -> new InPeriod(of(period).incidents().stream().filter(incident -> incident.time().overlaps(period.times()))
+                .filter(incident -> incident.hasSeriousLoss() || !hasSkew(incident, period)).toList()))
+            .incidents();
     }
 
     private static boolean hasSkew(IncidentAccount incident, Analysis analysis) {
@@ -75,10 +75,8 @@ public final class Accounts {
 
     /** The cause of an incident, if that is one broker's links to the others, and nothing else went wrong. */
     public static Optional<Fault> ofReplication(IncidentAccount incident) {
-        return incident.faults().stream().findFirst()
-            .filter(fault -> incident.faults().size() == 1 && !fault.isOfLink() && !fault.takesVote() && fault.reason().isEmpty()
-                && fault.reach().brokers().size() > 1 && !fault.states().contains(NodeState.DEAD)
-                && !incident.triggers().isEmpty() && !incident.impact().isEmpty());
+        boolean isOnlyCause = incident.faults().size() == 1 && !incident.triggers().isEmpty() && !incident.impact().isEmpty();
+        return incident.faults().stream().filter(fault -> isOnlyCause && fault.isOfReplication()).findFirst();
     }
 
     /** Whether the records alone name a follower for what the account knows to be a fault of replication. */

@@ -70,6 +70,11 @@ public record Fault(List<Integer> nodes, Set<NodeState> states, Optional<CauseKi
         return isDown() || !reach.controllers().isEmpty() || states.contains(NodeState.SLOW_DISK);
     }
 
+    /** Whether a broker that kept in touch with the quorum could not replicate with several others. */
+    public boolean isOfReplication() {
+        return !isOfLink() && !takesVote() && reason.isEmpty() && reach.brokers().size() > 1 && !states.contains(NodeState.DEAD);
+    }
+
     public Fault during(Span other) {
         return new Fault(nodes, states, reason, reach, other, evidence, back);
     }

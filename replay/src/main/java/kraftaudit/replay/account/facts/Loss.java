@@ -21,7 +21,8 @@ public record Loss(Kind kind, boolean isCertain, List<String> partitions, Option
     /** Certain before possible, then by kind, and then the largest. */
     public static final Comparator<Loss> WORST_FIRST = Comparator.comparing((Loss loss) -> !loss.isCertain)
         .thenComparing(Loss::kind).thenComparingLong(loss -> -loss.count.orElse(0)).thenComparingLong(Loss::time);
-    private static final long UNDER_WAY = 10;
+    /** A leader can have a few writes under way with any setting of acks, but not this many. */
+    public static final long UNDER_WAY = 10;
 
     public Loss {
         partitions = List.copyOf(partitions);

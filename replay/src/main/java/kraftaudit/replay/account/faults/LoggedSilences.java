@@ -62,12 +62,12 @@ final class LoggedSilences {
         long sent = first - waited;
         When from = !failed.timedOut() ? new When(first - RETRY_MS, first)
             // Over a slow link, the request before it can just have got through.
-            : new When(sent - (channel == Silence.Channel.QUORUM ? QUORUM_TIMEOUT_MS : FETCH_MS),
+            : new When(sent - (channel == Silence.Channel.QUORUM ? QUORUM_TIMEOUT_MS : 0) - FETCH_MS,
                 failed.waited() > 0 ? sent + FETCH_MS : first);
         boolean goesOn =
             Math.min(filesEnd, log.last().millis()) - last <= REPEATED_WITHIN_MS && filesEnd - last <= Absences.SLACK_MS;
-        Span span = new Span(hadFetchOpen(failed, sent) ? from : When.by(from.latest()),
-            goesOn ? Optional.empty() : Optional.of(When.after(Math.max(sent, last - Math.min(waited, usualTimeout)))));
+        Span span = new Span(hadFetchOpen(failed, sent) ? from : When.by(from.latest()), goesOn ? Optional.empty()
+            : Optional.of(When.after(Math.max(sent, last - Math.min(waited, usualTimeout) - FETCH_MS))));
         return new Silence(node, failed.peer(), channel, failed.timedOut() ? Silence.Sign.TIMED_OUT : Silence.Sign.REFUSED, span,
             new Interval(sent, last), Evidence.logged(failed.line()), Optional.empty());
     }

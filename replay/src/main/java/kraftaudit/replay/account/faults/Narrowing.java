@@ -82,7 +82,7 @@ final class Narrowing {
     private Fault blamed(Suspect suspect) {
         Span span = span(suspect);
         Set<NodeState> states = states(suspect, span);
-        if (states.stream().allMatch(NodeState::isDown)) {
+        if (states.stream().allMatch(NodeState::isDown) && !mayBeNewProcess(suspect)) {
             span = whileDown(suspect.node(), span);
         }
         Silence first =
@@ -101,7 +101,8 @@ final class Narrowing {
         if (suspect.nodes.size() > 1 || suspect.on(Silence.Channel.QUORUM).findAny().isEmpty()) {
             return new Span(from, until);
         }
-        When since = from.notBefore(signs.lastHeard(node, from.latest() - MOMENT_MS) - MOMENT_MS);
+        When since =
+            mayBeNewProcess(suspect) ? from : from.notBefore(signs.lastHeard(node, from.latest() - MOMENT_MS) - MOMENT_MS);
         long earliest = until.map(When::earliest).orElseGet(
             () -> suspect.silences.stream().mapToLong(silence -> Math.min(filesEnd, silence.seen().last())).max().orElseThrow());
         long latest = Math.min(until.map(When::latest).orElse(When.NEVER),
@@ -110,6 +111,12 @@ final class Narrowing {
             return Span.since(since);
         }
         return Span.of(since, lastComplaint(node, from.latest(), new When(earliest, latest)));
+    }
+
+    /** The next process of a node can vote long before the session of the last one has expired. */
+    private static boolean mayBeNewProcess(Suspect suspect) {
+        return suspect.silences.stream()
+            .anyMatch(silence -> silence.sign().isFencing() && silence.sign() != Silence.Sign.FENCED && !silence.span().lasts());
     }
 
     /** A node that is out of touch keeps logging that. So it was back soon after its last failed call. */
@@ -142,17 +149,8 @@ final class Narrowing {
             return states;
         }
         int node = suspect.node();
-        boolean cameBack = suspect.has(Silence.Sign.FENCED) || When.isKnown(span.end().latest()) && isSameProcess(node, span)
-            || ranWhenCopied(node, span.from().latest()) && isLastProcess(node, span);
-        boolean isRefused = suspect.silences.stream().anyMatch(one -> one.sign() == Silence.Sign.REFUSED && one.peer() == node);
-        if (!cameBack && (isRefused || suspect.on(Silence.Channel.QUORUM).findAny().isPresent())) {
-            states.add(NodeState.DEAD);
-            if (suspect.has(Silence.Sign.FENCED_OR_STOPPED) || mayHaveStopped(suspect, span, isRefused)) {
-                states.add(NodeState.STOPPED);
-            }
-        }
-        if (isRefused && !cameBack && suspect.silences.stream().noneMatch(one -> one.sign() == Silence.Sign.TIMED_OUT)) {
-            states.removeAll(Set.of(NodeState.FROZEN, NodeState.SLOW));
+        if (!keptProcess(suspect, span)) {
+            addEnds(suspect, span, states);
         }
         if (ranDuring(node, span)) {
             states.removeIf(NodeState::isDown);
@@ -161,6 +159,27 @@ final class Narrowing {
             states.removeIf(state -> !state.isDown());
         }
         return states;
+    }
+
+    private boolean keptProcess(Suspect suspect, Span span) {
+        int node = suspect.node();
+        return suspect.has(Silence.Sign.FENCED) || When.isKnown(span.end().latest()) && isSameProcess(node, span)
+            || ranWhenCopied(node, span.from().latest()) && isLastProcess(node, span);
+    }
+
+    /** A process that is frozen or slow keeps its ports open. */
+    private void addEnds(Suspect suspect, Span span, Set<NodeState> states) {
+        boolean isRefused =
+            suspect.silences.stream().anyMatch(one -> one.sign() == Silence.Sign.REFUSED && one.peer() == suspect.node());
+        if (isRefused || suspect.on(Silence.Channel.QUORUM).findAny().isPresent()) {
+            states.add(NodeState.DEAD);
+            if (suspect.has(Silence.Sign.FENCED_OR_STOPPED) || mayHaveStopped(suspect, span, isRefused)) {
+                states.add(NodeState.STOPPED);
+            }
+        }
+        if (isRefused && !suspect.has(Silence.Sign.TIMED_OUT)) {
+            states.removeAll(Set.of(NodeState.FROZEN, NodeState.SLOW));
+        }
     }
 
     /** A broker that is stopped asks the controller first, unless that commits nothing. A controller just goes. */
