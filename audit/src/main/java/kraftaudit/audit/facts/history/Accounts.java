@@ -68,6 +68,21 @@ public final class Accounts {
         return losses.stream().anyMatch(Loss::isSerious) && !mayLoseCommitted(incident) ? losses : List.of();
     }
 
+    /** Those whose serious losses are among some lines about truncations. */
+    public static List<IncidentAccount> thatLost(List<LogEvent> cuts, Analysis analysis) {
+        Set<String> places = cuts.stream().map(Accounts::place).collect(Collectors.toSet());
+        return incidents(analysis).stream()
+            .filter(incident -> acknowledgedByLeader(incident).stream().map(Accounts::place).anyMatch(places::contains)).toList();
+    }
+
+    private static String place(LogEvent cut) {
+        return cut.field(Field.PARTITION).orElse("") + " " + cut.field(Field.OFFSET).orElse("");
+    }
+
+    private static String place(Loss loss) {
+        return loss.partitions().getFirst() + " " + loss.first().orElseThrow();
+    }
+
     /** After an unclean election, a truncation can have taken more than the writes with acks=1. */
     public static boolean mayLoseCommitted(IncidentAccount incident) {
         return incident.losses().stream().anyMatch(loss -> loss.kind() == Loss.Kind.COMMITTED);
@@ -91,8 +106,8 @@ public final class Accounts {
             loss -> loss.isCertain() && loss.kind() == Loss.Kind.HANDED_OVER && loss.fault().isPresent() && loss.isSmall());
         Set<String> cuts =
             Stream.concat(routine, incidents(analysis).stream().flatMap(incident -> acknowledgedByLeader(incident).stream()))
-                .map(loss -> loss.partitions().getFirst() + " " + loss.first().orElseThrow()).collect(Collectors.toSet());
-        return cut -> cuts.contains(cut.field(Field.PARTITION).orElse("") + " " + cut.field(Field.OFFSET).orElse(""));
+                .map(Accounts::place).collect(Collectors.toSet());
+        return cut -> cuts.contains(place(cut));
     }
 
     private static Account find(Analysis analysis) {

@@ -177,8 +177,14 @@ final class LoggedTrouble {
 
     private void broken(Verdict verdict, Severity severity, LogTrouble trouble, List<Assessment> assessments) {
         Where when = new Where("", OptionalLong.empty(), OptionalInt.empty(), trouble.began().utc(), Optional.empty(), false);
+        List<Assessment> all = new ArrayList<>(assessments);
+        if (trouble.kind() == Kind.TAILS_CUT) {
+            // The account words the loss, and these lines are the finding behind it.
+            Accounts.thatLost(trouble.events(), input.analysis()).forEach(incident -> all.add(
+                Assessment.of(Urgency.LOST, new RootCause.Unreplicated(incident.time().first()), "").as(Role.DETAIL)));
+        }
         verdict.brokenDuring(Troubles.interval(trouble, input.analysis()), severity, when,
-            Stories.of(trouble).clause() + " (" + cause(trouble).line() + ")", assessments);
+            Stories.of(trouble).clause() + " (" + cause(trouble).line() + ")", all);
     }
 
     /** Empty if it is only a note. */

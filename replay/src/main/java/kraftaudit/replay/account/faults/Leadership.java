@@ -27,9 +27,11 @@ public final class Leadership {
 
     /** @param heldUp the times in which a leader's writes waited */
     public Leadership(List<Term> terms, List<VoterStep> steps, List<Interval> heldUp) {
-        terms.forEach(term -> this.terms.put(term.elected(), term));
+        // A record can have any number as its timestamp.
+        terms.stream().filter(term -> When.isKnown(term.elected()) && When.isKnown(term.last()))
+            .forEach(term -> this.terms.put(term.elected(), term));
         steps.forEach(step -> voters.put(step.time(), step));
-        Stream<Interval> gaps = terms.stream().filter(term -> term.successor().isPresent() && !term.wasHandedOver())
+        Stream<Interval> gaps = terms().stream().filter(term -> term.successor().isPresent() && !term.wasHandedOver())
             .map(term -> new Interval(term.last() - PATIENCE_MS, term.successor().getAsLong()));
         Stream.concat(gaps, heldUp.stream()).sorted(Comparator.comparingLong(Interval::first)).forEach(this::addUnsteady);
     }
