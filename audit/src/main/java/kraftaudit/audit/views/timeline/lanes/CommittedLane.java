@@ -70,7 +70,7 @@ final class CommittedLane {
                 && previous != Standing.UNDECIDED;
             boolean followsBar = previousSet.isPresent() && set.isPresent();
             if (followsBar && set.equals(previousSet) && !becomesUndecided) {
-                bars.add(extended(bars.removeLast(), row));
+                extend(bars, row);
             } else if (followsBar && !row.facts().orElseThrow().nodesAreKnown() && row.standing() != Standing.SPLIT) {
                 addOpenChange(bars, row, bar(row, set));
             } else if (followsBar) {
@@ -168,8 +168,16 @@ final class CommittedLane {
             .with(set.fact() instanceof Fact.Voters voters ? voters.open(row.standing() == Standing.UNDECIDED) : set.fact());
     }
 
-    private static Item extended(Item bar, QuorumRow row) {
-        return during(bar, row.last().orElseThrow(), bar.timestampFrom(), Math.max(bar.timestampFrom(), row.until()));
+    /** A change that has no known end is still taking effect during the later rows of the same voters. */
+    private static void extend(List<Item> bars, QuorumRow row) {
+        Item bar = bars.removeLast();
+        long from = bar.timestampFrom();
+        if (row.settled() > Math.max(from, row.from()) && !bars.isEmpty() && bars.getLast().fact() instanceof Fact.Changing) {
+            from = row.settled();
+            Item change = bars.removeLast();
+            bars.add(during(change, change.offsetTo(), change.timestampFrom(), from));
+        }
+        bars.add(during(bar, row.last().orElseThrow(), from, Math.max(from, row.until())));
     }
 
     private static Item during(Item bar, long offsetTo, long from, long until) {
