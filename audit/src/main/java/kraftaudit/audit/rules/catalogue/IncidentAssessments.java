@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.Accounts;
+import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.lineage.BreakIncidents;
 import kraftaudit.audit.facts.nodes.ClusterEnd;

@@ -1,4 +1,4 @@
-package kraftaudit.audit.facts.history;
+package kraftaudit.audit.facts.account;
 
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +9,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.history.CommonClock;
+import kraftaudit.audit.facts.history.Discard;
+import kraftaudit.audit.facts.history.DiscardedWrites;
+import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.replicas.MessageLoss;
 import kraftaudit.audit.facts.replicas.Replica;
