@@ -142,6 +142,7 @@ public final class FateWords {
                 + " may have acknowledged it, and then came back without it";
             case Fate.Contradicted contradicted -> "; but " + logged(contradicted.commit());
             case Fate.Restored _ -> "; the log was restored to an earlier offset";
+            case Fate.Unwitnessed _ -> "; but no node logged a truncation, and nothing rules out a restore";
             case Fate.HeldByMajority _ -> "; but a majority of the new voters had it, and none truncated it";
         };
     }

@@ -85,6 +85,10 @@ public sealed interface Fate {
     record Contradicted(LoggedCommit commit) implements PerhapsCommitted {
     }
 
+    /** No node logged a truncation, and nothing rules out that all controllers were restored after its commit. */
+    record Unwitnessed() implements PerhapsCommitted {
+    }
+
     /** A majority of the new voters had it, and none logged a truncation. */
     record HeldByMajority() implements PerhapsCommitted {
     }

@@ -24,7 +24,6 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
@@ -32,12 +31,17 @@ import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.copy.traces.EmptiedVoters;
 import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.sightings.BlindSpot;
 import kraftaudit.replay.quorum.sightings.CheckedZones;
 import kraftaudit.replay.quorum.sightings.NodeReplay;
 import kraftaudit.replay.quorum.sightings.Sighting;
 import kraftaudit.replay.quorum.sightings.UnchangedOffsets;
 import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
+import kraftaudit.replay.quorum.witness.Blackouts;
+import kraftaudit.replay.quorum.witness.Handover;
+import kraftaudit.replay.quorum.witness.RiskyMoment;
+import kraftaudit.replay.textlog.LogCoverage.Lines;
 import kraftaudit.replay.textlog.LogLine;
 import kraftaudit.replay.textlog.NodeLog;
 import kraftaudit.replay.textlog.NodeLog.RaftLine;
@@ -49,6 +53,7 @@ final class LoggedChanges {
     /** How exact the time of a change has to be. */
     private static final long EXACT_MS = 5000;
     private static final int UNKNOWN_EPOCH = -1;
+    private final QuorumEvidence quorum;
     private final CaptureHistory cluster;
     private final Branch main;
     private final LogClock clock;
@@ -65,15 +70,16 @@ final class LoggedChanges {
     private final NavigableMap<Long, Event.LeaderChange> elections = new TreeMap<>();
 
     /** The cluster must have a branch. */
-    LoggedChanges(CaptureHistory cluster, TextLogs logs, List<Break> breaks) {
+    LoggedChanges(QuorumEvidence quorum, List<Break> breaks) {
+        this.quorum = quorum;
         this.breaks = breaks;
-        this.cluster = cluster;
+        cluster = quorum.cluster();
         main = cluster.main().orElseThrow();
         main.state().elections().forEach(election -> elections.put(election.at().offset(), election));
         // Older lines are of a history that was formatted away.
         long created = elections.containsKey(0L) ? elections.get(0L).at().timestamp() - SKEW_MS : 0;
         clock = new LogClock(cluster, main);
-        for (NodeLog log : logs.nodes()) {
+        for (NodeLog log : quorum.textLogs().nodes()) {
             List<RaftLine> lines = CheckedZones.of(log, main, clock).stream()
                 .filter(line -> line.message() instanceof RaftMessage.Break || line.time().utc().orElse(created) >= created)
                 .toList();
@@ -236,9 +242,26 @@ final class LoggedChanges {
             .filter(election -> !recordedIn(best.record()).contains(election.at().epoch()) || replaced)
             .filter(election -> main.held().has(offset, election.at().epoch())).findFirst();
         List<Integer> emptied = emptied(same, next);
-        return !emptied.isEmpty() ? new Fate.Forgotten(emptied, onlySign)
-            : new Fate.Lost(next.stream().mapToInt(Event.LeaderChange::leaderId).findFirst(), replaced ? main.proofsOf(offset)
-                    : List.of(), onlySign);
+        if (!emptied.isEmpty()) {
+            return new Fate.Forgotten(emptied, onlySign);
+        }
+        return truncations(same).isEmpty() && next.filter(election -> mayBeRestored(same, election)).isPresent()
+            ? new Fate.Unwitnessed() : new Fate.Lost(next.stream().mapToInt(Event.LeaderChange::leaderId).findFirst(),
+                replaced ? main.proofsOf(offset) : List.of(), onlySign);
+    }
+
+    /** A restore before an election drops records without a truncation. Text logs can still show that no majority had one. */
+    private boolean mayBeRestored(List<Sighting> same, Event.LeaderChange election) {
+        VoterSet voters = same.getFirst().record().voters();
+        return Blackouts.of(quorum).stream().filter(blackout -> blackout.witness().isEmpty()).map(RiskyMoment::handover)
+            .filter(pause -> pause.offset() == election.at().offset())
+            .anyMatch(pause -> voters.ids().stream().filter(id -> !neverRead(id, same, pause)).count() >= voters.majority());
+    }
+
+    private boolean neverRead(int node, List<Sighting> same, Handover pause) {
+        return Collections.disjoint(same.stream().map(Sighting::line).toList(), linesByNode.getOrDefault(node, List.of()))
+            && quorum.textLogs().ofNode(node).stream().anyMatch(log -> log.last().utc().isPresent()
+                && log.coverage().covers(Lines.QUORUM, pause.pause().first(), pause.pause().last()));
     }
 
     private boolean reachedMajority(List<Sighting> same) {

@@ -67,7 +67,7 @@ public final class QuorumChanges {
         }
         Branch main = cluster.main().get();
         List<Break> breaks = quorum.breaksWithin();
-        LoggedChanges logged = new LoggedChanges(cluster, quorum.textLogs(), breaks);
+        LoggedChanges logged = new LoggedChanges(quorum, breaks);
         Map<Branch, List<Transition>> records = new IdentityHashMap<>();
         cluster.branches().forEach(branch -> records.put(branch, Transitions.all(cluster, branch)));
         Map<QuorumChange.Identity, QuorumChange> written = new LinkedHashMap<>();
