@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.LeaderEpochs;
@@ -73,5 +75,14 @@ public record CopyHistory(CopyId id, DirectoryScan scan, HeldOffsets held, List<
     /** The entries of leader-epoch-checkpoint; none if it is missing, or Kafka would refuse it. */
     public List<LeaderEpochs.Start> epochStarts() {
         return scan.leaderEpochs().flatMap(FileReading::value).map(LeaderEpochs::starts).orElse(List.of());
+    }
+
+    /** Whether it has a producer snapshot of its end. Kafka writes one when it shuts down, and when it starts after a crash. */
+    public boolean wasClosedAtEnd() {
+        OptionalLong end = OptionalLong.of(held().endOffset());
+        List<FileKind> atEnd = scan().directory().files().stream().filter(file -> file.offset().equals(end))
+            .map(CapturedFile::kind).toList();
+        // A new segment begins with such a snapshot too.
+        return atEnd.contains(FileKind.PRODUCER_SNAPSHOT) && !atEnd.contains(FileKind.SEGMENT);
     }
 }

@@ -49,8 +49,15 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** Trouble whose own lines show its cause, if anything does. */
     public LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events) {
-        this(kind, node, endings, events, at(node, cause(endings, events).map(CauseKind::of)
-            .orElseGet(() -> CauseKind.of(endings.getFirst()))), Optional.empty(), Optional.empty(), Optional.empty());
+        this(kind, node, endings, events, at(node, shownCause(endings, events)), Optional.empty(), Optional.empty(),
+            Optional.empty());
+    }
+
+    /** The halt can show a cause although the failed start after it does not. */
+    private static CauseKind shownCause(List<Ending> endings, List<LogEvent> events) {
+        CauseKind latest = cause(endings, events).map(CauseKind::of).orElseGet(() -> CauseKind.of(endings.getFirst()));
+        return latest.isShown() ? latest : endings.stream().limit(1).filter(first -> first.kind() == Ending.Kind.HALTED)
+            .map(CauseKind::of).findFirst().orElse(latest);
     }
 
     private static Blame at(NodeLog node, CauseKind cause) {

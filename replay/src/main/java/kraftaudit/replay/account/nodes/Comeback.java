@@ -32,13 +32,18 @@ public record Comeback(CauseKind cause, LogEvent shownBy) {
             KafkaProcess earlier = log.processes().get(i - 1);
             KafkaProcess next = log.processes().get(i);
             // Otherwise, the lines of a whole process can be missing.
-            earlier.ending().filter(ending -> log.coverage().covers(Lines.LIFE, ending.at().millis(), next.first().millis()))
+            earlier.ending().filter(ending -> log.coverage().covers(Lines.LIFE, began(ending), next.first().millis()))
                 // Only a process that had finished starting is sure to mark its disk as clean when it stops.
                 .filter(ending -> ending.kind() != Ending.Kind.STOPPED || earlier.ready().isPresent())
                 .ifPresent(ending -> of(ending, during(earlier, events), loggedBy(next, events))
                     .ifPresent(comeback -> found.putIfAbsent(ending, comeback)));
         }
         return found;
+    }
+
+    /** The lines that finish a shutdown can be missing as well. */
+    private static long began(Ending ending) {
+        return ending.stated().map(LogEvent::first).orElse(ending.at()).millis();
     }
 
     private static Optional<Comeback> of(Ending ending, List<LogEvent> before, List<LogEvent> after) {

@@ -76,6 +76,11 @@ final class Contacts {
         if (leader == node) {
             return Optional.empty();
         }
+        if (refusesOthers(term, node, time)) {
+            // The address of the leader can be wrong, or its port closed.
+            return toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed)
+                .filter(failed -> failed.timedOut() && missesLeader(failed, term)).findFirst();
+        }
         if (othersMiss(leader, node, time)) {
             // Several nodes can be cut off at once. A leader that stays one is heard by a majority.
             return toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed)
@@ -85,6 +90,13 @@ final class Contacts {
         return toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed)
             .filter(failed -> failed.peer() != node && (failed.peer() < 0 || !othersMiss(failed.peer(), node, time)))
             .min(Comparator.comparing(failed -> failed.purpose() != Purpose.QUORUM));
+    }
+
+    /** Whether a leader refused another node's connections during its term, and that node's log ends before they stopped. */
+    private boolean refusesOthers(Term term, int except, long time) {
+        return all.stream().filter(call -> call.caller() != except && call.isToController() && !call.failed().timedOut())
+            .filter(call -> call.failed().peer() == term.leader() && call.failed().last().millis() > term.elected())
+            .anyMatch(call -> call.logEnd() < time && call.goesOnAt(call.logEnd()));
     }
 
     /** Until when a node's calls to the other voters timed out without a pause, after a period in which they began to. */

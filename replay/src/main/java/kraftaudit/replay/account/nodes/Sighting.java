@@ -18,9 +18,10 @@ import kraftaudit.replay.state.Origin;
  * @param last    its last record
  * @param process what {@code collect} saw, or the user says
  * @param noted   when {@code collect} began to copy it, in milliseconds since 1970; negative if it did not
+ * @param wasClosed  whether Kafka shut down, or started again, after that record
  * @param isObserver whether the node is known to have no vote
  */
-public record Sighting(Origin last, CopyNotes.Kafka process, long noted, boolean isObserver) {
+public record Sighting(Origin last, CopyNotes.Kafka process, long noted, boolean wasClosed, boolean isObserver) {
     /** By node id. */
     public static Map<Integer, Sighting> of(CaptureHistory history) {
         Map<Integer, Sighting> all = new TreeMap<>();
@@ -42,7 +43,7 @@ public record Sighting(Origin last, CopyNotes.Kafka process, long noted, boolean
         CopyNotes.Kafka process = notes.filter(CopyNotes::sawKafka).map(CopyNotes::kafka)
             .orElse(saidStopped ? CopyNotes.Kafka.STOPPED : CopyNotes.Kafka.UNKNOWN);
         return new Sighting(new Origin(copy.held().endOffset() - 1, last.epoch(), last.lastTimestamp(), false), process,
-            notes.map(note -> note.from().toEpochMilli()).orElse(-1L), isObserver);
+            notes.map(note -> note.from().toEpochMilli()).orElse(-1L), copy.wasClosedAtEnd(), isObserver);
     }
 
     long time() {

@@ -112,6 +112,10 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
         boolean unanswered = contacts.lastTimeoutTo(open.node(), lastSign, seen.noted()).stream()
             .anyMatch(timeout -> longSilent || Math.min(seen.noted(), timeout) - lastSign >= BEHIND_MS);
         Optional<FailedCalls> refusals = contacts.refusals(open.node(), seen.time());
+        // A process that closed its log was not killed, so its text log lacks the last lines.
+        if (seen.wasClosed() && !Ends.startsBetween(log, seen.time(), Long.MAX_VALUE)) {
+            return Optional.empty();
+        }
         return switch (seen.process()) {
             case STOPPED -> Optional.of(open.as(CauseKind.KILLED));
             // A frozen process keeps its ports open.
@@ -148,7 +152,14 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
             .or(() -> contacts.delay(open.node(), leader, time, isStruggle(time) && !hasFollower(leader, time))
                 .map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls)))
             .or(() -> terms.at(term.elected() - 1).flatMap(former -> stranded(open, former, leader, time)))
-            .or(() -> contacts.isolation(open.node(), term, time).map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
+            .or(() -> contacts.isolation(open.node(), term, time).filter(calls -> showsRestarts(open.node(), calls, time))
+                .map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
+    }
+
+    /** The calls of a node that is starting fail too. */
+    private boolean showsRestarts(int node, FailedCalls calls, long time) {
+        long shown = Math.min(time, calls.last().millis());
+        return logs.ofNode(node).stream().anyMatch(log -> log.coverage().covers(Lines.LIFE, shown, shown));
     }
 
     /** A broker can take longer than its session to give up a leader that has fallen silent. The cause is then that leader's. */

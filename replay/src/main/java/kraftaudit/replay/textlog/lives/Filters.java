@@ -32,8 +32,8 @@ final class Filters {
     private boolean hasClientInfo;
 
     void accept(Entry entry) {
-        boolean isOneLine = entry.more().isEmpty() && entry.thrown().isEmpty();
-        hasOnlyInfo &= isOneLine && entry.level() == Level.INFO;
+        hasOnlyInfo = hasOnlyInfo && entry.level() == Level.INFO && entry.thrown().isEmpty()
+            && (entry.more().isEmpty() || entry.more().stream().flatMap(String::lines).allMatch(Filters::hasInfo));
         hasCutDump = hasCutDump || hasOnlyInfo && DUMP.matcher(entry.message()).lookingAt();
         hasClientInfo = hasClientInfo || entry.level() == Level.INFO && entry.logger().contains("NetworkClient")
             && !entry.isLeftOut();
@@ -44,6 +44,10 @@ final class Filters {
             String text = textOf(entry);
             common.get().removeIf(part -> !text.contains(part));
         }
+    }
+
+    private static boolean hasInfo(String line) {
+        return line.toLowerCase(Locale.ROOT).contains("info");
     }
 
     private static String textOf(Entry entry) {
@@ -72,7 +76,7 @@ final class Filters {
         return !isInfoSearch(all) && commonTo(all).isEmpty();
     }
 
-    /** Some controllers only ever log at INFO. But a search for that word also leaves a dump of settings without its lines. */
+    /** Some controllers only ever log at INFO. But a search for that word also leaves a dump of settings without most lines. */
     static boolean isInfoSearch(Collection<Filters> all) {
         return all.stream().allMatch(one -> one.hasOnlyInfo) && all.stream().anyMatch(one -> one.hasCutDump);
     }

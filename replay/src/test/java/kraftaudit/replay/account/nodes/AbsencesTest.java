@@ -121,7 +121,7 @@ class AbsencesTest {
     }
 
     private static Absence absence(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {
-        Sighting sighting = new Sighting(new Origin(40, 1, at(91), false), process, at(120), true);
+        Sighting sighting = new Sighting(new Origin(40, 1, at(91), false), process, at(120), false, true);
         return new Absences(List.of(new Term(1, 1, ZERO, at(120), OptionalLong.empty(), true)), logs(lines), Map.of(11, sighting))
             .explain(new Notice(11, type, new Origin(50, 1, at(100), false), back, false, -1, Optional.empty()));
     }
