@@ -11,8 +11,8 @@ import tools.jackson.databind.JsonNode;
 final class Contradictions {
     private static final Set<String> DEFINITE = Set.of("COMMITTED", "LOST", "ABORTED");
     private static final Set<String> WITH_WITNESSES = Set.of("one-history", "changes-completed");
-    /** The rules that a node id has one copy, and that an epoch has one leader. */
-    private static final Set<String> OF_SECOND_MACHINE = Set.of("R04", "E02");
+    /** The rules that a node id has one copy, that an epoch has one leader, and that an offset has one committed record. */
+    private static final Set<String> OF_SECOND_MACHINE = Set.of("R04", "E02", "R01");
 
     private final TypedAnswers whole;
     private final JsonNode wholeLogs;
@@ -56,15 +56,18 @@ final class Contradictions {
      * which to ask for a witness.
      */
     private boolean hasFaultWithoutWitness(JsonNode period) {
-        boolean isSecondMachineGone = !reduction.keepsCopies() && diagnoses(whole).flatMap(one -> one.path("rules").valueStream())
-            .anyMatch(rule -> OF_SECOND_MACHINE.contains(rule.asString()));
         List<JsonNode> lost = whole.changes().path("changes").valueStream().filter(change -> is(change, "outcome", "LOST"))
             .toList();
         boolean wasLostBefore = !lost.isEmpty() && whole.ofIncidents("breaks").findAny().isEmpty() && lost.stream()
             .allMatch(change -> change.hasNonNull("timestamp") && time(change, "timestamp").isBefore(time(period, "from")));
-        return isSecondMachineGone || wasLostBefore || whole.ofIncidents("breaks")
+        return isSecondMachineGone() || wasLostBefore || whole.ofIncidents("breaks")
             .anyMatch(event -> is(event, "kind", "SPLIT") || is(event, "kind", "CLONE") || event.hasNonNull("time")
                 && (!time(event, "time").isAfter(time(period, "from")) || time(event, "time").isAfter(time(period, "until"))));
+    }
+
+    private boolean isSecondMachineGone() {
+        return !reduction.keepsCopies() && diagnoses(whole).flatMap(one -> one.path("rules").valueStream())
+            .anyMatch(rule -> OF_SECOND_MACHINE.contains(rule.asString()));
     }
 
     private static boolean includes(JsonNode period, JsonNode other) {
@@ -78,7 +81,8 @@ final class Contradictions {
                 List<String> outcomes = whole.changes().path("changes").valueStream()
                     .filter(other -> same(change, other, "clusterId", "offset", "change", "voterId"))
                     .map(other -> other.path("outcome").asString()).toList();
-                if (!outcomes.isEmpty() && !outcomes.contains(change.path("outcome").asString())) {
+                boolean wasInDoubt = outcomes.contains("UNDECIDED") && isSecondMachineGone();
+                if (!outcomes.isEmpty() && !wasInDoubt && !outcomes.contains(change.path("outcome").asString())) {
                     found.add("change " + change.path("outcome") + " at " + change.path("offset") + ", but " + outcomes);
                 }
             });
