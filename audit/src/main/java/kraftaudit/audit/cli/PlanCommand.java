@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.audit.cli.shell.Formats;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.output.OutputFolder;
@@ -60,6 +61,10 @@ final class PlanCommand extends CaptureCommand {
         description = "write the plan and the repair into this new or empty folder")
     private Optional<Path> folder = Optional.empty();
 
+    @Option(names = "--from", paramLabel = "COPY", description = "if the copies have two sides, print the plan that keeps the "
+        + "side of this copy (node2, or its path) and gives up the other")
+    private Optional<String> from = Optional.empty();
+
     @Option(names = ChoiceWords.OPTION, arity = "0..1", paramLabel = "PARTITIONS", preprocessor = AcceptedLoss.OnlyAttached.class,
         description = "if no replica has every message, elect the replica whose messages the default plan only saves to a "
             + "folder, and lose other messages from the topic instead; --accept-loss=orders-0 does so in one partition. For a "
@@ -90,6 +95,15 @@ final class PlanCommand extends CaptureCommand {
 
     @Override
     int answer(CaptureInput capture) throws OutputRefused, RecoveryRefused, WrongUsage, NothingFound {
+        if (from.isEmpty()) {
+            return plan(capture);
+        }
+        return plan(capture.keeping(RecoverCommand.copyNamed(from.get(), capture).orElseThrow(() -> new WrongUsage("--from: no "
+            + "copy is named " + from.get() + "; there are " + capture.clusters().stream().flatMap(one -> one.copies().stream())
+                .map(copy -> copy.id().name()).sorted().collect(Collectors.joining(", "))))));
+    }
+
+    private int plan(CaptureInput capture) throws OutputRefused, RecoveryRefused, WrongUsage, NothingFound {
         boolean isRedacted = RedactedCopy.is(capture.capture());
         if (isRedacted && folder.isPresent()) {
             throw new NothingFound(List.of(RedactedCopy.REFUSAL));
@@ -135,7 +149,7 @@ final class PlanCommand extends CaptureCommand {
 
     private int changeVoters(Answers usual, VoterPlan plan) throws WrongUsage {
         Triage triage = new Triage(usual.triage().diagnoses(), plan.steps(), usual.triage().examined(), List.of(),
-            Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty());
+            Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty(), List.of());
         if (format.format() == FormatOption.Format.TEXT) {
             Page page = new Page(output().style());
             plan.outlook().forEach(paragraph -> page.line(0, 2, paragraph));

@@ -68,7 +68,8 @@ final class RecoverCommand extends CaptureCommand {
         description = "${COMPLETION-CANDIDATES} (default text); json is the plan as data, with every command")
     private Format format;
 
-    @Option(names = "--from", paramLabel = "COPY", description = "begin with this copy (node2, or its path), not the best one")
+    @Option(names = "--from", paramLabel = "COPY", description = "begin with this copy (node2, or its path), not the best one; "
+        + "required if two sides each have messages that the other lacks")
     private Optional<String> from = Optional.empty();
 
     @Option(names = "--before", paramLabel = "OFFSET", description = "keep only the log before the batch with this offset, such "
@@ -137,11 +138,7 @@ final class RecoverCommand extends CaptureCommand {
         boolean goesBack = from.filter(name -> present.analyses().stream().flatMap(one -> one.lineage().earlier().stream())
             .anyMatch(earlier -> earlier.history().copy(name).isPresent())).isPresent();
         CaptureInput capture = goesBack ? Generations.together(present) : present;
-        Optional<String> copy = from.map(text -> {
-            List<String> names = capture.clusters().stream()
-                .flatMap(cluster -> cluster.copy(CopyName.of(text, cluster)).stream()).map(one -> one.id().name()).toList();
-            return names.size() == 1 ? names.get(0) : text;
-        });
+        Optional<String> copy = from.map(text -> copyNamed(text, capture).orElse(text));
         tellOfMissing(BreakWords.leftOut(capture, copy));
         AcceptedLoss accepted = AcceptedLoss.of(acceptLoss);
         CaptureInput chosen = capture.acceptingLossIn(accepted.partitions());
@@ -163,6 +160,13 @@ final class RecoverCommand extends CaptureCommand {
             print(plan ? PlanText.markdown(made) : page + summary(output().style(), made, write ? folder : Optional.empty()));
         }
         return writing.isPresent() && !write ? ExitCode.FINDINGS : ExitCode.NOTHING;
+    }
+
+    /** The copy that the value of {@code --from} means; empty unless there is exactly one. */
+    static Optional<String> copyNamed(String text, CaptureInput capture) {
+        List<String> names = capture.clusters().stream().flatMap(cluster -> cluster.copy(CopyName.of(text, cluster)).stream())
+            .map(one -> one.id().name()).toList();
+        return names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty();
     }
 
     /** @param folder empty if nothing was written, because the loss was not accepted */

@@ -72,10 +72,15 @@ public final class Analysis {
     private Set<String> lossAccepted = Set.of();
     private Scope scope = new Scope(this, Interval.ALWAYS, false);
 
-    /** The analyses of all clusters of the capture, and those of this cluster's generations. */
-    private record Company(List<Analysis> clusters, Optional<Lineage> lineage, List<Analysis> generations, KeyNumbers keys) {
+    /**
+     * The analyses of all clusters of the capture, and those of this cluster's generations.
+     *
+     * @param keptCopy the copy whose side the operator has chosen
+     */
+    private record Company(List<Analysis> clusters, Optional<Lineage> lineage, List<Analysis> generations, KeyNumbers keys,
+        Optional<String> keptCopy) {
         static Company none() {
-            return new Company(List.of(), Optional.empty(), List.of(), new KeyNumbers());
+            return new Company(List.of(), Optional.empty(), List.of(), new KeyNumbers(), Optional.empty());
         }
     }
 
@@ -120,7 +125,7 @@ public final class Analysis {
             List<Analysis> generations = new ArrayList<>();
             for (Generation one : lineage.generations()) {
                 Company company = new Company(one == lineage.present() ? all : List.of(), Optional.of(lineage), generations,
-                        keys);
+                    keys, Optional.empty());
                 generations.add(new Analysis(one.history(), schemas, profiles.apply(one.history()), progress, nodes,
                     Optional.empty(), company, logged.apply(one), one.logs()));
             }
@@ -160,6 +165,27 @@ public final class Analysis {
         Analysis accepting = new Analysis(cluster, schemas, profile, progress, nodes, upgrade, all, logged, textLogs);
         accepting.lossAccepted = Set.copyOf(partitions);
         return accepting;
+    }
+
+    /** The same histories, for a plan that keeps the side of one copy. */
+    static List<Analysis> keeping(List<Analysis> clusters, String copy) {
+        List<Analysis> keeping = new ArrayList<>();
+        for (Analysis one : clusters) {
+            Company company = new Company(keeping, one.all.lineage(), one.all.generations(), one.all.keys(), Optional.of(copy));
+            keeping.add(new Analysis(one.cluster, one.schemas, one.profile, one.progress, one.nodes, one.upgrade, company,
+                one.logged, one.textLogs));
+        }
+        return List.copyOf(keeping);
+    }
+
+    /** The copy that {@code plan --from} names. It can be of another history of the capture. */
+    public Optional<String> keptCopy() {
+        return all.keptCopy();
+    }
+
+    /** Whether the {@link #keptCopy} is of this history. */
+    public boolean isChosen() {
+        return keptCopy().flatMap(cluster::copy).isPresent();
     }
 
     /** The partitions that {@link #acceptingLossIn} was given. */
@@ -455,7 +481,8 @@ public final class Analysis {
     @Override
     public boolean equals(Object other) {
         return other instanceof Analysis that && cluster.equals(that.cluster) && profile.equals(that.profile)
-            && upgrade.equals(that.upgrade) && recovery.equals(that.recovery) && lossAccepted.equals(that.lossAccepted);
+            && upgrade.equals(that.upgrade) && recovery.equals(that.recovery) && lossAccepted.equals(that.lossAccepted)
+            && keptCopy().equals(that.keptCopy());
     }
 
     @Override

@@ -46,6 +46,11 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
             analyses.stream().map(analysis -> analysis.acceptingLossIn(partitions)).toList(), textLogs);
     }
 
+    /** The same capture, for a plan that keeps the side of one copy. */
+    public CaptureInput keeping(String copy) {
+        return new CaptureInput(capture, clusters, profile, schemas, files, Analysis.keeping(analyses, copy), textLogs);
+    }
+
     /** The history of a cluster's metadata. */
     public Analysis analysis(CaptureHistory cluster) {
         return analyses.stream().filter(analysis -> analysis.cluster() == cluster).findFirst()

@@ -83,6 +83,10 @@ public sealed interface Purpose {
         }
     }
 
+    /** Choosing between sides that each have messages of their own. The step has a command for each. */
+    record Choice(List<SideRow> sides) implements Purpose {
+    }
+
     /** Finding out why the leader of an epoch lost its followers. A lost change and the outage after it share this step. */
     record LostMajority(int epoch) implements Purpose {
     }

@@ -53,6 +53,7 @@ class ScreenRulesTest {
         assertAll(
             () -> assertEquals(List.of(), screen.stream().flatMap(whole -> ScreenRules.check(whole).stream()).toList()),
             () -> assertEquals(List.of(), screen.stream().flatMap(whole -> fatal.missingFrom(whole).stream()).toList()),
+            () -> assertEquals(List.of(), screen.stream().flatMap(whole -> new SideLaw(whole).violations().stream()).toList()),
             () -> assertEquals(List.of(), CaptureVariants.violations(capture, Long.getLong("seed", 1), work)));
     }
 
@@ -122,7 +123,7 @@ class ScreenRulesTest {
     private static Screen changed(Screen screen, List<Diagnosis> diagnoses, List<PlanStep> plan) {
         Answers right = screen.answers();
         Triage triage = new Triage(diagnoses, plan, right.triage().examined(), List.of(), Optional.empty(), List.of(), Map.of(),
-                Map.of(), Optional.empty());
+                Map.of(), Optional.empty(), List.of());
         return new Screen(screen.copies(), screen.options(), screen.input(), screen.report(),
             new Answers(right.headline(), right.worst(), right.clusters(), right.shared(), triage, List.of(),
                     false));

@@ -43,8 +43,8 @@ class ChangeIndexTest {
             .map(part -> part.offset() + " " + part.words()).sorted().toList());
 
         List<Scope> scopes = new ArrayList<>(new Explorer(capture, report, cluster, new Triage(List.of(), List.of(), List.of(),
-                List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty()), ComplianceRequest.DEFAULT)
-            .directory().find(""));
+                List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty(), List.of()),
+            ComplianceRequest.DEFAULT).directory().find(""));
         assertTrue(scopes.size() > 1, scopes.toString());
         scopes.add(Scope.ALL);
         for (Scope scope : scopes) {

@@ -27,7 +27,8 @@ class LogReferencesTest {
             Pipe.Settings.defaults());
         AuditReport report = Rules.check(capture);
         Explorer explorer = new Explorer(capture, report, report.clusters().get(0), new Triage(List.of(), List.of(), List.of(),
-                List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty()), ComplianceRequest.DEFAULT);
+                List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty(), List.of()),
+            ComplianceRequest.DEFAULT);
         QuorumChange lost = QuorumChanges.of(explorer.analysis().quorum()).all().stream()
             .filter(QuorumChange::isLost).findFirst().orElseThrow();
         QuorumChange fromCopy = new QuorumChange(lost.place(), lost.latest(), lost.timestamp(), lost.epoch(), lost.effect(),

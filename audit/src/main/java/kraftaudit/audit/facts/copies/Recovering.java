@@ -92,7 +92,7 @@ public final class Recovering {
                 undone.add(new Recovery.Undone(List.of(), event.undoneFrom(), event.reached()));
             }
         }
-        return recovery(analysis.cluster(), wrong, undone, SideTopics.insteadOfMain(analysis));
+        return recovery(analysis.cluster(), wrong, undone, SplitSides.of(analysis).insteadOfMain());
     }
 
     private static Recovery recovery(CaptureHistory history, Set<String> wrong, List<Recovery.Undone> undone,
@@ -111,7 +111,7 @@ public final class Recovering {
             .thenComparing(copy -> !history.series().isCurrent(copy.id().name())).thenComparing(copy -> copy.id().name()));
         List<CopyHistory> current = byTip.stream().filter(copy -> history.series().isCurrent(copy.id().name())).toList();
         Optional<CopyHistory> withTopics = larger.flatMap(one -> byTip.stream()
-            .filter(copy -> one.side().holders().contains(copy.id().name()) && missingStart(copy).isEmpty()).findFirst());
+            .filter(copy -> one.branch().holders().contains(copy.id().name()) && missingStart(copy).isEmpty()).findFirst());
         // An earlier capture is the better source only if the disks have lost something since.
         Optional<CopyHistory> best = withTopics.or(() -> recommended(current).filter(this::holdsProven))
             .or(() -> recommended(byTip));

@@ -1,78 +1,65 @@
 package kraftaudit.audit.facts.copies;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.WipedMetadata;
-import kraftaudit.audit.facts.replicas.Replica;
-import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.lineage.UnrelatedLogs;
-import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
-import kraftaudit.replay.state.StateFold;
 
 /**
- * One side of a split log, with the topics that only it has. A topic from before the split does not count, because the other
- * side can only lack it if someone has deleted it there.
+ * One of the metadata logs of which a plan can keep only one, with the topics and messages that another one lacks. It is a whole
+ * history, or one of the {@link SplitSides}.
  */
-public record SideTopics(Branch side, List<String> names) {
-    /** The two sides, that of the main branch first. */
-    public static List<SideTopics> of(Analysis analysis, Branch other) {
-        Branch main = analysis.cluster().main().orElseThrow();
-        long fork = other.forkOffset().orElseThrow();
-        return List.of(own(analysis, main, other, fork), own(analysis, other, main, fork));
+public record SideTopics(Analysis history, Branch branch, List<String> names, SideMessages messages) {
+    /** What a plan gives up with a history, the least first. The files cannot say which messages matter, so none are counted. */
+    public enum Stake { NOTHING, EMPTY_TOPICS, MESSAGES, CHOSEN }
+
+    private record OwnTopics(List<String> names, SideMessages messages) {
     }
 
-    /** The one of two sides that a plan keeps; empty if both have equally many topics. */
-    public static <T> Optional<T> larger(List<T> two, Function<T, List<String>> topics) {
-        int order = Integer.compare(topics.apply(two.get(0)).size(), topics.apply(two.get(1)).size());
-        return order == 0 ? Optional.empty() : Optional.of(two.get(order > 0 ? 0 : 1));
+    /** For a history that has records. Unrelated logs have no topic in common, even if the names are the same. */
+    public static SideTopics of(Analysis history) {
+        return new SideTopics(history, history.cluster().main().orElseThrow(), namesIn(history), own(history).messages());
     }
 
-    /** The one that a plan keeps, of an old history and one that began when controllers were formatted again. */
-    public static Analysis kept(Analysis old, Analysis anew) {
-        int ofOld = namesIn(old).size();
-        return (ofOld == 0 ? namesIn(anew).size() : inUse(anew)) > ofOld ? anew : old;
-    }
-
-    /** How many topics a new history has, apart from those that the copies show to be empty. Tools create such topics again. */
-    public static long inUse(Analysis anew) {
-        return anew.derivedForPeriod(InUse.class, SideTopics::countInUse).topics();
-    }
-
-    private record InUse(long topics) {
-    }
-
-    private record PartitionId(Optional<DirectoryId> topic, int number) {
-    }
-
-    private static InUse countInUse(Analysis history) {
-        Map<PartitionId, Boolean> isEmpty = history.nodes().stream().flatMap(NodeCopy::folders).collect(Collectors.toMap(
-            folder -> new PartitionId(folder.topicId(), folder.name().number()),
-            folder -> folder.log().exact() && folder.log().end() == 0, Boolean::logicalAnd));
-        Map<Optional<DirectoryId>, Boolean> byTopic = history.entitiesAtEnd(Kind.PARTITION)
-            .map(partition -> new PartitionId(partition.topic().id(), partition.partition()))
-            .collect(Collectors.toMap(PartitionId::topic, id -> isEmpty.getOrDefault(id, false), Boolean::logicalAnd));
-        return new InUse(ownTopics(history).filter(topic -> !byTopic.getOrDefault(topic.id(), false)).count());
-    }
-
-    /** All topics of a history, sorted. Unrelated logs have no topic in common, even if the names are the same. */
+    /** All topics of a history, sorted. */
     public static List<String> namesIn(Analysis history) {
-        return history.derivedForPeriod(AllTopics.class, one -> new AllTopics(ownTopics(one).map(Entity::name).sorted().toList()))
-            .names();
+        return own(history).names();
+    }
+
+    /** False only if it has no topics, or the copies show that they are empty. Tools create such topics again. */
+    public static boolean mayHaveMessages(Analysis history) {
+        return own(history).messages().mayExist();
+    }
+
+    public static Stake stake(Analysis history) {
+        if (history.isChosen()) {
+            return Stake.CHOSEN;
+        }
+        if (mayHaveMessages(history)) {
+            return Stake.MESSAGES;
+        }
+        return namesIn(history).isEmpty() ? Stake.NOTHING : Stake.EMPTY_TOPICS;
+    }
+
+    /**
+     * The one that a plan keeps, of an old history and one that began when controllers were formatted again. If both have
+     * messages, there is no plan until the operator has chosen.
+     */
+    public static Analysis kept(Analysis old, Analysis anew) {
+        return stake(anew).compareTo(stake(old)) > 0 ? anew : old;
+    }
+
+    private static OwnTopics own(Analysis history) {
+        return history.derivedForPeriod(OwnTopics.class, one -> {
+            List<SideMessages.Topic> topics = SideMessages.Topic.of(ownTopics(one), one.entitiesAtEnd(Kind.PARTITION));
+            return new OwnTopics(topics.stream().map(SideMessages.Topic::name).sorted().toList(), SideMessages.of(one, topics));
+        });
     }
 
     /** A log that has begun to overwrite this one leaves its topics here: whole, or known only by their ids. */
@@ -81,48 +68,6 @@ public record SideTopics(Branch side, List<String> names) {
             .filter(other -> UnrelatedLogs.of(history.cluster(), other.cluster()).filter(logs -> !logs.splices().isEmpty())
                 .isPresent())
             .flatMap(other -> other.entitiesAtEnd(Kind.TOPIC)).flatMap(topic -> topic.id().stream()).collect(Collectors.toSet());
-        return history.entitiesAtEnd(Kind.TOPIC).filter(Entity::isNamed)
-            .filter(topic -> topic.id().filter(fetched::contains).isEmpty());
-    }
-
-    private record AllTopics(List<String> names) {
-    }
-
-    /** The side that a recovery has to start from in place of the main branch, to keep the most topics. */
-    static Optional<SideTopics> insteadOfMain(Analysis analysis) {
-        return Split.all(analysis.cluster()).stream().map(split -> of(analysis, split.other().branch()))
-            .flatMap(two -> larger(two, SideTopics::names).stream()).filter(one -> !one.side.isMain())
-            .max(Comparator.comparingInt(one -> one.names.size()));
-    }
-
-    /** The topics of which the brokers have messages, although no branch has ever heard of them. */
-    public static List<String> onNoSide(Analysis analysis) {
-        List<Replica> unknown = WipedMetadata.of(analysis, analysis.replicas().outlooks().stream()
-            .flatMap(outlook -> outlook.replicas().stream()).toList()).unknown();
-        Set<DirectoryId> known = unknown.isEmpty() ? Set.of() : analysis.cluster().branches().stream()
-            .flatMap(branch -> topics(analysis, branch, Long.MAX_VALUE).keySet().stream()).collect(Collectors.toSet());
-        return unknown.stream().map(one -> one.folder().orElseThrow())
-            .filter(folder -> !known.contains(folder.topicId().orElseThrow()))
-            .map(folder -> folder.name().topic()).distinct().sorted().toList();
-    }
-
-    private static SideTopics own(Analysis analysis, Branch side, Branch opposite, long fork) {
-        Map<DirectoryId, String> own = topics(analysis, side, Long.MAX_VALUE);
-        own.keySet().removeAll(topics(analysis, opposite, Long.MAX_VALUE).keySet());
-        if (!own.isEmpty()) {
-            own.keySet().removeAll(topics(analysis, opposite, fork).keySet());
-        }
-        return new SideTopics(side, own.values().stream().sorted().toList());
-    }
-
-    private static Map<DirectoryId, String> topics(Analysis analysis, Branch branch, long highWatermark) {
-        try (StateFold fold = analysis.replay(branch, false)) {
-            fold.advance(highWatermark, Change.Listener.NONE);
-            Map<DirectoryId, String> topics = new HashMap<>();
-            fold.state().entities(Kind.TOPIC).forEach(topic -> topic.id().ifPresent(id -> topics.put(id, topic.name())));
-            return topics;
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return history.entitiesAtEnd(Kind.TOPIC).filter(topic -> topic.id().filter(fetched::contains).isEmpty());
     }
 }

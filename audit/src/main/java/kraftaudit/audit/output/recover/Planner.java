@@ -29,6 +29,7 @@ import kraftaudit.audit.output.recover.RecoveryPlan.Source;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.members.KeptInstead;
 import kraftaudit.audit.remedy.members.Members;
+import kraftaudit.audit.remedy.members.SideChoice;
 import kraftaudit.audit.remedy.repair.ChoiceWords;
 import kraftaudit.audit.remedy.repair.KeptLog;
 import kraftaudit.audit.remedy.repair.RepairActions;
@@ -94,6 +95,7 @@ public final class Planner {
         if (RedactedCopy.is(whole.capture())) {
             throw RecoveryRefused.input(RedactedCopy.REFUSAL);
         }
+        mustHaveChosen(whole.analysis(cluster), request);
         try {
             return new Planner(whole, cluster, request).plan();
         } catch (IOException unreadable) {
@@ -104,6 +106,9 @@ public final class Planner {
     /** Makes the plan for the only history of a capture, the one of the chosen copy, or the cluster's own. */
     public static RecoveryPlan plan(CaptureInput whole, Request request) throws RecoveryRefused {
         List<CaptureHistory> all = whole.clusters();
+        for (Analysis analysis : whole.analyses()) {
+            mustHaveChosen(analysis, request);
+        }
         List<CaptureHistory> meant = all.size() == 1 ? all : request.from()
             .map(name -> all.stream().filter(cluster -> cluster.copy(name).isPresent()).toList())
             .orElseGet(() -> whole.analyses().stream().filter(one -> KeptInstead.of(one).isEmpty()).map(Analysis::cluster)
@@ -113,6 +118,13 @@ public final class Planner {
                 + " clusters or unrelated histories; give those of one, or name a copy with --from");
         }
         return plan(whole, meant.get(0), request);
+    }
+
+    private static void mustHaveChosen(Analysis analysis, Request request) throws RecoveryRefused {
+        Optional<SideChoice> choice = request.from().isPresent() ? Optional.empty() : SideChoice.open(analysis);
+        if (choice.isPresent()) {
+            throw RecoveryRefused.usage(choice.get().refusal());
+        }
     }
 
     // ---- the source ----

@@ -256,12 +256,15 @@ public final class ConcernWords {
             return new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, verb(ids, "has", "have")
                 + " records from the other machine");
         }
-        String how = howItBegan(ids);
+        boolean isKeptNewer = members.rivals().keepsNewer();
+        String how = isKeptNewer ? IncidentWords.sentence(verb(ids, "has", "have") + " an older log than the quorum")
+            : howItBegan(ids);
         List<Integer> keepers = quorum.ids(member -> member.disk() != Disk.NOT_COPIED && member.log() != Log.EMPTY);
         String kept = keepers.isEmpty()
             ? "Only " + verb(Ids.those(ids, members.machines()::followedStranger), "has", "have") + " a part of the cluster's "
                 + "own history left, with records of the other quorum after it."
-            : "The cluster's own history is on " + members.name(keepers) + ", and Kafka cannot tell the histories apart.";
+            : (isKeptNewer ? "The history that the plan keeps" : "The cluster's own history") + " is on " + members.name(keepers)
+                + ", and Kafka cannot tell the histories apart.";
         boolean areDown = quorum.ids(member -> member.process() == Process.DOWN).containsAll(ids);
         int histories = members.rivals().foreign().size() + 1;
         if (histories == 1) {
@@ -275,11 +278,11 @@ public final class ConcernWords {
     }
 
     /** @param ids the nodes with a foreign history */
-    private String howItBegan(List<Integer> ids) {
+    String howItBegan(List<Integer> ids) {
         List<Integer> founders = Ids.those(ids, id -> machine(id).initialVoters().isPresent()
             && !members.machines().followedStranger(id));
         if (founders.isEmpty()) {
-            return "Their " + Addresses.VOTERS + " lets controllers with empty logs elect a leader among themselves.";
+            return "With " + Addresses.VOTERS + ", controllers with empty logs can elect a leader among themselves.";
         }
         boolean isAlone = machine(founders.get(0)).initialVoters().orElseThrow().ids().size() == 1;
         List<Integer> followers = Ids.those(Ids.minus(ids, founders), id -> machine(id).hasRecords());

@@ -11,26 +11,31 @@ import kraftaudit.audit.facts.copies.SideTopics;
 public record KeptInstead(Analysis history, Reason reason) {
     /** What the kept history is to the one that is given up. */
     public enum Reason {
-        /** Controllers were formatted again and began it, and it has more topics than the old one. */
-        NEW_WITH_MORE_TOPICS,
+        /** Each side has messages of its own, so none is kept until the operator has chosen. */
+        NO_DEFAULT,
+        /** Controllers were formatted again and began it, and the old one has no messages. */
+        NEW,
         /** It is from before the quorum was formatted again. */
         BEFORE_FORMAT,
         /** It is the cluster's own, and the other began separately. */
         OWN
     }
 
-    /** Empty unless a plan gives up this history. */
+    /** Empty unless a plan gives up this history, or may do so once the operator has chosen. */
     public static Optional<KeptInstead> of(Analysis history) {
+        if (SideChoice.open(history).isPresent()) {
+            return Optional.of(new KeptInstead(history, Reason.NO_DEFAULT));
+        }
         Rivals rivals = Rivals.of(history);
         Optional<Analysis> larger = rivals.toBringBack();
         if (larger.isPresent()) {
             boolean isNew = !Rivals.haveOtherIds(larger.get(), rivals.kept());
             return larger.filter(kept -> kept.cluster() != history.cluster())
-                .map(kept -> new KeptInstead(kept, isNew ? Reason.NEW_WITH_MORE_TOPICS : Reason.OWN));
+                .map(kept -> new KeptInstead(kept, isNew ? Reason.NEW : Reason.OWN));
         }
         return afterFormat(history).or(() -> Optional.of(rivals.kept())
             .filter(own -> own.cluster() != history.cluster() && !Rivals.haveOtherIds(history, own) && afterFormat(own).isEmpty())
-            .map(own -> new KeptInstead(own, Reason.OWN)));
+            .map(own -> new KeptInstead(own, rivals.keepsNewer() ? Reason.NEW : Reason.OWN)));
     }
 
     private static Optional<KeptInstead> afterFormat(Analysis history) {
@@ -39,14 +44,14 @@ public record KeptInstead(Analysis history, Reason reason) {
                 return Optional.of(new KeptInstead(other, Reason.BEFORE_FORMAT));
             }
             if (Reformatted.of(history.cluster(), other.cluster()).isPresent() && SideTopics.kept(history, other) == other) {
-                return Optional.of(new KeptInstead(other, Reason.NEW_WITH_MORE_TOPICS));
+                return Optional.of(new KeptInstead(other, Reason.NEW));
             }
         }
         return Optional.empty();
     }
 
-    /** The name of the copy to recover from; empty if no copy of the kept history holds anything. */
+    /** The name of the copy to recover from; empty without a default, or if no copy of the kept history holds anything. */
     public Optional<String> copy() {
-        return Recovering.recovery(history, Set.of()).recommended();
+        return reason == Reason.NO_DEFAULT ? Optional.empty() : Recovering.recovery(history, Set.of()).recommended();
     }
 }

@@ -166,6 +166,11 @@ public final class Members {
 
     String name(Quorum state, List<Integer> ids) {
         boolean allControllers = state.ids(member -> member.role() == Role.CONTROLLER).containsAll(ids);
+        boolean hasUnknownBroker = Ids.common(ids, state.ids(member -> member.role() == Role.COMBINED)).stream()
+            .flatMap(id -> machines.of(id).stream()).anyMatch(machine -> machine.history() != analysis);
+        if (hasUnknownBroker) {
+            return Names.nodes("node", ids);
+        }
         return allControllers ? Names.nodes("controller", ids) : Nodes.of(analysis).name(ids);
     }
 

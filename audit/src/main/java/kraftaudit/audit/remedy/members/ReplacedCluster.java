@@ -11,6 +11,7 @@ import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
@@ -42,7 +43,7 @@ public record ReplacedCluster(Members members, Analysis old) {
     /** The diagnosis if a plan keeps the old cluster. Its plan formats none of that cluster's nodes. */
     public Assessment broughtBack() {
         List<Integer> holders = Rivals.ids(old);
-        List<Integer> voters = members.quorum().orElseThrow().voters();
+        Optional<String> ownCopy = members.analysis().cluster().copies().stream().map(copy -> copy.id().name()).findFirst();
         List<Integer> anew = Rivals.ids(members.analysis());
         List<String> own = SideTopics.namesIn(members.analysis());
         List<Integer> elsewhere = Ids.minus(QuorumSigns.atEnd(old).voters(), Ids.union(anew, holders));
@@ -58,12 +59,13 @@ public record ReplacedCluster(Members members, Analysis old) {
                 + " at it again, and stop here.")))
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover cluster " + id(old) + ". This command changes nothing, and "
                 + "prints the plan.").about(recovery()).tool("recover", recovery().options() + " --plan"))
-            .needs(Action.of(Action.Type.FOLLOW_UP, "Only if you want to give up " + Names.theTopics(SideTopics.namesIn(old))
-                + ", follow this command's plan instead of the recovery.").planningVoters(voters));
+            .needs(ownCopy.filter(_ -> !old.isChosen()).map(copy -> Action.of(Action.Type.FOLLOW_UP, "Only if you want to give "
+                + "up " + Names.theTopics(SideTopics.namesIn(old)) + ", follow this command's plan instead of the recovery.")
+                .tool("plan", "--from=" + Quote.shell(copy))));
     }
 
     /** The recovery that gives the old cluster the voters of the new one. */
-    public Purpose.ChosenRecovery recovery() {
+    private Purpose.ChosenRecovery recovery() {
         String voters = members.addresses().asVoters(members.quorum().orElseThrow().voters(), Members.of(old).addresses());
         return new Purpose.ChosenRecovery(voters, Optional.of(Recovering.recovery(old, Set.of()).recommended().orElseThrow()));
     }

@@ -1,15 +1,17 @@
 package kraftaudit.audit.remedy.members;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.lineage.SecondLogs;
+import kraftaudit.replay.lineage.UnrelatedLogs;
+import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.textlog.NodeLog;
 
@@ -20,11 +22,24 @@ import kraftaudit.replay.textlog.NodeLog;
  * @param foreign those that a wrong format or a wrong list of voters has begun beside it
  */
 public record Rivals(Analysis kept, List<Analysis> foreign) {
-    static Rivals of(Analysis analysis) {
+    public static Rivals of(Analysis analysis) {
         return analysis.derived(Rivals.class, Rivals::find);
     }
 
+    /** A side that a plan keeps needs no recovery if it has a quorum of its own. The nodes of the others then join that. */
     private static Rivals find(Analysis analysis) {
+        Rivals usual = byAge(analysis);
+        List<Analysis> all = usual.histories();
+        if (all.size() == 1) {
+            return usual;
+        }
+        List<Analysis> wanted = all.stream().anyMatch(Analysis::isChosen) ? all.stream().filter(Analysis::isChosen).toList()
+            : all.stream().filter(SideTopics::mayHaveMessages).toList();
+        return wanted.size() == 1 && usual.goesOn(wanted.getFirst())
+            ? new Rivals(wanted.getFirst(), all.stream().filter(other -> other != wanted.getFirst()).toList()) : usual;
+    }
+
+    private static Rivals byAge(Analysis analysis) {
         Rivals sameId = withOneId(analysis);
         Analysis kept = hostOf(sameId.kept());
         Rivals own = kept == sameId.kept() ? sameId : withOneId(kept);
@@ -33,22 +48,70 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
         return new Rivals(kept, Stream.concat(own.foreign().stream(), strangers).toList());
     }
 
+    /** The kept history, the foreign ones, and any that has replaced one of them or was replaced by it. */
+    List<Analysis> histories() {
+        List<Analysis> all = new ArrayList<>(List.of(kept));
+        all.addAll(foreign);
+        kept.neighbours().stream().filter(other -> all.stream().noneMatch(one -> one.cluster() == other.cluster()))
+            .filter(other -> all.stream().anyMatch(one -> hasReplaced(one, other) || hasReplaced(other, one))).toList()
+            .forEach(all::add);
+        return all;
+    }
+
+    private static boolean hasReplaced(Analysis anew, Analysis old) {
+        return overwrites(anew, old) || hasReformatted(anew, old);
+    }
+
+    static boolean hasReformatted(Analysis anew, Analysis old) {
+        return UnrelatedLogs.of(old.cluster(), anew.cluster()).filter(logs -> !logs.reformattedVoters().isEmpty()).isPresent();
+    }
+
+    private static boolean overwrites(Analysis anew, Analysis old) {
+        return UnrelatedLogs.of(old.cluster(), anew.cluster()).filter(logs -> logs.isOtherNewer() && !logs.splices().isEmpty())
+            .isPresent();
+    }
+
+    /** Whether one of the histories has a majority of its voters, and is not a part of another quorum that has one too. */
+    boolean hasMajority(Analysis history) {
+        List<Analysis> all = histories();
+        List<Integer> controllers = Ids.common(QuorumSigns.atEnd(history).voters(), ids(history));
+        return canElect(history, all) && all.stream().filter(other -> other != history && canElect(other, all))
+            .noneMatch(other -> !Collections.disjoint(controllers, Ids.minus(QuorumSigns.atEnd(other).voters(), ids(other))));
+    }
+
+    /** Whether its quorum can go on as it is. Only a recovery sorts out logs that have got mixed. */
+    private boolean goesOn(Analysis history) {
+        return hasMajority(history) && history.unreplayable(history.cluster().main().orElseThrow()).isEmpty()
+            && histories().stream().noneMatch(other -> overwrites(history, other) || overwrites(other, history));
+    }
+
+    /** Whether a plan for the kept history gives up messages that the operator has not chosen to give up. */
+    boolean needsChoice() {
+        return !kept.isChosen() && histories().stream().skip(1).anyMatch(SideTopics::mayHaveMessages);
+    }
+
     /** A history with topics and another cluster id, whose controllers may have been formatted again to make the kept one. */
     public Optional<Analysis> perhapsReplaced() {
-        return withMostTopics(foreign.stream().filter(other -> haveOtherIds(other, kept))
-            .filter(other -> SideTopics.namesIn(kept).isEmpty() || !claimedBy(other).isEmpty()));
+        return withMostAtStake(foreign.stream().filter(other -> haveOtherIds(other, kept)).filter(other ->
+            SideTopics.namesIn(kept).isEmpty() || !claimedBy(other).isEmpty() || SideTopics.kept(kept, other) == other));
     }
 
     /** The kept history, and one with the same cluster id that has topics of its own. */
     public Optional<TwoHistories> twins() {
-        return withMostTopics(foreign.stream().filter(other -> !haveOtherIds(other, kept)))
+        return withMostAtStake(foreign.stream().filter(other -> !haveOtherIds(other, kept)))
             .map(other -> new TwoHistories(kept, other));
     }
 
     /** Either of those other histories, if a plan recovers it in place of the kept one. */
     public Optional<Analysis> toBringBack() {
-        return withMostTopics(Stream.concat(perhapsReplaced().filter(this::outweighs).stream(),
+        return withMostAtStake(Stream.concat(perhapsReplaced().filter(this::outweighs).stream(),
             twins().map(TwoHistories::anew).filter(anew -> SideTopics.kept(kept, anew) == anew).stream()));
+    }
+
+    /** Whether the kept cluster was formatted in place of another one, or a plan takes it to be. */
+    public boolean wasReplaced(Analysis other) {
+        return Stream.concat(toBringBack().stream(), perhapsReplaced().filter(old -> !isNewer(old)).stream())
+            .anyMatch(other::equals);
     }
 
     /** Whether another history began after the kept one, as a cluster does that a recovery has given up. */
@@ -56,19 +119,20 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
         return birth(other) > birth(kept);
     }
 
-    /** With equally many topics, only a common name shows that the other history is the old one, and not a stranger's. */
-    private boolean outweighs(Analysis replaced) {
-        List<String> topics = SideTopics.namesIn(replaced);
-        long own = SideTopics.inUse(kept);
-        if (own > 0 && isNewer(replaced)) {
-            return false;
-        }
-        return topics.size() > own || topics.size() == own && !Collections.disjoint(topics, Set.copyOf(SideTopics.namesIn(kept)));
+    /** Whether the kept history is not the cluster's first one, and is only kept for its messages or by the operator's choice. */
+    boolean keepsNewer() {
+        Rivals usual = byAge(kept);
+        return !foreign.isEmpty() && (usual.kept != kept || usual.foreign.isEmpty());
     }
 
-    private static Optional<Analysis> withMostTopics(Stream<Analysis> histories) {
-        return histories.filter(one -> !SideTopics.namesIn(one).isEmpty())
-            .max(Comparator.comparingInt(one -> SideTopics.namesIn(one).size()));
+    /** If all topics are empty, those of the replaced cluster win, because tools create such topics again. */
+    private boolean outweighs(Analysis replaced) {
+        return SideTopics.kept(kept, replaced) == replaced || SideTopics.stake(kept) == SideTopics.Stake.EMPTY_TOPICS;
+    }
+
+    private static Optional<Analysis> withMostAtStake(Stream<Analysis> histories) {
+        return histories.filter(one -> SideTopics.stake(one) != SideTopics.Stake.NOTHING)
+            .max(Comparator.comparing(SideTopics::stake));
     }
 
     /** The nodes of the kept history that another one has as its voters. */

@@ -139,8 +139,8 @@ public final class RouteSteps {
         } else {
             for (Step step : worded(move)) {
                 Action action = explained(step);
-                actions.add(action.purpose() instanceof Purpose.Recovery ? action
-                    : action.about(new Purpose.Membership(slot, Optional.of(move))));
+                actions.add(action.purpose() instanceof Purpose.Recovery || action.purpose() instanceof Purpose.ChosenRecovery
+                    ? action : action.about(new Purpose.Membership(slot, Optional.of(move))));
             }
         }
         if (move.starts()) {
@@ -520,6 +520,11 @@ public final class RouteSteps {
                 + ", so run kraft-audit again once the quorum runs.";
         }
         List<String> entries = voters.stream().map(this::forRecovery).toList();
+        if (members.analysis().isChosen()) {
+            Purpose.ChosenRecovery chosen = new Purpose.ChosenRecovery(String.join(",", entries), members.analysis().keptCopy(),
+                TwoHistories.replayableEnd(members.analysis()));
+            return Action.of(Type.RECOVER_QUORUM, text).about(chosen).tool("recover", chosen.options() + " --plan");
+        }
         Purpose.Recovery plain = new Purpose.Recovery(voters);
         if (String.join(",", entries).equals(plain.ids())) {
             return Action.recover(plain, text);

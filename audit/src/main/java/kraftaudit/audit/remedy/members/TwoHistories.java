@@ -8,13 +8,16 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovering;
+import kraftaudit.audit.facts.copies.Reformatted;
 import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
+import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.Purpose;
+import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.plan.members.Quorum;
 
@@ -30,17 +33,36 @@ public record TwoHistories(Analysis old, Analysis anew) {
      * @param oldCopy     the best copy of the old log
      */
     public Assessment assess(String summary, List<Integer> controllers, String oldCopy) {
-        return assess(summary, controllers, oldCopy,
-            controllers.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(",")));
+        return withoutRecovery().orElseGet(() -> assess(summary, controllers, oldCopy,
+            controllers.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","))));
+    }
+
+    /** The diagnosis if the operator has to choose, or if the new quorum goes on and the plan for its members does the rest. */
+    public Optional<Assessment> withoutRecovery() {
+        if (Rivals.of(old).kept().cluster() == anew.cluster() && !Members.of(anew).concerns().isEmpty()) {
+            return Optional.of(Assessment.of(Urgency.AT_RISK, RootCause.Shared.MEMBER_SYMPTOM,
+                "The controllers were formatted again, and began a new metadata log.").as(Assessment.Role.DETAIL));
+        }
+        return SideChoice.ofHistories(old).map(choice -> choice.ofOneClusterId(RootCause.own(TwoHistories.class))
+            .because("The controllers were formatted again with the same cluster id, so Kafka cannot tell the logs apart. As "
+                + "the new log grows, it replaces the old metadata on the other nodes."));
+    }
+
+    /** The diagnosis if the new log has passed the old one, which only observers have. Empty if no side has to be chosen. */
+    public static Optional<Assessment> ofOvertaken(Analysis analysis) {
+        return SecondLogs.family(analysis).flatMap(old -> SecondLogs.family(old)
+                .filter(anew -> Rivals.hasReformatted(anew, old) && Reformatted.of(old.cluster(), anew.cluster()).isEmpty())
+                .map(anew -> new TwoHistories(old, anew))).findFirst()
+            .flatMap(both -> both.withoutRecovery().or(() -> analysis.keptCopy().map(_ -> both.besideOldQuorum())));
     }
 
     private Assessment assess(String summary, List<Integer> controllers, String oldCopy, String voters) {
         String owner = Copies.owners(old, List.of(oldCopy));
         Optional<String> larger = Recovering.recovery(anew.cluster()).recommended()
             .filter(any -> SideTopics.kept(old, anew) == anew);
-        Purpose.ChosenRecovery recovery = larger.isPresent() ? new Purpose.ChosenRecovery(voters, larger, endOfNew())
+        Purpose.ChosenRecovery recovery = larger.isPresent() ? new Purpose.ChosenRecovery(voters, larger, replayableEnd(anew))
             : new Purpose.ChosenRecovery(voters, Optional.of(oldCopy));
-        String source = larger.isPresent() ? "new metadata log, which has more topics" : "old metadata log of " + owner;
+        String source = larger.isPresent() ? "new metadata log" : "old metadata log of " + owner;
         String cut = recovery.before().isPresent() ? ". Its end is left out, because Kafka cannot replay it" : "";
         String otherwise = larger.isPresent() ? " To keep the old log instead, use --from=" + Quote.shell(oldCopy) + "." : "";
         return Assessment.of(Urgency.ACT_NOW, TwoHistories.class, summary + onlyIn("old", old) + onlyIn("new", anew))
@@ -66,7 +88,12 @@ public record TwoHistories(Analysis old, Analysis anew) {
         return members.machines().ids().stream().filter(id -> !members.otherIds().includes(id))
             .map(id -> new ForeignDisk(members, id))
             .filter(held -> isLed ? !held.renamedLastReplicas().isEmpty() : held.renamed().findAny().isPresent()).findFirst()
-            .map(held -> new TwoHistories(members.analysis(), members.machines().of(held.node()).orElseThrow().history()));
+            .map(held -> byAge(members, members.machines().of(held.node()).orElseThrow().history()));
+    }
+
+    private static TwoHistories byAge(Members members, Analysis other) {
+        Analysis kept = members.analysis();
+        return members.rivals().keepsNewer() ? new TwoHistories(other, kept) : new TwoHistories(kept, other);
     }
 
     /** The diagnosis if the old log still has its controllers. */
@@ -83,13 +110,15 @@ public record TwoHistories(Analysis old, Analysis anew) {
             + ", which the plan gives up.";
     }
 
-    /** Where the old log has begun to overwrite the new one with records that make no sense there. */
-    private OptionalLong endOfNew() {
-        return anew.unreplayable(anew.cluster().main().orElseThrow()).stream().mapToLong(record -> record.at().offset()).min();
+    /** Where another log has begun to overwrite this one with records that make no sense there. */
+    static OptionalLong replayableEnd(Analysis history) {
+        return history.unreplayable(history.cluster().main().orElseThrow()).stream().mapToLong(record -> record.at().offset())
+            .min();
     }
 
     private static String onlyIn(String age, Analysis history) {
         List<String> topics = SideTopics.namesIn(history);
-        return topics.isEmpty() ? "" : " The " + age + " log has " + Names.theTopics(topics) + ".";
+        return topics.isEmpty() ? "" : " The " + age + " log has " + Names.theTopics(topics)
+            + (SideTopics.mayHaveMessages(history) ? "." : ", without any message.");
     }
 }

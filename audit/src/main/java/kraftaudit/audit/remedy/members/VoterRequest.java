@@ -187,6 +187,10 @@ public final class VoterRequest {
         if (members.isBeingRecovered()) {
             return Optional.of("a recovery was begun, and has to be finished first");
         }
+        if (members.rivals().needsChoice()) {
+            return Optional.of("the steps would give up the messages of another metadata log; to accept that, add --from with a "
+                + "copy of this quorum");
+        }
         if (route.obstacle().equals(Optional.of(Obstacle.STAYS_STATIC)) && Releases.isConfluentServer(members.analysis())) {
             return Optional.of("it is unknown whether this Confluent Server can make its quorum dynamic, because its metadata "
                 + "levels are not published; follow Confluent's own procedure");

@@ -125,6 +125,10 @@ final class BranchRules {
     }
 
     private static Optional<Assessment> wiped(Analysis analysis) {
+        return TwoHistories.ofOvertaken(analysis).or(() -> undecided(analysis));
+    }
+
+    private static Optional<Assessment> undecided(Analysis analysis) {
         return SecondLogs.family(analysis).flatMap(one -> one.quorum().replacedBy().stream()).findFirst()
             .map(wipe -> BreakFindings.about(wipe, Urgency.AT_RISK)
             .because(BreakFindings.stillHeld(wipe))

@@ -11,7 +11,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Copies;
 import kraftaudit.audit.facts.copies.Recovery;
-import kraftaudit.audit.facts.copies.SideTopics;
+import kraftaudit.audit.facts.copies.SplitSides;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.voters.Split;
@@ -24,6 +24,7 @@ import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.RootCause.Shared;
 import kraftaudit.audit.remedy.SharedWords;
+import kraftaudit.audit.remedy.members.SideChoice;
 import kraftaudit.audit.remedy.repair.Traces;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.controllers.LostRecords;
@@ -59,7 +60,7 @@ final class LostBranches {
 
     /** Nothing if the branch changed nothing, as after most elections. */
     static List<Assessment> diverged(Analysis analysis, Branch branch) {
-        if (forksWithinEpoch(analysis, branch)) {
+        if (SplitSides.of(analysis).forksWithinEpoch(branch)) {
             return List.of(ledTwice(analysis, branch));
         }
         boolean isOnlyRepair = analysis.cluster().series().current().stream()
@@ -75,11 +76,6 @@ final class LostBranches {
         }).stream().toList();
     }
 
-    private static boolean forksWithinEpoch(Analysis analysis, Branch branch) {
-        return analysis.cluster().main().orElseThrow().held().forkWithinEpoch(branch.held()).equals(branch.forkOffset());
-    }
-
-    /** Kafka compares only offsets and epochs, so it takes the two branches for one and cannot bring them together. */
     private static Assessment ledTwice(Analysis analysis, Branch branch) {
         Branch main = analysis.cluster().main().orElseThrow();
         Assessment told = Assessment.of(Urgency.ACT_NOW, Shared.SPLIT, "The metadata log has two histories, one on "
@@ -105,29 +101,26 @@ final class LostBranches {
     }
 
     /**
-     * Adds the topics that only one side has, and the recovery from the side with more of them.
+     * Adds the topics that only one side has, and the recovery from the side that holds everything, or else from each.
      *
-     * @param choice for sides with equally many. The commands then come in the order main branch, other branch
+     * @param choice for sides that are equally good. The commands then come in the order main branch, other branch
      */
     private static Assessment choose(Assessment told, Analysis analysis, Branch other, String choice) {
-        List<SideTopics> sides = SideTopics.of(analysis, other);
-        Optional<SideTopics> larger = SideTopics.larger(sides, SideTopics::names);
-        String topics = sides.stream().filter(one -> !one.names().isEmpty()).map(one -> " Only the history on "
-            + Copies.owners(analysis, one.side().holders()) + " has " + Names.theTopics(one.names()) + ".")
-            .collect(Collectors.joining());
-        Action recover = Action.of(Action.Type.RECOVER_QUORUM, larger.map(one -> "Recover the quorum from the history with "
-            + Names.theTopics(one.names()) + ". This command changes nothing, and prints the plan and what it loses. To keep the "
-            + "other history instead, use " + from(analysis, one.side().isMain() ? other : sides.get(0).side()) + ".")
-            .orElse(choice + " These commands change nothing. Each prints a plan that shows what you would lose and how to "
-                + "save the affected messages."));
-        List<Integer> voters = QuorumSigns.atEnd(analysis).voters();
-        String ids = new Purpose.Recovery(voters).ids();
-        for (SideTopics one : larger.map(List::of).orElse(sides)) {
-            recover = recover.tool("recover", from(analysis, one.side()) + " --voters " + ids + " --plan");
-        }
-        Optional<String> kept = larger.flatMap(one -> copyOf(analysis, one.side())).filter(any -> !voters.isEmpty());
-        recover = kept.isPresent() ? recover.about(new Purpose.ChosenRecovery(ids, kept)) : recover;
-        List<String> orphans = SideTopics.onNoSide(analysis);
+        SplitSides split = SplitSides.of(analysis);
+        Branch main = analysis.cluster().main().orElseThrow();
+        Optional<SideChoice> open = SideChoice.ofBranches(analysis);
+        String topics = open.map(sides -> " " + sides.sentence()).orElseGet(() ->
+            Stream.of(split.only(main, other), split.only(other, main)).filter(one -> !one.names().isEmpty())
+                .map(one -> " Only the history on " + Copies.owners(analysis, one.branch().holders()) + " has "
+                    + Names.theTopics(one.names()) + ".").collect(Collectors.joining()));
+        String ids = new Purpose.Recovery(QuorumSigns.atEnd(analysis).voters()).ids();
+        Action recover = open.map(sides -> sides.recoveries(ids))
+            .or(() -> split.kept().map(kept -> recovery(analysis, kept, kept.isMain() ? other : main)))
+            .orElseGet(() -> Action.of(Action.Type.RECOVER_QUORUM, choice + " These commands change nothing. Each prints a plan "
+                + "that shows what you would lose and how to save the affected messages.")
+                .tool("recover", from(analysis, main) + " --voters " + ids + " --plan")
+                .tool("recover", from(analysis, other) + " --voters " + ids + " --plan"));
+        List<String> orphans = split.onNoSide();
         if (orphans.isEmpty()) {
             return told.saying(told.summary() + topics).needs(recover);
         }
@@ -138,14 +131,20 @@ final class LostBranches {
             + "messages.")).needs(recover);
     }
 
-    private static String from(Analysis analysis, Branch side) {
-        return "--from=" + Quote.shell(copyOf(analysis, side).orElse("COPY"));
+    private static Action recovery(Analysis analysis, Branch kept, Branch opposite) {
+        List<String> topics = SplitSides.of(analysis).only(kept, opposite).names();
+        List<Integer> voters = QuorumSigns.atEnd(analysis).voters();
+        String ids = new Purpose.Recovery(voters).ids();
+        Action recover = Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the history "
+            + (topics.isEmpty() ? "on " + Copies.owners(analysis, kept.holders()) : "with " + Names.theTopics(topics))
+            + ". This command changes nothing, and prints the plan and what it loses. To keep the other history instead, use "
+            + from(analysis, opposite) + ".").tool("recover", from(analysis, kept) + " --voters " + ids + " --plan");
+        Optional<String> copy = Copies.best(analysis, kept).filter(any -> !voters.isEmpty());
+        return copy.isPresent() ? recover.about(new Purpose.ChosenRecovery(ids, copy)) : recover;
     }
 
-    /** A collected folder gives way to a copy of its disk. */
-    private static Optional<String> copyOf(Analysis analysis, Branch side) {
-        return Stream.concat(side.holders().stream().filter(name -> analysis.cluster().series().isCurrent(name)
-            || CopyDates.isDisk(analysis.cluster().copy(name).orElseThrow())), side.copies().stream()).findFirst();
+    private static String from(Analysis analysis, Branch side) {
+        return "--from=" + Quote.shell(Copies.best(analysis, side).orElse("COPY"));
     }
 
     /** Finds the split that this branch belongs to, if the leader was elected after the two sides parted. */
@@ -186,14 +185,18 @@ final class LostBranches {
         if (succession.isPresent()) {
             return afterBreak(succession.get(), analysis, split);
         }
-        if (forksWithinEpoch(analysis, branch)) {
+        if (SplitSides.of(analysis).forksWithinEpoch(branch)) {
             return ledTwice(analysis, branch);
         }
         Split.Side weaker = minorityLeader(split, split.main()).isPresent() ? split.main() : split.other();
         List<Integer> controllers = Stream.of(split.main(), split.other()).flatMap(side -> side.controllers().stream()).toList();
         RootCause cause = incident(analysis, branch, Incident.Type.SPLIT).map(RootCause::of).orElse(Shared.SPLIT);
         Assessment assessment = twoQuorums(split, weaker, cause).about(controllers);
-        List<Integer> toStop = weaker.controllers().stream().filter(id -> !hasLeft(weaker, id, analysis.cluster())).toList();
+        Split.Side stronger = weaker == split.main() ? split.other() : split.main();
+        // While the choice is open, the larger side keeps running.
+        Split.Side odd = SideChoice.ofBranches(analysis).isPresent()
+            && stronger.controllers().size() < weaker.controllers().size() ? stronger : weaker;
+        List<Integer> toStop = odd.controllers().stream().filter(id -> !hasLeft(odd, id, analysis.cluster())).toList();
         boolean mayBeRestore = minorityLeader(split, weaker).isEmpty() && endsBeforeSplit(weaker, analysis);
         if (!toStop.isEmpty() && !mayBeRestore) {
             assessment = assessment.needs(Action.of(Action.Type.STOP, toStop, "Stop Kafka now. If the two sides "
@@ -231,8 +234,10 @@ final class LostBranches {
         if (event.holders().stream().noneMatch(node -> isSeenAfter(recently, node, analysis))) {
             told = told.needs(Action.of(Action.Type.CHECK, event.holders(), COPY_AGAIN));
         } else if (isAhead && analysis.lineage().doubt().isEmpty()) {
-            told = told.needs(Action.of(Action.Type.STOP, split.main().controllers(), "Stop Kafka now. Once this quorum reaches "
-                + "the epoch of the earlier log, a node that has that log discards its records or crashes."));
+            boolean isOpen = SideChoice.ofBranches(analysis).isPresent();
+            told = told.needs(Action.of(Action.Type.STOP, isOpen ? event.holders() : split.main().controllers(), "Stop Kafka "
+                + "now. Once " + (isOpen ? "the" : "this") + " quorum reaches the epoch of the earlier log, a node that has that "
+                + "log discards its records or crashes."));
         }
         return choose(hold(told.needs(Action.COMPARE_SIDES)),
             analysis, earlier, "Choose the history to keep. The first command goes on with the later log, and the second "

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
-import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
@@ -34,6 +33,7 @@ import kraftaudit.audit.remedy.members.PlannedAddresses;
 import kraftaudit.audit.remedy.members.ReplacedCluster;
 import kraftaudit.audit.remedy.members.RouteSteps;
 import kraftaudit.audit.remedy.members.RouteSummary;
+import kraftaudit.audit.remedy.members.SideChoice;
 import kraftaudit.audit.remedy.members.TwoHistories;
 import kraftaudit.audit.rules.AwayAtEnd;
 import kraftaudit.audit.rules.ClusterInput;
@@ -149,6 +149,10 @@ public final class MemberAdvice {
         if (members.concerns().isEmpty()) {
             return Optional.empty();
         }
+        return SideChoice.ofHistories(members.analysis()).map(choice -> choice.ofMembers(members)).or(() -> ofKeptSide(members));
+    }
+
+    private static Optional<Assessment> ofKeptSide(Members members) {
         Optional<ReplacedCluster> replaced = ReplacedCluster.of(members);
         Optional<TwoHistories> twins = members.rivals().twins();
         Optional<Analysis> larger = members.rivals().toBringBack();
@@ -242,13 +246,10 @@ public final class MemberAdvice {
         }
         int urgent = (int) actions.stream().map(Action::type)
             .takeWhile(type -> type == Action.Type.SHUT_DOWN || type == Action.Type.SAVE).count();
-        ReplacedCluster.of(members).ifPresent(old -> actions.add(urgent, note("Decide which cluster you want. The steps keep the "
-            + "one of " + members.name(quorum.voters()) + ", with " + Names.theTopics(SideTopics.namesIn(members.analysis()))
-            + ". If its controllers were formatted again by mistake, follow this command's plan instead.")
-            .tool("recover", old.recovery().options() + " --plan")));
-        if (members.rivals().twins().isPresent()) {
-            actions.add(urgent, note("If the other quorum was running when you copied it, it can have more topics by now. Copy "
-                + "its nodes again, and repeat the audit before you go on."));
+        boolean hasEmptyTopics = members.rivals().twins().isPresent() || ReplacedCluster.of(members).isPresent();
+        if (hasEmptyTopics && !members.analysis().isChosen()) {
+            actions.add(urgent, note("If the other quorum was running when you copied it, its topics can have messages by now. "
+                + "Copy its nodes again, and repeat the audit before you go on."));
         }
         alternative(members, quorum, route).ifPresent(other -> actions.add(urgent, other));
         if (!route.moves(Kind.CONFIGURE, Kind.DEMOTE, Kind.AUTHORIZE).isEmpty()) {

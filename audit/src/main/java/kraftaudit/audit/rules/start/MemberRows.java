@@ -8,6 +8,7 @@ import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.nodes.NodeTable;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.members.Members;
+import kraftaudit.audit.remedy.members.SideChoice;
 import kraftaudit.replay.account.nodes.NodeEnd;
 import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.plan.members.Member;
@@ -45,7 +46,9 @@ public record MemberRows(Members members) implements NodeTable.Membership {
     @Override
     public String strength() {
         if (members.isForeign()) {
-            return isReplaced() ? "replaced by that of the new cluster" : "separate from the cluster's own quorum";
+            boolean isOpen = SideChoice.ofHistories(members.analysis()).isPresent();
+            return isReplaced() ? "replaced by that of the new cluster"
+                : "separate from " + (isOpen ? "that of the other side" : "the cluster's own quorum");
         }
         Optional<Quorum> led = members.quorum().filter(quorum -> quorum.phase() == Phase.LED);
         if (led.isEmpty()) {
@@ -84,7 +87,7 @@ public record MemberRows(Members members) implements NodeTable.Membership {
     }
 
     private boolean isReplaced() {
-        return members.isOfOtherCluster() && members.rivals().toBringBack().filter(members.analysis()::equals).isPresent();
+        return members.isOfOtherCluster() && members.rivals().wasReplaced(members.analysis());
     }
 
     private String note(Quorum quorum, Member member) {

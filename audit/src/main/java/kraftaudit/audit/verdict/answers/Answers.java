@@ -18,6 +18,7 @@ import kraftaudit.audit.facts.copies.Reformatted;
 import kraftaudit.audit.facts.nodes.DownNodes;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
@@ -82,9 +83,10 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         clusters.forEach(cluster -> CoverageWords.sentence(cluster.overview().coverage()).ifPresent(sentences::add));
         RedactedCopy.notice(report.capture()).ifPresent(sentences::add);
         String headline = String.join(" ", sentences);
-        return new Answers(headline, report.worst(), clusters, alone ? List.of() : FindingLine.of(report.sharedFindings()),
+        Answers all = new Answers(headline, report.worst(), clusters, alone ? List.of() : FindingLine.of(report.sharedFindings()),
             triage, report.clusters().stream().flatMap(cluster -> nodeFacts(cluster, triage).stream()).distinct().toList(),
             RedactedCopy.is(report.capture()));
+        return report.clusters().stream().findFirst().flatMap(one -> one.analysis().keptCopy()).map(all::keeping).orElse(all);
     }
 
     /** They are about the present, so a period that ended before the trouble has none. */
@@ -137,6 +139,13 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         return withCommands(commands -> commands.map(command -> NextCommand.filled(command, copies)));
     }
 
+    /** The same answers, in which each further {@code plan} keeps the side that the operator has chosen. */
+    private Answers keeping(String copy) {
+        String plan = new NextCommand("plan", "").line(NextCommand.COPIES);
+        return withCommands(commands -> commands.map(command -> command.startsWith(plan) && !command.contains(" --from=")
+            ? plan + " --from=" + Quote.shell(copy) + command.substring(plan.length()) : command));
+    }
+
     /** The same answers as a command such as {@code disk} prints them, which need not advise running itself. */
     public Answers shownBy(String name) {
         String itself = new NextCommand(name, "").line(NextCommand.COPIES);
@@ -148,7 +157,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             step.nodes(), step.text(), change.apply(step.commands().stream()).toList())).toList();
         return new Answers(headline, worst, clusters, shared,
             new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
-                triage.effects(), triage.recoveries(), triage.question()), nodeFacts, isOfRedactedCopy);
+                triage.effects(), triage.recoveries(), triage.question(), triage.sides()), nodeFacts, isOfRedactedCopy);
     }
 
     /** The summary of the first diagnosis, or that no problem was found. */

@@ -91,18 +91,19 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
 
     /** Between two histories, the plan itself offers the choice. */
     private boolean recommendsSource() {
-        return !history().conflict() && triage.plan().stream().filter(step -> step.clusterId().equals(answers.clusterId()))
-            .anyMatch(step -> Action.Type.of(step) == Action.Type.RECOVER_QUORUM);
+        return !history().conflict() && triage.sides().isEmpty()
+            && triage.plan().stream().filter(step -> step.clusterId().equals(answers.clusterId()))
+                .anyMatch(step -> Action.Type.of(step) == Action.Type.RECOVER_QUORUM);
     }
 
     private String source() {
         Optional<String> copy = answers.recoverFrom().copy();
-        if (copy.isEmpty()) {
-            return "There is no metadata to recover from.";
-        }
         Optional<KeptInstead> instead = KeptInstead.of(report.analysis());
+        if (copy.isEmpty()) {
+            return instead.isPresent() ? answers.recoverFrom().reason() : "There is no metadata to recover from.";
+        }
         if (instead.isPresent()) {
-            boolean isNew = instead.get().reason() == KeptInstead.Reason.NEW_WITH_MORE_TOPICS;
+            boolean isNew = instead.get().reason() == KeptInstead.Reason.NEW;
             return "the " + (isNew ? "NEW" : "OLD") + " log, not this one";
         }
         String owner = Copies.owners(report.analysis(), List.of(copy.get()));

@@ -31,8 +31,9 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             Function<List<Integer>, String> names) {
         if (instead.isPresent()) {
             return new RecoverFrom(instead.get().copy(), switch (instead.get().reason()) {
-                case NEW_WITH_MORE_TOPICS -> "it has the new history, which began when controllers were formatted again and "
-                    + "has more topics than the old one";
+                case NO_DEFAULT -> "there is no default, because each side has its own messages; choose one with --from";
+                case NEW -> "it has the new history, which began when controllers were formatted again; the old one has no "
+                    + "messages";
                 case BEFORE_FORMAT -> "it has the old history; do NOT recover from the new one, which began when the quorum was "
                     + "formatted again";
                 case OWN -> "it has the history that a plan keeps; do NOT recover from the other history, which began separately";

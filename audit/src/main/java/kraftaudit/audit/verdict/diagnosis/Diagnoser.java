@@ -26,6 +26,7 @@ import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.remedy.RootCause.Shared;
 import kraftaudit.audit.remedy.Script;
+import kraftaudit.audit.remedy.SideRow;
 import kraftaudit.audit.remedy.Task;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.remedy.repair.RestartModel;
@@ -51,6 +52,7 @@ public final class Diagnoser {
     private final Set<Attachment> files = new LinkedHashSet<>();
     private final Map<String, List<Step>> effects = new HashMap<>();
     private final Map<String, Purpose.ChosenRecovery> recoveries = new HashMap<>();
+    private final List<SideRow> sides = new ArrayList<>();
 
     private Diagnoser(AuditReport report, String folder, boolean isWritten) {
         this.report = report;
@@ -88,7 +90,7 @@ public final class Diagnoser {
             .filter(i -> groups.get(i).lead().rootCause() == Shared.RUNNING_OR_CRASHED).mapToObj(diagnoses::get)
             .findFirst().filter(any -> clusters.size() == 1);
         return new Triage(diagnoses, steps, examined, notes, tasks.isEmpty() ? Optional.empty() : Optional.of(Script.of(tasks)),
-            List.copyOf(files), effects, recoveries, question);
+            List.copyOf(files), effects, recoveries, question, sides);
     }
 
     /** While messages can still be saved, the follow-up of an incident waits for the next audit. */
@@ -179,6 +181,7 @@ public final class Diagnoser {
         files.addAll(plan.files());
         effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
         plan.recovery().ifPresent(recovery -> recoveries.put(cluster.clusterId(), recovery));
+        sides.addAll(plan.sides());
         steps.addAll(plan.steps());
         tasks.putAll(plan.tasks());
     }

@@ -14,6 +14,7 @@ import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Attachment;
 import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.Script;
+import kraftaudit.audit.remedy.SideRow;
 import kraftaudit.audit.remedy.Task;
 import kraftaudit.replay.plan.crash.ClusterAtEnd;
 import kraftaudit.replay.plan.members.Quorum;
@@ -61,6 +62,12 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
         }
         return asked.size() == 1 && asked.get(0) instanceof Purpose.ChosenRecovery chosen ? Optional.of(chosen)
             : Optional.empty();
+    }
+
+    /** The sides between which it asks the operator to choose. */
+    List<SideRow> sides() {
+        return actions.stream().flatMap(action -> action.purpose() instanceof Purpose.Choice(List<SideRow> sides)
+            ? sides.stream() : Stream.empty()).toList();
     }
 
     /** What the script does, by the number of the step. */

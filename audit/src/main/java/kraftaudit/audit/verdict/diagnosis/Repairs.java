@@ -13,6 +13,7 @@ import kraftaudit.audit.facts.replicas.BrokerCopy;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
+import kraftaudit.audit.remedy.Purpose;
 import kraftaudit.audit.remedy.repair.RepairActions;
 import kraftaudit.audit.remedy.repair.RestartModel;
 import kraftaudit.audit.remedy.repair.Traces;
@@ -53,6 +54,10 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
      */
     static Repairs of(Nodes nodes, ClusterAtEnd cluster, boolean recovering, List<Integer> emptyDisks, List<Action> asked,
         BiFunction<Repair, List<Action>, List<Action>> carryingOut) {
+        if (asked.stream().anyMatch(action -> action.purpose() instanceof Purpose.Choice)) {
+            // What has to be repaired depends on the side that is kept.
+            return new Repairs(asked, Repair.NONE, List.of());
+        }
         boolean onlyStartIsLeft = !recovering && hasWhollyCrashed(nodes) && asked.stream().map(Action::type)
             .allMatch(type -> type == Type.CHECK || type == Type.FOLLOW_UP);
         List<Action> wanted = onlyStartIsLeft ? with(asked, Action.start(nodes.all())) : asked;

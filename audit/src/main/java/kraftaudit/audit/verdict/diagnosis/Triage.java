@@ -9,6 +9,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Attachment;
 import kraftaudit.audit.remedy.Purpose;
+import kraftaudit.audit.remedy.SideRow;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.plan.crash.Step;
@@ -25,10 +26,11 @@ import kraftaudit.replay.plan.crash.Step;
  * @param effects   what the plan does to each cluster, by cluster id
  * @param recoveries the one in which the plan for a cluster ends, if it leaves nothing to choose; by cluster id
  * @param question  the one of the diagnoses that says that a start can do harm if the cluster has crashed
+ * @param sides     those between which the plan asks the operator to choose; usually empty
  */
 public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
                      Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects,
-                     Map<String, Purpose.ChosenRecovery> recoveries, Optional<Diagnosis> question) {
+                     Map<String, Purpose.ChosenRecovery> recoveries, Optional<Diagnosis> question, List<SideRow> sides) {
     public Triage {
         diagnoses = List.copyOf(diagnoses);
         plan = List.copyOf(plan);
@@ -37,6 +39,7 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
         files = List.copyOf(files);
         effects = Map.copyOf(effects);
         recoveries = Map.copyOf(recoveries);
+        sides = List.copyOf(sides);
     }
 
     /** The diagnoses that hold whether the cluster is running or has crashed. */

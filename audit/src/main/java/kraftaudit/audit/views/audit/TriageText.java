@@ -6,12 +6,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.print.Style;
+import kraftaudit.audit.remedy.SideRow;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
@@ -55,6 +57,10 @@ public final class TriageText {
     private static void upToPlan(Page page, Answers answers, String paths, boolean wholeWhy, FactsText facts) {
         lead(page, answers);
         answers.triage().certain().stream().findFirst().ifPresent(first -> why(page, first, wholeWhy));
+        if (!answers.triage().sides().isEmpty()) {
+            page.blank().table(2, Stream.concat(Stream.of(SideRow.HEADER), answers.triage().sides().stream().map(SideRow::cells))
+                .toList());
+        }
         facts.write(page);
         plan(page, answers.triage(), paths);
     }

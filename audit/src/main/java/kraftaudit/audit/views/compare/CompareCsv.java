@@ -102,7 +102,7 @@ public final class CompareCsv {
 
     private static String standing(Recovery.Ranked copy, Comparison comparison) {
         if (comparison.instead().isPresent()) {
-            return "given up";
+            return comparison.hasNoDefault() ? "no default" : "given up";
         }
         if (comparison.recovery().recommended().equals(Optional.of(copy.copy()))) {
             return "recommended";

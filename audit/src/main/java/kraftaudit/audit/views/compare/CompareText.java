@@ -38,8 +38,12 @@ public final class CompareText {
 
     /** All clusters, then cluster ids that several of them share. */
     public static void render(Page page, List<Comparison> clusters, List<Comparison.Unrelated> unrelated) {
-        Reformatted.among(clusters.stream().map(Comparison::cluster).toList()).forEach(pair -> page.line(0, 2, pair.advice(ids ->
-            Names.nodes(pair.holder().id().nodeId().stream().anyMatch(ids::contains) ? "node" : "controller", ids))).blank());
+        List<CaptureHistory> givenUp = clusters.stream().filter(one -> one.instead().isPresent() && !one.hasNoDefault())
+            .map(Comparison::cluster).toList();
+        Reformatted.among(clusters.stream().map(Comparison::cluster).toList()).stream()
+            .filter(pair -> givenUp.stream().anyMatch(one -> one == pair.anew())).forEach(pair -> page.line(0, 2,
+                pair.advice(ids -> Names.nodes(pair.holder().id().nodeId().stream().anyMatch(ids::contains) ? "node"
+                    : "controller", ids))).blank());
         for (int i = 0; i < clusters.size(); i++) {
             if (i > 0) {
                 page.blank();
@@ -57,7 +61,7 @@ public final class CompareText {
             + (cluster.conflict() ? ". The branches contradict each other, yet each has committed records." : ""));
         AnswersText.answer(page, RecoverFrom.of(cluster, comparison.recovery(), comparison.instead(),
             ids -> Names.nodes("voter", ids)));
-        if (comparison.instead().isEmpty()) {
+        if (comparison.instead().isEmpty() || comparison.hasNoDefault()) {
             RecoveryText.render(page, comparison);
         }
         page.heading("Where the copies agree and where they diverge");

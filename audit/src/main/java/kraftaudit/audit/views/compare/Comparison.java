@@ -20,6 +20,11 @@ import kraftaudit.replay.CaptureHistory;
  */
 public record Comparison(CaptureHistory cluster, List<PairOfCopies> pairs, List<BranchContent> branches, List<TopicClash> clashes,
                          List<ClaimedTwice> claimed, Recovery recovery, Optional<KeptInstead> instead) {
+    /** Whether the operator has to choose between sides that each have messages. */
+    boolean hasNoDefault() {
+        return instead.filter(kept -> kept.reason() == KeptInstead.Reason.NO_DEFAULT).isPresent();
+    }
+
     public Comparison {
         pairs = List.copyOf(pairs);
         branches = List.copyOf(branches);

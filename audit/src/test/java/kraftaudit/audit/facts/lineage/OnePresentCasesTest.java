@@ -184,9 +184,9 @@ class OnePresentCasesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         packed/reformatted-2-epoch-overtaken | the log began again at offset 0 WIPED | Stop the new controllers now
-        packed/scale-1-to-3                  | controllers 2 and 3 led a second log  | Stop controllers 2 and 3 now
+        packed/scale-1-to-3                  | controllers 2 and 3 led a second log  | Choose the side to keep
         members/standalone-again             | 07:31:12Z controller 1 led a second   | Stop controller 1 now
-        verdicts/partial-wipe                | controllers 0 and 1 led a second log  | Do not start nodes 0 and 1
+        verdicts/partial-wipe                | controllers 0 and 1 led a second log  | Choose the side to keep
         """)
     void theTableAndTheAdviceNameTheSameNewLog(String name, String row, String advice) {
         String capture = Captures.unpacked(Path.of("src/test", name + ".tar.xz")).toString();

@@ -18,7 +18,7 @@ class UndoneTopicTest {
     @Test
     void aRecoveryFromTheRestoredLogNamesTheLossAndWritesNothing(@TempDir Path folder) {
         Path output = folder.resolve("recovered");
-        Ran ran = Ran.onLoaded("recover", "--voters", "1,2,3", "--output", output.toString(), CAPTURE);
+        Ran ran = Ran.onLoaded("recover", "--voters", "1,2,3", "--from", "node1", "--output", output.toString(), CAPTURE);
 
         assertEquals(1, ran.code(), ran.err());
         assertTrue(ran.flat().contains("yes topic payments created"), ran.out());
@@ -60,8 +60,7 @@ class UndoneTopicTest {
         Ran ran = Ran.onLoaded("compare", CAPTURE);
 
         assertTrue(ran.err().contains("node3 and node4 count as lost here, but they had been committed"), ran.err());
-        assertTrue(ran.flat().contains("NOT the committed records that the restore undid, which are in node3 and node4"),
-            ran.out());
+        assertTrue(ran.flat().contains("Recover from: node3 (only its history has the topic payments"), ran.out());
         assertTrue(ran.flat().contains("node1 voter 2 158 the committed records that the restore undid"), ran.out());
         assertFalse(ran.flat().contains("nothing that another copy holds"), ran.out());
     }

@@ -29,6 +29,10 @@ class OtherClusterTest {
         return Ran.run("recover", copies.toString(), "--voters", voters, "--plan");
     }
 
+    private static Ran recover(Path copies, String voters, String from) {
+        return Ran.run("recover", copies.toString(), "--voters", voters, "--from", from, "--plan");
+    }
+
     /** Both histories name the kept copy in the text, and only that copy is recommended in CSV and JSON. */
     private static void assertCompareKeeps(String kept, Path copies) {
         assertEquals(List.of(kept, kept), compared(copies, "text", "Recover from: (\\w+)"));
@@ -67,8 +71,8 @@ class OtherClusterTest {
 
     @Test
     void theTopicsAreOnlyGivenUpOnRequest() {
-        Audits.assertInOrder(Ran.run("plan", PackedCaptures.ofScreens("broker-of-other-cluster").toString(), "--voters", "1")
-            .flat(), "(orders-0) > move everything > --cluster-id AAAA", "fix.sh");
+        Audits.assertInOrder(Ran.run("plan", PackedCaptures.ofScreens("broker-of-other-cluster").toString(), "--voters", "1",
+            "--from", "node1").flat(), "(orders-0) > move everything > --cluster-id AAAA", "fix.sh");
     }
 
     /** Broker 2 was backed up later, so its log has a start of broker 1 that the backup of broker 1 lacks. */
@@ -107,28 +111,27 @@ class OtherClusterTest {
 
     /** Only an observer has kept the old log, which is still ahead in its epoch. */
     @ParameterizedTest
-    @CsvSource({"topic old1; topic old2, topic new1, node5", "topic old1, topic new1; topic new2, node1"})
-    void ofTwoLogsWithOneClusterIdThePlanKeepsTheOneWithMoreTopics(String old, String anew, String kept, @TempDir Path copies) {
+    @CsvSource({"topic old1, noop 1, node5", "noop 1, topic new1, node1"})
+    void ofTwoLogsWithOneClusterIdThePlanKeepsTheOnlyOneWithTopics(String old, String anew, String kept, @TempDir Path copies) {
         WrittenCopies.write(copies, "lead 1 + kraft 1 + voters 1; mv 21; " + old + "; lead 1 epoch 9; noop 9", "5");
         WrittenCopies.write(copies, "wait 1000; lead 1 + kraft 1 + voters 1'; mv 21; " + anew + "; noop 3", "1 disk=1:2");
 
-        Audits.assertInOrder(Ran.run("audit", "--stopped", copies.toString()).flat(),
-            "The old log has > The new log has > --from=" + kept + " --voters 1 --plan", "If it persists");
+        Audits.assertInOrder(Ran.run("audit", "--stopped", copies.toString()).flat(), kept.equals("node1")
+            ? "Keep node 5 stopped > Start controller 1 > Format > Start node 5"
+            : "The old log has > --from=node5 --voters 1 --plan > Recover from the OLD log, not this one", "If it persists");
         assertEquals(0, Ran.run("recover", "--from=" + kept, "--voters", "1", "--plan", "--stopped", copies.toString()).err()
             .length());
         Audits.assertHas(recover(copies, "1").flat(), "starts from the log of " + kept + " up to");
         assertCompareKeeps(kept, copies);
-        Audits.assertHas(Ran.run("audit", "--stopped", copies.toString()).flat(),
-            "Recover from the " + (kept.equals("node1") ? "NEW" : "OLD") + " log, not this one");
     }
 
     /** Controller 1 was formatted as a quorum of its own, while controllers 2 and 3 have kept the old log. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        topic a          | topic c; topic d | node1 | The new log has the topics c and d > --from=node1 > the NEW log
-        topic a; topic b | topic c          | node2 | Only the log of node 1 has the topic c > Start controllers 2 and 3
+        noop 1           | topic c; topic d | node1 | The new log has the topics c and d > --from=node1 > the NEW log
+        topic a; topic b | noop 1           | node2 | The cluster's own history is on > Start controllers 2 and 3
         """)
-    void aSecondLogBesideAMajorityIsKeptForMoreTopics(String old, String anew, String kept, String said,
+    void aSecondLogBesideAMajorityIsKeptIfOnlyItHasTopics(String old, String anew, String kept, String said,
             @TempDir Path copies) {
         WrittenCopies.write(copies, "lead 1 + kraft 1 + voters 1 2 3; mv 21; " + old + "; lead 2 epoch 9; noop 9", "2; 3");
         WrittenCopies.write(copies, "wait 1000; lead 1 + kraft 1 + voters 1'; mv 21; " + anew + "; noop 3", "1 disk=1:2");
@@ -154,7 +157,7 @@ class OtherClusterTest {
     @Test
     void theAuditKeepsTheCopiesOfBothLogsAndDoesNotAskForFilesThatItHas() {
         Audits.assertInOrder(Ran.run("audit", PackedCaptures.ofScreens("standalone-beside-majority").toString()).flat(),
-            "keep the files that you copied from controller 1 and controller 2 > --from=node1", "of controller 1 to the audit");
+            "keep the files that you copied > --from=node2 > --from=node1", "of controller 1 to the audit");
     }
 
     /**
@@ -172,8 +175,8 @@ class OtherClusterTest {
     @Test
     void thePlanNamesTheTopicsThatItGivesUpAndCorrectsTheSettingsOfBothSides() {
         Audits.assertInOrder(recover(PackedCaptures.ofScreens("standalone-beside-majority"),
-            "1,2=127.0.0.1:39102,3=127.0.0.1:39103").flat(), "is LOST, and with it the topics orders and refunds > those of the "
-                + "kept log apply > On brokers 4 and 5: Set offsets.topic.replication.factor=2", "rolled back");
+            "1,2=127.0.0.1:39102,3=127.0.0.1:39103", "node1").flat(), "is LOST, and with it the topics orders and refunds > "
+                + "those of the kept log apply > On brokers 4 and 5: Set offsets.topic.replication.factor=2", "rolled back");
     }
 
     /** The recovery itself stops the brokers that the user has seen running. */
@@ -197,7 +200,7 @@ class OtherClusterTest {
     /** Brokers 4 and 5 were serving the new topics, and broker 6, which has the old log, joins them in the last step. */
     @Test
     void thePlanThatKeepsANewlyFormattedLogDescribesWhatHappens() {
-        String plan = recover(PackedCaptures.ofScreens("redeployed-new-topics"), "1,2,3").flat();
+        String plan = recover(PackedCaptures.ofScreens("redeployed-new-topics"), "1,2,3", "node1").flat();
         Audits.assertInOrder(plan, "from the log of node1 > Another history with this cluster id is on node 6 > one log can "
             + "overwrite the other > takes all partitions offline > On broker 6: Save the folders > start brokers 4, 5 and 6",
             "who the last voters were");
@@ -207,7 +210,7 @@ class OtherClusterTest {
     /** The kept log has never heard of broker 6. Only a former controller has no place in a static quorum. */
     @Test
     void aBrokerOfTheOtherHistoryJoinsAStaticQuorum() {
-        Audits.assertInOrder(recover(PackedCaptures.ofScreens("redeployed-static-new-topics"), "1,2,3").flat(),
+        Audits.assertInOrder(recover(PackedCaptures.ofScreens("redeployed-static-new-topics"), "1,2,3", "node1").flat(),
             "from the log of node1 > On broker 6: Save the folders > start brokers 4, 5 and 6", "Never start");
     }
 
@@ -215,9 +218,9 @@ class OtherClusterTest {
     @Test
     void aRecoveryStartsTheBrokersOfBothRunningQuorums() {
         Path copies = PackedCaptures.ofScreens("both-quorums-running");
-        Audits.assertInOrder(Ran.run("plan", copies.toString()).flat(), "copy them again > --from=node3 > also has the topic "
-            + "orders, but with other messages > On brokers 4, 5 and 6: Configure > start brokers 4, 5 and 6",
-                    "Change nothing yet");
+        Audits.assertInOrder(Ran.run("plan", copies.toString(), "--from=node3").flat(), "copy them again > --from=node3 > also "
+            + "has the topic orders, but with other messages > On brokers 4, 5 and 6: Configure > start brokers 4, 5 and 6",
+            "Change nothing yet");
         assertFalse(Ran.run("compare", copies.toString()).flat().contains("ONLY HOLDER"));
     }
 
@@ -232,7 +235,7 @@ class OtherClusterTest {
     @Test
     void aBrokerOfTheClusterThatIsGivenUpIsStopped() {
         Path copies = PackedCaptures.ofScreens("new-cluster-has-broker");
-        Audits.assertInOrder(recover(copies, "1").flat(),
+        Audits.assertInOrder(recover(copies, "1", "node3").flat(),
             "on nodes 1 and 4, and with it the topic smoke > On node 4: Stop Kafka > start brokers 2 and 3", "On node 4: Move");
         Audits.assertHas(Ran.run("audit", copies.toString()).flat(), "Controller 1 now with another metadata log");
     }
@@ -248,11 +251,11 @@ class OtherClusterTest {
     @Test
     void aLastReplicaThatWasRenamedGetsItsNameBackBeforeItsBrokerStarts() {
         String copies = PackedCaptures.ofScreens("last-replica-renamed").toString();
-        Audits.assertInOrder(Ran.run("plan", copies).flat(), "renamed the old partition folders > --from=node1 > with it the "
-            + "topics right-a and right-b > Save the folders > Restore the original folder name of single-0 > "
+        Audits.assertInOrder(Ran.run("plan", copies, "--from=node1").flat(), "renamed the old partition folders > --from=node1 "
+            + "> with it the topics right-a and right-b > Save the folders > Restore the original folder name of single-0 > "
             + "start brokers 4 and 5", "kafka-storage.sh format");
-        Audits.assertInOrder(Ran.run("plan", copies, "--voters", "1,2,3").flat(), "no safe plan > bring single-0 back empty",
-            "kafka-storage.sh format");
+        Audits.assertInOrder(Ran.run("plan", copies, "--voters", "1,2,3", "--from=node1").flat(),
+            "no safe plan > bring single-0 back empty", "kafka-storage.sh format");
     }
 
     /** Without the folder of single-0, broker 4 has every message that can be saved. */
@@ -263,8 +266,8 @@ class OtherClusterTest {
             TemporaryFolder.deleteTree(folders.filter(folder -> folder.getFileName().toString().startsWith("single-0"))
                 .findFirst().orElseThrow());
         }
-        Audits.assertInOrder(Ran.run("plan", copies.toString()).flat(), "right-a and right-b, which the plan gives up > Begin "
-            + "with broker 5 > Copy its nodes again > On broker 5, while it is stopped > no other in-sync replica of single-0 > "
+        Audits.assertInOrder(Ran.run("plan", copies.toString(), "--from=node1").flat(), "right-a and right-b, which the plan "
+            + "gives up > Begin with broker 5 > On broker 5, while it is stopped > no other in-sync replica of single-0 > "
             + "remain only in OLD. Move everything > Start broker 5", "kraft-audit recover");
     }
 
@@ -272,7 +275,7 @@ class OtherClusterTest {
     void theScriptRefusesALogThatIsGivenUpIfItHasGrown(@TempDir Path folder) throws IOException {
         Path output = folder.resolve("recovered");
         Ran.run("recover", PackedCaptures.ofScreens("last-replica-renamed").toString(), "--voters", "1,2,3", "--accept-loss",
-            "--output", output.toString());
+            "--from=node1", "--output", output.toString());
         Audits.assertHas(Files.readString(output.resolve("fix.sh")), "[ \"$node\" != 3 ] || must_have_segments");
     }
 
@@ -296,13 +299,15 @@ class OtherClusterTest {
     @Test
     void afterARecoveryTheAuditDoesNotBringBackTheClusterThatWasGivenUp() {
         String plan = Ran.run("plan", PackedCaptures.ofScreens("new-cluster-given-up").toString()).flat();
-        Audits.assertInOrder(plan, "Node 4 cannot join > The steps keep the one of controller 1", "formatted for a new cluster");
+        Audits.assertInOrder(plan, "Node 4 cannot join > still has its majority > --from=node1 > --from=node4",
+            "kraft-audit recover");
     }
 
     @Test
     void aNamesakeGivesWayToTheFolderThatGetsItsNameBack(@TempDir Path copies) throws IOException {
         Samples.copy(PackedCaptures.ofScreens("last-replica-renamed"), copies);
         Files.move(copies.resolve("node5/data/right-a-0"), copies.resolve("node5/data/single-0"));
-        Audits.assertHas(recover(copies, "1,2,3").flat(), "A folder of another topic with the same name is first moved to OLD");
+        Audits.assertHas(recover(copies, "1,2,3", "node1").flat(),
+            "A folder of another topic with the same name is first moved to OLD");
     }
 }

@@ -150,8 +150,9 @@ class CrashTest {
         assertInOrder(Ran.run("audit", capture).flat(), "the log went back to offset 66", "topic payments created",
             "--from=node2");
         assertInOrder(Ran.run("compare", capture).flat(), "2 branches", "DIVERGED at offset 66", "Branch of node2", "payments");
-        assertInOrder(Ran.run("recover", "--voters", "1", "--plan", capture).flat(), "LOST: the copies have two histories",
-            "topic payments created", "On broker 2: Save the folders");
+        assertInOrder(Ran.run("recover", "--voters", "1", "--plan", capture).flat(), "from the log of node2");
+        assertInOrder(Ran.run("recover", "--voters", "1", "--from=node1", "--plan", capture).flat(),
+            "LOST: the copies have two histories", "topic payments created", "On broker 2: Save the folders");
     }
 
     @Test

@@ -93,7 +93,7 @@ class DecidingFactTest {
         wrong-id-keeps-partitions | Node 3 cannot join > (solo-0 and tri-0) > Move only its metadata > Restart | move everything
         new-quorum-has-topic | orders, solo and tri > only the topic solo > --from=node3 --voters 1,2,3 | --cluster-id
         standalone-own-id | Controller 2 cannot join > move everything > --no-initial-controllers > add-controller | fix.sh
-        standalone-with-list | Keep controller 1 stopped > Format > Start controller 1 | replication.factor
+        standalone-with-list | Keep node 1 stopped > Format > Start node 1 | replication.factor
         leader-name-unknown | On broker 12: Make the host name kafka-2.site-a.test resolve | Check the network
         cordon-survives | Broker 13 is cordoned > inherited > --delete-config cordoned.log.dirs > No replicas | No problem
         """)
@@ -179,7 +179,7 @@ class DecidingFactTest {
                 StandardOpenOption.APPEND);
         }
         Audits.assertInOrder(Ran.run("audit", folder.toString()).flat(),
-            "Start controller 1 > Wait until controller 1 > replication.factor=3 > all nodes are up and in sync",
+            "Start node 1 > Wait until node 1 > replication.factor=3 > all nodes are up and in sync",
                     "no leader meanwhile");
     }
 

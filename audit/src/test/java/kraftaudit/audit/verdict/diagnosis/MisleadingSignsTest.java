@@ -229,7 +229,7 @@ class MisleadingSignsTest {
         Triage triage = new Triage(List.of(new Diagnosis(Urgency.OVER, "", "", List.of(), OptionalLong.empty(), List.of(),
                 partitions, List.of(), List.of(), Optional.empty(), CauseKind.NOT_SHOWN, List.of(), List.of(), List.of(),
                 false)), List.of(), List.of(),
-            List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty());
+            List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty(), List.of());
         String cell = new Ran(0, TriageTables.diagnosesCsv(triage, CsvForm.of(false)), "").csv().get(0).get("partitions");
 
         assertTrue(cell.length() <= 32_767);

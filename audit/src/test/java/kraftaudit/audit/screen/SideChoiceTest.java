@@ -1,0 +1,77 @@
+package kraftaudit.audit.screen;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.verdict.diagnosis.Audits;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each side has messages that the other lacks. The note in the archive says what was done to the clusters. */
+@Slow
+class SideChoiceTest {
+    private static final String TWIN = "node-from-twin-cluster";
+    private static final String SMOKE = "smoke-topics-outvote-data";
+
+    private static Path capture(String name) {
+        return Captures.unpacked(Path.of("src/test/resources/two-sides.tar.xz")).resolve(name);
+    }
+
+    private static Ran run(String name, String command) {
+        return Ran.onLoaded(Stream.concat(Stream.of(command.split(" ")), Stream.of(capture(name).toString()))
+            .toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TWIN, SMOKE})
+    void theLawsHold(String name) throws Exception {
+        Screen screen = AuditedFixtures.of(capture(name)).orElseThrow();
+
+        assertEquals(List.of(), new SideLaw(screen).violations());
+        assertEquals(List.of(), ScreenRules.check(screen));
+    }
+
+    @Test
+    void theAuditShowsBothSidesAndLeavesTheMajorityRunning() throws Exception {
+        Audits.assertInOrder(run(TWIN, "audit").flat(), "no side is the default > side messages bytes age topics > node 1 30 > "
+            + "other-run > nodes 2 and 3 60 > this-run > On node 1: Keep Kafka stopped > --from=node1 > --from=node2", "Stop");
+        Audits.assertInOrder(run(SMOKE, "audit").flat(), "node 11 156 13 kB > payments > nodes 1 and 12 2 > smoke-a and smoke-b "
+            + "> --from=node11 > --from=node1", "Stop");
+    }
+
+    @Test
+    void thePlanForTheMajorityOnlyFormatsTheOddNode() throws Exception {
+        List<String> changes = run(TWIN, "plan --from=node2 --format=json").json().path("plan").valueStream()
+            .filter(step -> !List.of("CHECK", "WAIT").contains(step.path("action").asString()))
+            .map(step -> step.path("action").asString() + step.path("nodes")).toList();
+
+        assertEquals(List.of("SHUT_DOWN[1]", "REPAIR_FILES[1]", "REPAIR_FILES[1]", "START[1]"), changes);
+        Audits.assertInOrder(run(SMOKE, "plan --from=node1").flat(), "topic payments, which the plan gives up > On node 11, "
+            + "while it is stopped > Format > Start node 11", "kraft-audit recover");
+    }
+
+    @Test
+    void theOtherSideHasAWholeRecovery() {
+        Audits.assertInOrder(run(TWIN, "plan --from=node1").flat(), "Stop nodes 2 and 3 > --from=node1 --voters 1,2,3 "
+            + "--accept-loss --output > from the log of node1 > Save the folders > How to go back", "no side is the default");
+        Audits.assertInOrder(run(SMOKE, "plan --from=node11").flat(), "from the log of node11 > smoke-a and smoke-b > "
+            + "How to go back", "no side is the default");
+    }
+
+    @Test
+    void noCommandChoosesByItself() {
+        Ran refused = run(SMOKE, "recover --voters 1 --plan");
+
+        assertEquals(2, refused.code());
+        Audits.assertInOrder(refused.err(), "--from=node11 > 156 messages in payments > --from=node1 > 2 messages", "Exception");
+        Audits.assertInOrder(run(TWIN, "plan --voters 1,2,3").flat(), "no safe plan > add --from", "kafka-storage.sh");
+        Audits.assertInOrder(run(SMOKE, "compare").flat(), "there is no default", "Stop controller");
+        Audits.assertHas(run(TWIN, "plan --from=node7").err(), "no copy is named node7; there are node1, node2, node3");
+    }
+}
