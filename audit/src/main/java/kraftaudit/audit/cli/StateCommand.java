@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Moment;
@@ -13,6 +14,7 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.replicas.Migration;
 import kraftaudit.audit.facts.words.MigrationWords;
+import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Rows;
 import kraftaudit.audit.print.Times;
@@ -25,6 +27,7 @@ import kraftaudit.audit.views.changes.StateText;
 import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.StateFold;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,6 +80,13 @@ final class StateCommand extends CaptureCommand {
         return ExitCode.NOTHING;
     }
 
+    private static Optional<String> unexamined(ClusterState state) {
+        List<String> counts = state.unexamined().entrySet().stream()
+            .map(type -> type.getKey() + " (" + English.count(type.getValue(), "record") + ")").toList();
+        return counts.isEmpty() ? Optional.empty() : Optional.of("Not examined: " + English.and(counts)
+            + ". Their meaning is not fully known, so this state can lack their effects. `kraft-audit dump` shows them.");
+    }
+
     private void write(Analysis analysis, StateFold fold, KnownMoment moment, PrintWriter out, Rows<StateRow> rows) {
         CaptureHistory cluster = analysis.cluster();
         boolean inZooKeeper = Migration.of(fold.state(), analysis.nodes()).filter(Migration::isBeforeImport).isPresent();
@@ -86,7 +96,7 @@ final class StateCommand extends CaptureCommand {
         List<String> missing = Stream.of(
             MissingLog.split(cluster, "this is the state of " + copies + "; give only the others to see theirs.").stream(),
             moment.instead().stream(), MissingLog.outside(cluster, OptionalLong.empty(), behind).stream(),
-            MissingLog.sentences(cluster, 0, fold.position()).stream(),
+            MissingLog.sentences(cluster, 0, fold.position()).stream(), unexamined(fold.state()).stream(),
             inZooKeeper ? Stream.of(MigrationWords.STILL_IN_ZOOKEEPER) : MissingLog.doubted(fold.state()).stream())
                 .flatMap(some -> some).toList();
         Wanted shown = wanted.wanted();

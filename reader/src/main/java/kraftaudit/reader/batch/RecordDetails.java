@@ -232,7 +232,8 @@ public final class RecordDetails {
         };
         int key = record.key();
         String name = key == Batches.NO_KEY ? "record without a readable type"
-            : schemas.typeName(key).orElse(key < 0 ? "control record of type " + (-1 - key) : "record of key " + key);
+            : schemas.typeName(key).filter(_ -> outcome != Decoder.Outcome.UNKNOWN_TYPE)
+                .orElse(key < 0 ? "control record of type " + (-1 - key) : "record of key " + key);
         fields.add(new Field(name, 0, problem.isPresent() ? "does not decode" : "", from, to));
         if (!record.isControl()) {
             numbers(record.value(), fields);

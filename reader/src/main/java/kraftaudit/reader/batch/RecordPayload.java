@@ -6,6 +6,7 @@ import java.util.Optional;
 import kraftaudit.reader.event.ClusterIdLookalikes;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Cursor;
+import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
 import kraftaudit.reader.record.JsonText;
 import kraftaudit.reader.record.Profile;
@@ -47,7 +48,13 @@ public final class RecordPayload {
 
     /** The name of its type as {@code kafka-dump-log} prints it; empty for an unknown key. */
     public Optional<String> typeName() {
-        return schemas.typeName(record.key());
+        boolean isOther = hasGuessedKey() && record.decode(decoder, new DecodedRecord()) == Decoder.Outcome.UNKNOWN_TYPE;
+        return isOther ? Optional.empty() : schemas.typeName(record.key());
+    }
+
+    /** Whether the {@link #typeName} depends on the content of the record, and not only on its key. */
+    public boolean hasGuessedKey() {
+        return schemas.isGuessed(record.key());
     }
 
     /**

@@ -132,8 +132,8 @@ public sealed interface Event {
     // ---- records that cannot be used as they are ----
 
     /**
-     * A data record with a sound frame and a key that no schema knows. Its bytes stay in the file. The first 100 records of
-     * each key are kept, and all are counted in {@code Scan.recordCounts}.
+     * A data record with a sound frame whose key or version is unknown. Its bytes stay in the file. The first 100 records
+     * of each key and version are kept, and all are counted in {@code Scan.recordCounts}.
      *
      * @param length length in bytes after frame version, key and version
      */

@@ -25,7 +25,7 @@ public final class EventDecoder {
     private static final int FEATURE_LEVEL = 12;
     private static final Set<Integer> AUDITED = Set.of(0, 1, 7, 8, FEATURE_LEVEL, 15, 17, 23, 24, 25, 27,
         ClusterIdLookalikes.UNREGISTER_CONTROLLER);
-    /** How many records of one unknown key are kept per file. The rest are only counted. */
+    /** How many records of one unknown key and version are kept per file, unless they set a level. The rest are counted. */
     public static final int UNKNOWN_KEPT = 100;
 
     private final Schemas withProfile;
@@ -91,24 +91,14 @@ public final class EventDecoder {
         }
         values.clear();
         try {
-            Decoder.Outcome outcome = decoder.message(apiKey, version, value, values);
-            if (outcome == Decoder.Outcome.UNKNOWN_TYPE) {
+            if (decoder.message(apiKey, version, value, values) != Decoder.Outcome.DECODED) {
                 unknown(at, apiKey, version, value, events);
-                return head;
-            }
-            if (outcome == Decoder.Outcome.UNKNOWN_VERSION) {
-                remarks.add(Remark.Kind.RECORD_VERSION, at, "a known version of api key " + apiKey, version);
                 return head;
             }
         } catch (Malformed malformed) {
             value.moveTo(message);
-            if (apiKey == profile.apiKey() && profile.tentative() && Schemas.builtIn().typeName(apiKey).isEmpty()) {
-                // The key is not settled, and other drafts claim it too.
-                unknown(at, apiKey, version, value, events);
-            } else {
-                events.add(undecodable(at, malformed));
-                lookalike(at, apiKey, version, value, events);
-            }
+            events.add(undecodable(at, malformed));
+            lookalike(at, apiKey, version, value, events);
             return head;
         }
         if (decoder.unknownTags()) {
@@ -168,7 +158,7 @@ public final class EventDecoder {
     }
 
     private void unknown(RecordAt at, int apiKey, int version, Cursor message, List<Event> events) {
-        if (unknownKept.merge(apiKey, 1, Integer::sum) <= UNKNOWN_KEPT) {
+        if (apiKey == FEATURE_LEVEL || unknownKept.merge(apiKey << 16 | version, 1, Integer::sum) <= UNKNOWN_KEPT) {
             events.add(new Event.UnknownRecord(at, apiKey, version, message.remainingInFile()));
             lookalike(at, apiKey, version, message, events);
         }

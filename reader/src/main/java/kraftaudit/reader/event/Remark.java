@@ -34,8 +34,6 @@ public record Remark(Kind kind, RecordAt at, String expected, String found) {
         CONTROL_KEY,
         /** The version of a control record's value is above the known ones. */
         CONTROL_VERSION,
-        /** A data record with a known key and a version above the known ones. It is not decoded. */
-        RECORD_VERSION,
         /** Tagged fields that the schema does not know. They are skipped. */
         UNKNOWN_TAGS,
         /** A timestamp before that of the previous batch. */

@@ -111,7 +111,8 @@ public final class Decoder {
         head.set(apiKey, version);
         RecordSchema[] candidates = candidates(apiKey, version);
         if (candidates.length == 0) {
-            return schemas.highestVersion(apiKey).isPresent() ? Outcome.UNKNOWN_VERSION : Outcome.UNKNOWN_TYPE;
+            boolean isKnown = schemas.highestVersion(apiKey).isPresent() && !schemas.isGuessed(apiKey);
+            return isKnown ? Outcome.UNKNOWN_VERSION : Outcome.UNKNOWN_TYPE;
         }
         int start = value.index();
         Malformed first = null;
@@ -123,6 +124,9 @@ public final class Decoder {
                 first = first == null ? malformed : first;
                 value.moveTo(start);
             }
+        }
+        if (schemas.isGuessed(apiKey)) {
+            return Outcome.UNKNOWN_TYPE;
         }
         throw first;
     }

@@ -41,13 +41,16 @@ public final class Schemas {
     /** By key, newest first. */
     private final Map<Integer, List<Source>> sources;
     private final Optional<Source> clusterId;
+    /** The key that only a guess gives to ClusterIdRecord. */
+    private final OptionalInt guessedKey;
     private final ConcurrentHashMap<Long, List<RecordSchema>> layouts = new ConcurrentHashMap<>();
 
     /** Shared, so that each definition is parsed once. */
     private static final Schemas BUILT_IN = readIndex();
 
-    private Schemas(Map<Integer, List<Source>> sources, Optional<Source> clusterId) {
+    private Schemas(Map<Integer, List<Source>> sources, Optional<Source> clusterId, OptionalInt guessedKey) {
         this.sources = sources;
+        this.guessedKey = guessedKey;
         this.clusterId = clusterId;
     }
 
@@ -71,7 +74,7 @@ public final class Schemas {
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
-        return new Schemas(sources, Optional.empty());
+        return new Schemas(sources, Optional.empty(), OptionalInt.empty());
     }
 
     /**
@@ -115,7 +118,7 @@ public final class Schemas {
             both.addAll(old);
             return both;
         }));
-        return new Schemas(all, clusterId);
+        return new Schemas(all, clusterId, guessedKey);
     }
 
     /**
@@ -131,10 +134,16 @@ public final class Schemas {
             Source source = new Source("profile " + profile.name(), snakeCase(definition.name()), definition);
             Map<Integer, List<Source>> all = new TreeMap<>(sources);
             all.put(profile.apiKey(), List.of(source));
-            return new Schemas(all, Optional.of(source));
+            boolean isGuess = profile.tentative() && !BUILT_IN.sources.containsKey(profile.apiKey());
+            return new Schemas(all, Optional.of(source), isGuess ? OptionalInt.of(profile.apiKey()) : OptionalInt.empty());
         } catch (JacksonException | IllegalArgumentException bad) {
             throw new IllegalArgumentException("profile " + profile.name() + ": " + bad.getMessage(), bad);
         }
+    }
+
+    /** Whether only a guess gives this key to ClusterIdRecord. A record that does not fit is then of an unknown type. */
+    public boolean isGuessed(int key) {
+        return guessedKey.isPresent() && guessedKey.getAsInt() == key;
     }
 
     /** The name of a type as {@code kafka-dump-log} prints it, such as {@code FEATURE_LEVEL_RECORD}; empty for an unknown key. */

@@ -586,8 +586,8 @@ class ScanCasesTest {
     @Test
     void versionFromANewerRelease() {
         Scan scan = Scans.segment(logAnd(data(60, 6, DataValues.hex("0100 09 00"), DataValues.noOp())));
-        assertEquals(Map.of(Remark.Kind.RECORD_VERSION, 1L), scan.remarkCounts());
-        assertEquals("9", scan.remarks().get(0).found());
+        assertEquals(List.of(9),
+            Scans.events(scan, Event.UnknownRecord.class).stream().map(Event.UnknownRecord::version).toList());
         assertTrue(Scans.events(scan, Event.Undecodable.class).isEmpty());
         assertEquals(1, scan.recordCounts().get(0) - Scans.segment(Scans.log()).recordCounts().getOrDefault(0, 0L));
     }

@@ -85,9 +85,9 @@ public final class ControlRecordStateMachine {
             case Event.FeatureLevel levelRecord -> apply(levelRecord, record);
             case Event.ClusterId idRecord -> apply(idRecord, record);
             case Event.Undecodable undecodable -> apply(undecodable, record);
+            case Event.UnknownRecord unknown -> apply(unknown, record);
             case Event.LeaderChange _, Event.SnapshotHeader _, Event.SnapshotFooter _, Event.UnknownControl _,
-                Event.OfTransaction _, Event.OfBroker _, Event.OfController _, Event.UnknownRecord _, Event.Lookalike _,
-                Event.FirstOfType _ -> { }
+                Event.OfTransaction _, Event.OfBroker _, Event.OfController _, Event.Lookalike _, Event.FirstOfType _ -> { }
         }
     }
 
@@ -129,6 +129,16 @@ public final class ControlRecordStateMachine {
         }
         if (key.isEmpty() || key.getAsInt() == clusterIdKey) {
             clusterId.forget(unreadable);
+        }
+    }
+
+    /** A later version of a record still sets what the known versions set. */
+    private void apply(Event.UnknownRecord record, Effective where) {
+        if (record.apiKey() == FEATURE_LEVEL_KEY) {
+            features.values().forEach(level -> level.forget(Causes.undecodable(where.record())));
+        }
+        if (record.apiKey() == clusterIdKey && record.version() > 0) {
+            clusterId.forget(Causes.undecodable(where.record()));
         }
     }
 

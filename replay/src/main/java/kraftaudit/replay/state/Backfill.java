@@ -55,8 +55,8 @@ final class Backfill implements Edit.Sink {
     }
 
     @Override
-    public void unreadable(String type, boolean known, Source source) {
-        sound &= !known;
+    public void unexamined(Unexamined record, Source source) {
+        sound &= !record.hidesChange();
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.event.Event;
 import kraftaudit.replay.copy.CheckpointFacts;
 
 /** Compares checkpoints with the state of a fold that passes them. It has to see the fold's changes. */
@@ -79,7 +80,7 @@ public final class CheckpointCheck implements Change.Listener {
         firsts.clear();
     }
 
-    /** Empty if the fold is not at the checkpoint's end, or if no record leads up to it. */
+    /** Empty if the fold is not at the checkpoint's end, if no record leads up to it, or if the result is unknown. */
     public Optional<Result> compare(CheckpointFacts checkpoint) throws IOException {
         CheckpointFacts base = fold.base().orElse(null);
         boolean justLoaded = restoredAt == checkpoint.id().endOffset() - 1;
@@ -91,6 +92,11 @@ public final class CheckpointCheck implements Change.Listener {
             lastDifferences = fold.agrees(checkpoint, NOT_STATE) ? List.of()
                 : StateDifferences.between(fold.state(), fold.read(checkpoint), StateFold.origin(checkpoint));
             last = checkpoint;
+        }
+        // Records that were not examined can explain any difference.
+        if (!lastDifferences.isEmpty() && (!fold.state().unexamined().isEmpty()
+            || checkpoint.scan().orElseThrow().events().stream().anyMatch(Event.UnknownRecord.class::isInstance))) {
+            return Optional.empty();
         }
         // A copy that had a value in one checkpoint must have it in the next, unless a record has changed it.
         First first = base != null && base.copy().equals(checkpoint.copy()) ? new First(base, Map.of())

@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.DirectoryId;
@@ -15,6 +17,7 @@ import kraftaudit.reader.identity.DirectoryId;
 public final class ClusterState {
     /** Whether records are missing, so that things can exist that no record here has named. */
     private boolean partial;
+    private final SortedMap<String, Long> unexamined = new TreeMap<>();
     /** The log has a gap that ends here, in which older values may have changed; 0 if it has none. */
     private long doubtedBelow;
     private final Map<Kind, Map<Object, NamedEntity>> byKey = new EnumMap<>(Kind.class);
@@ -160,6 +163,15 @@ public final class ClusterState {
     /** Whether more can exist than it holds, because records are missing and no checkpoint makes up for them. */
     public boolean isPartial() {
         return partial;
+    }
+
+    /** How many sound records of each type lead to this state although their effect is not known. */
+    public SortedMap<String, Long> unexamined() {
+        return Collections.unmodifiableSortedMap(unexamined);
+    }
+
+    void addUnexamined(String type) {
+        unexamined.merge(type, 1L, Long::sum);
     }
 
     // ---- gaps ----

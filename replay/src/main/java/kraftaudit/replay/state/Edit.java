@@ -19,8 +19,7 @@ record Edit(Target target, RecordTypes.Effect effect, Patch patch) {
         default void expect(int[] hashes, int from, int to) {
         }
 
-        /** @param known whether the type is known, so that the record is damaged or of a later version */
-        void unreadable(String type, boolean known, Source source);
+        void unexamined(Unexamined record, Source source);
 
         /** A batch has ended, and no transaction is open. */
         default void decided() {

@@ -87,9 +87,9 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
     }
 
     @Override
-    public void unreadable(String type, boolean known, Source source) {
+    public void unexamined(Unexamined record, Source source) {
         Source kept = source.copy();
-        add(receiver -> receiver.unreadable(type, known, kept));
+        add(receiver -> receiver.unexamined(record, kept));
     }
 
     @Override

@@ -11,6 +11,7 @@ import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.state.Unexamined.Reason;
 
 /** Turns the records of logs and checkpoints into edits. Not thread-safe. */
 final class EditReader {
@@ -145,8 +146,8 @@ final class EditReader {
     /** @param type null if it is unknown */
     private void other(Batches in, RecordTypes.RecordType type, Source source, Edit.Sink sink) {
         if (type == null) {
-            sink.unreadable(in.key() == Batches.NO_KEY ? "record without a type" : "record type " + in.key(),
-                in.key() == Batches.NO_KEY, source);
+            sink.unexamined(in.key() == Batches.NO_KEY ? new Unexamined("record without a type", Reason.DAMAGED)
+                : new Unexamined("record type " + in.key(), Reason.UNKNOWN_TYPE), source);
         } else if (type.effect() == RecordTypes.Effect.PARTITION) {
             if (decode(in, source, sink)) {
                 sink.edit(Partitions.read(values, in.key() == Partitions.CREATE), source);
@@ -175,12 +176,15 @@ final class EditReader {
 
     private boolean decode(Batches in, Source source, Edit.Sink sink) {
         values.clear();
-        if (in.decode(decoder, values) == Decoder.Outcome.DECODED) {
+        Decoder.Outcome outcome = in.decode(decoder, values);
+        if (outcome == Decoder.Outcome.DECODED) {
             return true;
         }
         // Several drafts claim the key of the profile, so a record that does not fit may be of another type.
         Optional<String> type = schemas.typeName(in.key()).filter(name -> !types.isOfProfile(in.key()));
-        sink.unreadable(type.orElse("record type " + in.key()), type.isPresent(), source);
+        Reason reason = outcome == Decoder.Outcome.UNKNOWN_VERSION ? Reason.UNKNOWN_VERSION : Reason.DAMAGED;
+        sink.unexamined(new Unexamined(type.orElse("record type " + in.key()), type.isPresent() ? reason : Reason.UNKNOWN_TYPE),
+            source);
         return false;
     }
 }

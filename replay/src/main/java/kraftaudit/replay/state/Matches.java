@@ -98,7 +98,7 @@ final class Matches implements Edit.Sink {
     }
 
     @Override
-    public void unreadable(String type, boolean known, Source source) {
+    public void unexamined(Unexamined record, Source source) {
         agrees = false;
     }
 

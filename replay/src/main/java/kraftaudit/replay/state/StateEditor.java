@@ -2,6 +2,7 @@ package kraftaudit.replay.state;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Applies edits to a state, and passes on what they change. */
 final class StateEditor implements Edit.Sink {
@@ -22,17 +23,20 @@ final class StateEditor implements Edit.Sink {
     }
 
     @Override
-    public void unreadable(String type, boolean known, Source source) {
-        if (known) {
-            faults.accept(new Unreplayable(source.origin(), Unreplayable.Reason.UNDECODABLE, type));
+    public void unexamined(Unexamined record, Source source) {
+        if (record.reason() == Unexamined.Reason.DAMAGED) {
+            faults.accept(new Unreplayable(source.origin(), Unreplayable.Reason.UNDECODABLE, record.type()));
+        } else {
+            state.addUnexamined(record.type());
         }
-        listener.changed(new Change(new NamedEntity(Target.named(Kind.UNKNOWN, type), Values.NONE, 0), Action.CHANGED,
-            List.of(new Difference("record", Value.NONE, new Value.Text(known ? "does not decode" : "not understood"))),
+        listener.changed(new Change(new NamedEntity(Target.named(Kind.UNKNOWN, record.type()), Values.NONE, 0), Action.CHANGED,
+            Stream.concat(Stream.of(record.reason().asDifference()), record.fields().stream()).toList(),
             source.origin(), source.baseOffset()));
     }
 
     private void missing(Unreplayable.Reason reason, Object subject, Source source) {
-        if (!state.isPartial()) {
+        // A record that was not examined may have created it.
+        if (!state.isPartial() && state.unexamined().isEmpty()) {
             faults.accept(new Unreplayable(source.origin(), reason, subject.toString()));
         }
     }

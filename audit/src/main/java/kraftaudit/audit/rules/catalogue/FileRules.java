@@ -228,8 +228,7 @@ final class FileRules {
                 (records.size() == 1 ? "1 record" : records.size() + " records, the first")
                 + " of " + (length(first.event()) == 1 ? "1 byte" : length(first.event()) + " bytes") + ", kept but not read");
         });
-        remarks(input, verdict, EnumSet.of(Remark.Kind.RECORD_VERSION, Remark.Kind.CONTROL_VERSION, Remark.Kind.UNKNOWN_TAGS),
-            NOTE);
+        remarks(input, verdict, EnumSet.of(Remark.Kind.CONTROL_VERSION, Remark.Kind.UNKNOWN_TAGS), NOTE);
     }
 
     private static void unknown(LogState.Sourced sourced, Map<String, List<LogState.Sourced>> unknown) {
@@ -326,7 +325,6 @@ final class FileRules {
             case DATA_KEY -> "key of the data record";
             case CONTROL_KEY -> "key of the control record";
             case CONTROL_VERSION -> "version of the control record";
-            case RECORD_VERSION -> "version of the record";
             case UNKNOWN_TAGS -> "tagged fields of the record";
             case TIME_BACK, TIME_NONE, TIME_ABSURD -> "timestamp";
             case FILE_NAME -> "offset of the first batch";

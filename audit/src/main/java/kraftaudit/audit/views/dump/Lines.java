@@ -107,7 +107,7 @@ abstract class Lines {
 
     /** The same as bytes. Most records have the type of the one before. */
     final byte[] typeBytes(RecordPayload payload) {
-        if (type.length == 0 || payload.record().key() != typeKey) {
+        if (type.length == 0 || payload.record().key() != typeKey || payload.hasGuessedKey()) {
             typeKey = payload.record().key();
             type = ascii(typeName(payload));
         }

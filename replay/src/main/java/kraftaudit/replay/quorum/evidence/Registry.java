@@ -56,7 +56,7 @@ public final class Registry {
         this.gaps = held.gaps();
         this.events = events.of(Event.RegisterController.class, Event.UnregisterController.class, Event.RegisterBroker.class,
             Event.UnregisterBroker.class, Event.BrokerRegistrationChange.class, Event.FenceBroker.class,
-            Event.UnfenceBroker.class, Event.Undecodable.class);
+            Event.UnfenceBroker.class, Event.Undecodable.class, Event.UnknownRecord.class);
         this.checkpoints = checkpoints;
         this.position = held.startOffset();
         this.complete = position == 0 && !held.isEmpty();
@@ -156,6 +156,7 @@ public final class Registry {
                     doubtedBelow = offset + 1;
                 }
             }
+            case Event.UnknownRecord unknown when unknown.apiKey() == REGISTER_BROKER -> doubtedBelow = offset + 1;
             case Event.Control _, Event.OfCluster _, Event.OfTransaction _, Event.BrokerRegistrationChange _, Event.FenceBroker _,
                 Event.UnfenceBroker _, Event.ProducerIds _, Event.UnknownRecord _, Event.Lookalike _, Event.FirstOfType _ -> {
                 Fencing.of(event).filter(one -> !knowsAllBrokers() || brokers.containsKey(one.broker()))
@@ -213,7 +214,7 @@ public final class Registry {
             long end = next.map(one -> one.id().endOffset()).orElse(heldUntil(position));
             boolean sound = true;
             for (int i = nextEvent; sound && i < events.size() && events.get(i).event().at().offset() < end; i++) {
-                sound = !(events.get(i).event() instanceof Event.Undecodable);
+                sound = !(events.get(i).event() instanceof Event.Unusable);
                 Fencing.of(events.get(i).event()).ifPresent(one -> known.putIfAbsent(one.broker(), !one.wasUnfenced()));
             }
             for (Event event : sound && next.isPresent() ? next.get().scan().orElseThrow().events() : List.<Event>of()) {
