@@ -38,6 +38,11 @@ public final class Pipe {
                 threads, logZones, readsTextLogs);
         }
 
+        /** The same settings with the definitions that a capture was read with, if those come from its jars. */
+        public Settings withJarsOf(Schemas read, Profile found) {
+            return found.fitsJars() ? new Settings(found, read, options, threads, logZones, readsTextLogs) : this;
+        }
+
         /** The built-in profile and schemas, with no additions. */
         public static Settings defaults() {
             return new Settings(Profiles.builtIn().get(0), Schemas.builtIn(), ReplayOptions.NONE,

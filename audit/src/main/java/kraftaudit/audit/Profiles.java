@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.reader.text.Jackson;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
@@ -107,15 +106,9 @@ public final class Profiles {
         return ClusterIdRequirement.of(profile, cluster).guessed();
     }
 
-    /** Why a level without the record is undecided if the profile {@link #isGuess}, and which option decides it. */
-    public static String whyUndecided(Profile profile, int level) {
-        return "there is no cluster id record, and KIP-1262 has not settled whether metadata.version "
-            + MetadataVersions.shown(level) + " requires one; to require it, add --profile " + profile.name();
-    }
-
     public static Profile asFound(Profile assumed, int apiKey, int firstLevel) {
         return new Profile(assumed.name() + AS_FOUND, apiKey, withKey(assumed, apiKey).schema(), firstLevel, true, false,
-            Optional.of(assumed));
+            Optional.of(assumed), assumed.jars());
     }
 
     public static Profile withKey(Profile assumed, int apiKey) {

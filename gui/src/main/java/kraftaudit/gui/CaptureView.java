@@ -147,7 +147,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         actions = new MomentActions(explorer, model, services);
         exploration = new Exploration(explorer, model, services.queries(), new Verdicts(explorer, services.background()));
         report = new AuditReport(whole.capture(), whole.profile(), List.of(cluster), whole.shared(), whole.files());
-        Lookup lookup = new Lookup(services.settings());
+        Lookup lookup = new Lookup(services.settings().withJarsOf(explorer.analysis().schemas(), whole.profile()));
         records = locator -> lookup.find(explorer.analysis().generations().stream().map(Analysis::cluster)
             .filter(log -> cluster.cluster().copy(locator.copy()).isEmpty() && log.copy(locator.copy()).isPresent()).findFirst()
             .orElse(cluster.cluster()), locator);

@@ -183,7 +183,7 @@ final class MainWindow extends StackPane implements SheetHost.Window {
             return;
         }
         DirectoryChooser chooser = new DirectoryChooser();
-        chooser.setTitle("Open captured log directories");
+        chooser.setTitle("Choose a folder");
         lastFolder().ifPresent(chooser::setInitialDirectory);
         Optional.ofNullable(chooser.showDialog(window())).map(File::toPath).ifPresent(chosen);
     }

@@ -24,6 +24,7 @@ import kraftaudit.gui.exports.CaseFolder;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
+import kraftaudit.written.WrittenJars;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,6 +184,18 @@ class SignOffTest {
         press("controls", "Use this period");
         opened.shows("controls", "Quorum history: PASS");
         assertExportIsThatOfCheck("--accept", "add-4-at-56=controller 5 took its place", copies.toString(), logs.toString());
+    }
+
+    @Test
+    void theJarsOfKafkaAreAddedAndDecideTheCheck() throws IOException {
+        Path libs = WrittenJars.released(folder.resolve("libs"));
+        opened.open("mv-4.5-without-cluster-id").run(opened.window()::showVerdict);
+        opened.shows("controls", "Quorum history: INCOMPLETE");
+        press("controls", "Add Kafka's libs folder …");
+        type("folder-path", libs.toString());
+        press("folder-sheet", "Open");
+        opened.shows("controls", "Quorum history: PASS");
+        assertExportIsThatOfCheck(Samples.folder("mv-4.5-without-cluster-id").toString(), libs.toString());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.branch.ReplayOptions;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
@@ -134,6 +135,7 @@ class SpanCasesTest {
 
     private ClusterIdSpans spans(String logs, String copies, int firstLevel) {
         CaptureHistory history = replay(logs, copies);
-        return new ClusterIdSpans(history, history.main().orElseThrow(), new ClusterIdRequirement(firstLevel, false));
+        Profile profile = new Profile("test", 30, Replayed.profile().schema(), firstLevel, false);
+        return new ClusterIdSpans(history, history.main().orElseThrow(), new ClusterIdRequirement(profile, false));
     }
 }

@@ -300,6 +300,8 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
             && loaded.clusters().stream().anyMatch(ClusterIdRequirement::isRecordedIn)) {
             throw new WrongUsage("--profile none: these files contain a ClusterIdRecord, so this Kafka implements KIP-1262");
         }
+        tellOfMissing(loaded.jars().unused().entrySet().stream()
+            .map(jar -> "Not used: " + jar.getKey().name() + " (" + jar.getValue() + ").").toList());
         boolean oneSeries = loaded.clusters().size() == 1 && loaded.clusters().get(0).series().hasSeveralTimes();
         boolean oneLargeCluster = loaded.clusters().size() == 1 && loaded.clusters().get(0).copies().stream()
             .map(copy -> copy.id().nodeId()).distinct().count() == loaded.clusters().get(0).copies().size();

@@ -35,7 +35,7 @@ final class CompareCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws WrongUsage {
         tellOfMissing(BreakWords.leftOut(capture, Optional.empty()));
-        Schemas schemas = input().settings().schemas().with(capture.profile());
+        Schemas schemas = capture.schemas().with(capture.profile());
         List<Comparison> clusters = Rules.checkCheckpoints(capture).stream()
             .map(report -> Compare.compare(report, schemas)).toList();
         List<Comparison.Unrelated> unrelated = Compare.unrelated(capture.clusters());

@@ -121,7 +121,8 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
             Optional<Period> offsets = period.ofOffsets();
             List<Analysis> clusters = status || committed || offsets.isEmpty()
                 ? Generations.all(CaptureLoader.load(capture, settings, CaptureLoader.Progress.NONE)).analyses() : List.of();
-            return dump(capture, given.locator(), look, status || committed ? clusters : List.of(), settings,
+            return dump(capture, given.locator(), look, status || committed ? clusters : List.of(),
+                CaptureLoader.withJars(capture, settings),
                 offsets.isPresent() ? offsets.get() : part(clusters.stream().map(Analysis::cluster).toList()));
         }
     }

@@ -20,12 +20,19 @@ import kraftaudit.replay.cluster.TextLogs;
  * @param files    the state of the files before and after they were read
  * @param analyses one for each cluster
  * @param textLogs what Kafka's text logs say
+ * @param jars     those of Kafka in the capture
  */
 public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Schemas schemas, Witnessed files,
-    List<Analysis> analyses, TextLogs textLogs) {
+    List<Analysis> analyses, TextLogs textLogs, KafkaJars jars) {
     public CaptureInput {
         clusters = List.copyOf(clusters);
         analyses = List.copyOf(analyses);
+    }
+
+    /** Without jars, or for a part of a capture whose jars were already examined. */
+    public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Schemas schemas, Witnessed files,
+        List<Analysis> analyses, TextLogs textLogs) {
+        this(capture, clusters, profile, schemas, files, analyses, textLogs, KafkaJars.NONE);
     }
 
     /** With analyses that do not report their progress. */
@@ -37,13 +44,13 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
     /** The same capture, for rules that also ask what stands in the way of a release. */
     public CaptureInput upgradingTo(Release release) {
         return new CaptureInput(capture, clusters, profile, schemas, files,
-            analyses.stream().map(analysis -> analysis.upgradingTo(release)).toList(), textLogs);
+            analyses.stream().map(analysis -> analysis.upgradingTo(release)).toList(), textLogs, jars);
     }
 
     /** The same capture, with {@code --accept-loss} for these partitions. */
     public CaptureInput acceptingLossIn(Set<String> partitions) {
         return partitions.isEmpty() ? this : new CaptureInput(capture, clusters, profile, schemas, files,
-            analyses.stream().map(analysis -> analysis.acceptingLossIn(partitions)).toList(), textLogs);
+            analyses.stream().map(analysis -> analysis.acceptingLossIn(partitions)).toList(), textLogs, jars);
     }
 
     /** The same capture, for a plan that keeps the side of one copy. */

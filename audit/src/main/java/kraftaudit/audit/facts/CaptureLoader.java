@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import kraftaudit.audit.Pipe.Settings;
-import kraftaudit.audit.Profiles;
 import kraftaudit.audit.facts.replicas.CapturedNodes;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
@@ -81,7 +80,8 @@ public final class CaptureLoader {
         List<CapturedFile> textFiles = settings.readsTextLogs() ? capture.textLogs() : List.of();
         scanned += textFiles.stream().mapToLong(CapturedFile::length).sum();
         progress.total(scanned + (hashes ? look.regularFiles().stream().mapToLong(CapturedFile::length).sum() : 0));
-        Scanned read = scan(capture, settings, progress, taking);
+        KafkaJars jars = KafkaJars.in(capture);
+        CaptureScanner.Scanned read = new CaptureScanner(capture, settings, progress, taking).scan(jars);
         List<DirectoryScan> scans = read.scans();
         Profile reading = read.profile();
         RecordedTimes records = new RecordedTimes(textFiles.isEmpty() ? List.of() : scans);
@@ -97,30 +97,20 @@ public final class CaptureLoader {
         List<Lineage> lineages = replayed.stream()
             .map(cluster -> sorted.lineageOf(cluster, ClusterLogs.of(textLogs, replayed, cluster, second)))
             .toList();
-        List<Analysis> analyses = Analysis.ofLineages(lineages, capture.others(), settings.schemas(),
-            cluster -> FoundProfile.of(settings.profile(), reading.apiKey(), cluster),
+        List<Analysis> analyses = Analysis.ofLineages(lineages, capture.others(), read.schemas(), read::profileOf,
             generation -> ClusterLogs.settings(generation.logs(), records.registrations().keySet()), progress::examined);
         List<CaptureHistory> clusters = analyses.stream().map(Analysis::cluster).toList();
         Profile profile = analyses.size() == 1 ? analyses.get(0).profile() : reading;
-        return new CaptureInput(capture, clusters, profile, settings.schemas(), files, analyses, textLogs);
+        return new CaptureInput(capture, clusters, profile, read.schemas(), files, analyses, textLogs, jars);
     }
 
-    /** @param profile with the key of the ClusterIdRecord that the records turned out to have */
-    private record Scanned(List<DirectoryScan> scans, Profile profile) {
-    }
-
-    private static Scanned scan(Capture capture, Settings settings, Progress progress, Optional<Hashes> taking) {
-        try {
-            List<DirectoryScan> scans = Reader.read(capture, settings.schemas(), settings.profile(), settings.threads(),
-                Optional.of(progress::read), taking);
-            Profile found = Profiles.withKey(settings.profile(), FoundProfile.key(settings.profile(), scans));
-            return new Scanned(found.apiKey() == settings.profile().apiKey() ? scans : Reader.read(capture, settings.schemas(),
-                found, settings.threads(), Optional.of(bytes -> progress.read(0)), Optional.empty()), found);
-        } catch (IllegalStateException failed) {
-            if (failed.getCause() instanceof CancellationException cancelled) {
-                throw cancelled;
-            }
-            throw failed;
+    /** The settings with the definitions of the capture's jars, for commands that read the records themselves. */
+    public static Settings withJars(Capture capture, Settings settings) {
+        KafkaJars jars = KafkaJars.in(capture);
+        if (jars.builds().isEmpty()) {
+            return settings;
         }
+        CaptureScanner.Scanned read = new CaptureScanner(capture, settings, Progress.NONE, Optional.empty()).scan(jars);
+        return settings.withJarsOf(read.schemas(), read.profile());
     }
 }

@@ -35,7 +35,7 @@ import kraftaudit.replay.quorum.clusterid.ClusterIdSpans;
 final class FoundProfile {
 
     /** For files in which the assumed key belongs to another record that only has the same shape. No Kafka uses it. */
-    private static final int NO_KEY = Short.MAX_VALUE;
+    static final int NO_KEY = Short.MAX_VALUE;
 
     private FoundProfile() {
     }

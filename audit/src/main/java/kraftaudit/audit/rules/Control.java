@@ -22,7 +22,7 @@ public enum Control {
         "Finish or repeat the change. If it was given up on purpose, record that with `--accept ID=REASON`."),
     CLUSTER_ID_RECORDED("The cluster id is recorded",
         "Wherever the metadata.version supports KIP-1262, the log has a ClusterIdRecord that equals the nodes' cluster id.",
-        "Include each voter's meta.properties. If this Kafka does not implement KIP-1262, state that with `--profile none`."),
+        "Include each voter's meta.properties. For a newer Kafka, add its kafka-metadata and kafka-server-common jars."),
     CLUSTER_ID_SAME("All nodes have the same cluster id",
         "The cluster.id is the same in every copied meta.properties.",
         "Check separate clusters with `--each`. For a node with a wrong id, follow the steps of `kraft-audit audit`."),

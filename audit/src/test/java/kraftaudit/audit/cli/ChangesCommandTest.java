@@ -124,7 +124,7 @@ class ChangesCommandTest {
         List<String> lines = changes("--outages");
         assertEquals("1 partition had no leader for 5 min from 2026-12-01 00:03:00Z.", lines.stream().filter(line ->
             line.contains("had no leader")).findFirst().orElseThrow().strip());
-        assertEquals("Not examined: 1 record that this release cannot read.", lines.get(1));
+        assertEquals("Not examined: 1 record that this release does not understand.", lines.get(1));
         assertTrue(lines.contains("2026-12-01 00:03:00Z to 2026-12-01 00:08:00Z (5 min): 1 partition with no leader: orders-0"),
             lines::toString);
         assertTrue(lines.contains("ended: got a leader, 2"), lines::toString);

@@ -23,6 +23,7 @@ import kraftaudit.gui.widgets.CanvasPen;
 import kraftaudit.gui.widgets.Controls;
 import kraftaudit.gui.widgets.FactGrid;
 import kraftaudit.gui.widgets.Sheets;
+import kraftaudit.reader.settings.LevelNames;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.health.Episode;
@@ -67,14 +68,15 @@ public final class StatePane extends ScrollPane {
         found.on(found.generation().cluster().main()).ifPresentOrElse(answer -> {
             fact("High watermark" + found.whose(answer), AnswerWords.range(answer.highWatermark()), "");
             cluster(found.generation(), answer.highWatermark().atMost() - 1);
-            levels(answer.branch().orElseThrow().state(), answer.highWatermark().atMost() - 1);
+            levels(answer.branch().orElseThrow().state(), answer.highWatermark().atMost() - 1,
+                found.generation().profile().levels());
         }, () -> facts.getChildren().add(FactGrid.text(found.answers().isEmpty() ? found.otherwise() : "", "small")));
     }
 
-    private void levels(LogState state, long offset) {
+    private void levels(LogState state, long offset, LevelNames names) {
         String level = Optional.ofNullable(state.features().get("metadata.version")).map(steps -> steps.at(offset))
             .filter(step -> !step.known() || step.value().isPresent())
-            .map(step -> step.value().map(value -> LevelLanes.words("metadata.version", value)).orElse("unknown")).orElse("none");
+            .map(step -> step.value().map(names::shown).orElse("unknown")).orElse("none");
         fact("metadata.version", level, "kraft.version " + LevelLanes.kraftVersion(state.kraftVersion().at(offset)));
     }
 

@@ -51,7 +51,7 @@ public final class FolderSheet {
     public void show(Path first) {
         enter(first.toFile());
         Button up = Controls.button("Up", () -> enter(typed().getParentFile()));
-        sheets.show("folder-sheet", "Open captured log directories", new VBox(8, Controls.row(8, path, up), inside), path, open);
+        sheets.show("folder-sheet", "Choose a folder", new VBox(8, Controls.row(8, path, up), inside), path, open);
     }
 
     private File typed() {

@@ -1,5 +1,6 @@
 package kraftaudit.gui.sheets;
 
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -90,6 +92,7 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
         return switch (way) {
             case CHANGE_FILES -> Controls.button("Add or replace files …",
                 () -> new FilesSheet(window, tab, window::showVerdict).show());
+            case ADD_JARS -> Controls.button("Add Kafka's libs folder …", () -> window.chooseFolder(this::addFolder));
             case CHOOSE_PERIOD -> Controls.button("Choose the period …",
                 () -> new PeriodSheet(view.exploration(), window.sheets(), window::showVerdict).show());
             case BEGIN_AFTER_BREAK -> Controls.button("Begin the period after it", this::beginAfterBreak);
@@ -175,6 +178,12 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
                 window.showVerdict();
             }
         }, problem::setText);
+    }
+
+    private void addFolder(Path folder) {
+        window.sheets().close();
+        tab.reload(Stream.concat(tab.paths().stream(), Stream.of(folder)).distinct().toList(), tab.services(),
+            window::showVerdict);
     }
 
     private void reload(WindowServices reading) {

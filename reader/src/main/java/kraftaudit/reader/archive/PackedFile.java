@@ -35,6 +35,9 @@ final class PackedFile implements AutoCloseable {
         if (FileNames.isArchive(name)) {
             return true;
         }
+        if (FileNames.jarVersion(name).isPresent()) {
+            return false;
+        }
         try (PackedFile packed = new PackedFile(file)) {
             try {
                 return packed.open().isPresent() || Packing.isRecoded(packed.head);

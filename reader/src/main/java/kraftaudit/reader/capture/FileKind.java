@@ -33,6 +33,7 @@ public enum FileKind {
     FOREIGN(false, "not a file of a KRaft log directory"),
     SERVER_SETTINGS(false, "settings of a node: only harmless keys are used"),
     PARTITION_LISTING(false, "what kraft-audit collect noted about partition folders"),
+    KAFKA_JAR(false, "jar of Kafka: only its record definitions and levels are read, and nothing is run"),
     TEXT_LOG(false, "text log: only typed fields and cleaned exception messages are used");
 
     private final boolean used;

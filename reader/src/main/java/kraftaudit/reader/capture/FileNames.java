@@ -128,6 +128,16 @@ public final class FileNames {
         return SETTINGS.matcher(name).matches();
     }
 
+    /** The version in the name of one of the two jars that describe Kafka's records; empty for any other name. */
+    public static Optional<String> jarVersion(String name) {
+        if (!name.endsWith(".jar")) {
+            return Optional.empty();
+        }
+        Matcher match = Pattern.compile("kafka-(?:metadata|server-common)-([\\w.+-]{1,60})\\.jar").matcher(name);
+        return match.matches() && !match.group(1).matches(".*(sources|javadoc|-tests?|-fixtures)") ? Optional.of(match.group(1))
+            : Optional.empty();
+    }
+
     /** Whether a file is named like an archive. Its content decides how it is read. */
     public static boolean isArchive(String name) {
         return !name.startsWith("._") && ARCHIVE_ENDING.matcher(name).find();
@@ -271,6 +281,9 @@ public final class FileNames {
     private static Named foreign(String name, boolean amongLogFiles) {
         if (isSettings(name)) {
             return new Named(FileKind.SERVER_SETTINGS);
+        }
+        if (jarVersion(name).isPresent()) {
+            return new Named(FileKind.KAFKA_JAR);
         }
         if (isArchive(name)) {
             return new Named(FileKind.FOREIGN, "archive: not opened");

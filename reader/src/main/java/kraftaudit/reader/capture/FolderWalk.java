@@ -262,8 +262,8 @@ final class FolderWalk {
                 unread.add(rest);
             } else if (!rest.path().equals(contents.get())) {
                 // Kafka's files in an archive are not those of the log directory in which the archive lies.
-                boolean kept = EnumSet.of(FileKind.FOREIGN, FileKind.ALMOST, FileKind.SYMBOLIC_LINK, FileKind.TEXT_LOG)
-                    .contains(rest.kind())
+                boolean kept = EnumSet.of(FileKind.FOREIGN, FileKind.ALMOST, FileKind.SYMBOLIC_LINK, FileKind.TEXT_LOG,
+                    FileKind.KAFKA_JAR).contains(rest.kind())
                     || rest.kind() == FileKind.SERVER_SETTINGS && (ofNode || !rest.note().isEmpty());
                 files.add(kept ? rest : rest.as(FileKind.FOREIGN, OUTSIDE_DIRECTORIES));
             }

@@ -46,6 +46,9 @@ public final class ClusterIdLookalikes {
     }
 
     private boolean newlyDisputed(int apiKey) {
+        if (profile.fitsJars() && !profile.chosen()) {
+            return false;
+        }
         return apiKey == profile.apiKey() || DISPUTED_KEYS.contains(apiKey) || withoutProfile.highestVersion(apiKey).isEmpty();
     }
 

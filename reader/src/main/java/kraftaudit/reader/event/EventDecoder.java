@@ -82,7 +82,7 @@ public final class EventDecoder {
         int message = value.index();
         if (!AUDITED.contains(apiKey) && apiKey != profile.apiKey()) {
             List<RecordSchema> layouts = withProfile.layouts(apiKey, version);
-            byte length = layouts.isEmpty() ? 0 : skipLength(layouts.get(0), message - start);
+            byte length = layouts.isEmpty() || !layouts.get(0).isUnderstood ? 0 : skipLength(layouts.get(0), message - start);
             if (length == ANY_LENGTH || length == message - start + value.remainingInFile()
                 && value.bytes()[value.endIndex() - 1] == 0) {
                 first(at, apiKey, version, events);
@@ -91,7 +91,8 @@ public final class EventDecoder {
         }
         values.clear();
         try {
-            if (decoder.message(apiKey, version, value, values) != Decoder.Outcome.DECODED) {
+            if (decoder.message(apiKey, version, value, values) != Decoder.Outcome.DECODED || !decoder.layout().isUnderstood) {
+                value.moveTo(message);
                 unknown(at, apiKey, version, value, events);
                 return head;
             }

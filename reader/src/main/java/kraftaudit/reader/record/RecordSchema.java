@@ -22,12 +22,26 @@ public final class RecordSchema {
     public final int version;
     final String source;
     public final Struct struct;
+    /** False if only a jar of Kafka defines it, so that its records can be shown, but their meaning is unknown. */
+    public final boolean isUnderstood;
+    /** The fields that a jar of Kafka adds to a record that is understood, by their names in JSON. */
+    public final Set<String> newFields;
 
-    private RecordSchema(String name, int version, String source, Struct struct) {
+    private RecordSchema(String name, int version, String source, Struct struct, boolean isUnderstood, Set<String> newFields) {
+        this.isUnderstood = isUnderstood;
+        this.newFields = newFields;
         this.name = name;
         this.version = version;
         this.source = source;
         this.struct = struct;
+    }
+
+    RecordSchema understoodExcept(Set<String> added) {
+        return new RecordSchema(name, version, source, struct, true, Set.copyOf(added));
+    }
+
+    RecordSchema notUnderstood() {
+        return new RecordSchema(name, version, source, struct, false, Set.of());
     }
 
     /** How a field is encoded. */
@@ -176,7 +190,7 @@ public final class RecordSchema {
             throw new IllegalArgumentException("version " + version + " is not in the flexible encoding");
         }
         return new RecordSchema(definition.name(), version, source,
-            struct(definition.fields(), definition.structs(), version, 0));
+            struct(definition.fields(), definition.structs(), version, 0), true, Set.of());
     }
 
     private static Struct struct(List<FieldDefinition> definitions, Map<String, List<FieldDefinition>> structs, int version,

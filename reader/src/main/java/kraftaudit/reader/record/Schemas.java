@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import kraftaudit.reader.record.MessageDefinition.Versions;
 import kraftaudit.reader.text.Jackson;
 import tools.jackson.core.JacksonException;
@@ -122,6 +123,31 @@ public final class Schemas {
     }
 
     /**
+     * These schemas and the records of a release, except for its ClusterIdRecord, which a profile carries. If the release uses a
+     * known key for a record of another name, nothing is known about that key any more.
+     */
+    public Schemas with(KafkaBuild build) {
+        Map<Integer, List<Source>> all = new TreeMap<>(sources);
+        build.records().definitions().forEach((key, definition) -> {
+            Source source = new Source(build.version(), definition);
+            List<Source> same = sources.getOrDefault(key, List.of()).stream().filter(old -> old.typeName.equals(source.typeName))
+                .toList();
+            all.put(key, Stream.concat(same.stream(), Stream.of(source)).toList());
+        });
+        build.records().clusterId().ifPresent(record -> all.remove(record.apiKey()));
+        return new Schemas(all, clusterId, guessedKey);
+    }
+
+    /** As if this were the newest release whose metadata records are known. */
+    Schemas cutBackTo(JarRecords release) {
+        Map<Integer, List<Source>> all = new TreeMap<>(sources);
+        all.keySet().removeIf(key -> key >= 0);
+        release.definitions().forEach((key, definition) ->
+            all.put(key, List.of(new Source("", typeName(definition, key), definition))));
+        return new Schemas(all, clusterId, guessedKey);
+    }
+
+    /**
      * These schemas with the profile's ClusterIdRecord under its key, <em>replacing</em> what is there: with
      * {@code kip-1262-draft}, key 29 is a ClusterIdRecord and nothing else. To find out whether a record also fits the old
      * meaning of the key, use the schemas without the profile.
@@ -144,6 +170,11 @@ public final class Schemas {
     /** Whether only a guess gives this key to ClusterIdRecord. A record that does not fit is then of an unknown type. */
     public boolean isGuessed(int key) {
         return guessedKey.isPresent() && guessedKey.getAsInt() == key;
+    }
+
+    /** Whether only a jar of Kafka defines the records of this key. */
+    public boolean isOnlyInJar(int key) {
+        return sources.containsKey(key) && sources.get(key).get(0).isOfJar;
     }
 
     /** The name of a type as {@code kafka-dump-log} prints it, such as {@code FEATURE_LEVEL_RECORD}; empty for an unknown key. */
@@ -177,12 +208,9 @@ public final class Schemas {
         Long both = (long) key << 32 | version & 0xffffffffL;
         List<RecordSchema> found = layouts.get(both);
         if (found == null) {
-            List<RecordSchema> made = new ArrayList<>();
-            for (Source source : sources.getOrDefault(key, List.of())) {
-                Optional<RecordSchema> layout = source.layout(version);
-                if (layout.isPresent()) {
-                    made.add(layout.get());
-                }
+            List<RecordSchema> made = layouts(key, version, false);
+            for (RecordSchema ofJar : layouts(key, version, true)) {
+                add(NewFields.compared(ofJar, nearest(key, version)), made);
             }
             found = List.copyOf(made);
             // A damaged log can ask for any number of missing layouts, so these are not cached.
@@ -191,6 +219,32 @@ public final class Schemas {
             }
         }
         return found;
+    }
+
+    private List<RecordSchema> layouts(int key, int version, boolean ofJar) {
+        List<RecordSchema> made = new ArrayList<>();
+        for (Source source : sources.getOrDefault(key, List.of())) {
+            Optional<RecordSchema> layout = source.isOfJar == ofJar ? source.layout(version) : Optional.empty();
+            if (layout.isPresent()) {
+                made.add(layout.get());
+            }
+        }
+        return made;
+    }
+
+    /** The known layouts of this version, or else of the highest one below it. */
+    private List<RecordSchema> nearest(int key, int version) {
+        List<RecordSchema> known = layouts(key, version, false);
+        return known.isEmpty() && version > 0 ? nearest(key, version - 1) : known;
+    }
+
+    /** A known layout comes first, unless the jar only adds fields to it. */
+    private static void add(RecordSchema ofJar, List<RecordSchema> known) {
+        if (known.isEmpty() || !ofJar.isUnderstood) {
+            known.addLast(ofJar);
+        } else if (!ofJar.newFields.isEmpty()) {
+            known.addFirst(ofJar);
+        }
     }
 
     /** The profile's ClusterIdRecord, whatever its key; empty without a profile, or if it does not have this version. */
@@ -243,6 +297,14 @@ public final class Schemas {
         final Versions versions;
         private final String resource;
         private MessageDefinition definition;
+        private boolean isOfJar;
+
+        /** A definition from a jar of Kafka, which was checked when that was read. */
+        Source(String release, MessageDefinition definition) {
+            this(release, snakeCase(definition.name()), definition.versions(), definition.name() + ".json");
+            this.definition = definition;
+            this.isOfJar = true;
+        }
 
         /** A built-in definition, which is read later. */
         Source(String release, String typeName, Versions versions, String resource) {

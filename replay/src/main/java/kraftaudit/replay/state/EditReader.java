@@ -9,6 +9,7 @@ import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
+import kraftaudit.reader.record.RecordSchema;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.state.Unexamined.Reason;
@@ -145,7 +146,9 @@ final class EditReader {
 
     /** @param type null if it is unknown */
     private void other(Batches in, RecordTypes.RecordType type, Source source, Edit.Sink sink) {
-        if (type == null) {
+        if (type == null && in.key() != Batches.NO_KEY && schemas.isOnlyInJar(in.key())) {
+            decode(in, source, sink);
+        } else if (type == null) {
             sink.unexamined(in.key() == Batches.NO_KEY ? new Unexamined("record without a type", Reason.DAMAGED)
                 : new Unexamined("record type " + in.key(), Reason.UNKNOWN_TYPE), source);
         } else if (type.effect() == RecordTypes.Effect.PARTITION) {
@@ -157,7 +160,7 @@ final class EditReader {
             Edit edit = number != KnownRecords.NONE && number < edits.length ? edits[number] : null;
             if (edit == null && decode(in, source, sink)) {
                 edit = type.edit(values);
-                keep(number, edit);
+                keep(decoder.layout().newFields.isEmpty() ? number : KnownRecords.NONE, edit);
             }
             if (edit != null) {
                 sink.edit(edit, source);
@@ -178,11 +181,18 @@ final class EditReader {
         values.clear();
         Decoder.Outcome outcome = in.decode(decoder, values);
         if (outcome == Decoder.Outcome.DECODED) {
-            return true;
+            RecordSchema layout = decoder.layout();
+            if (!layout.isUnderstood || !layout.newFields.isEmpty()) {
+                Unexamined.of(schemas.typeName(in.key()).orElseThrow(), layout, values)
+                    .ifPresent(record -> sink.unexamined(record, source));
+            }
+            return layout.isUnderstood;
         }
         // Several drafts claim the key of the profile, so a record that does not fit may be of another type.
         Optional<String> type = schemas.typeName(in.key()).filter(name -> !types.isOfProfile(in.key()));
-        Reason reason = outcome == Decoder.Outcome.UNKNOWN_VERSION ? Reason.UNKNOWN_VERSION : Reason.DAMAGED;
+        // A jar may be of a slightly different build, so only a known layout shows damage.
+        boolean isDamaged = outcome == Decoder.Outcome.UNDECODABLE && !schemas.isOnlyInJar(in.key());
+        Reason reason = isDamaged ? Reason.DAMAGED : Reason.UNKNOWN_VERSION;
         sink.unexamined(new Unexamined(type.orElse("record type " + in.key()), type.isPresent() ? reason : Reason.UNKNOWN_TYPE),
             source);
         return false;

@@ -63,6 +63,8 @@ public final class Partitions {
     private static Value value(DecodedRecord in, int field, boolean whole) {
         return switch (in.name(field)) {
             case "partitionId", "topicId", "_unknownTaggedFields" -> null;
+            // A change counts the epochs. A later release may give them, but it is unknown what that means.
+            case "leaderEpoch", "partitionEpoch" -> whole ? Shapes.value(in, field) : null;
             case LEADER -> whole || in.number(field) != NO_CHANGE ? leader((int) in.number(field)) : null;
             case LEADER_RECOVERY_STATE -> in.number(field) >= 0 ? recovery((int) in.number(field)) : null;
             case ISR, REPLICAS -> Shapes.ids(in, field);

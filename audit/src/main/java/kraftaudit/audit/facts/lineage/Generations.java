@@ -30,7 +30,7 @@ public final class Generations {
     /** The same capture, with these generations in the place of its clusters. */
     public static CaptureInput only(CaptureInput capture, List<Analysis> chosen) {
         return new CaptureInput(capture.capture(), chosen.stream().map(Analysis::cluster).toList(), capture.profile(),
-            capture.schemas(), capture.files(), chosen, capture.textLogs());
+            capture.schemas(), capture.files(), chosen, capture.textLogs(), capture.jars());
     }
 
     /** Every generation as a cluster of its own, the oldest first. */

@@ -47,13 +47,19 @@ public final class ChangeSentences {
             case TOKEN -> "delegation token " + name + " "
                 + (change.action() == Action.CHANGED ? differences(change) : change.action())
                 + (change.action() == Action.CREATED ? ", owner " + change.entity().value("owner") : "");
-            case UNKNOWN -> name + ": " + change.differences().get(0).after() + ", so what it changed is not shown";
+            case UNKNOWN -> name + ": " + change.differences().get(0).after() + decodedFields(change);
         };
+    }
+
+    private static String decodedFields(Change unknown) {
+        return unknown.differences().size() == 1 ? ", so what it changed is not shown" : unknown.differences().stream().skip(1)
+            .map(field -> field.attribute() + " " + field.after()).collect(Collectors.joining("; ", " (", ")"));
     }
 
     /** The release that a level of metadata.version belongs to. */
     private static String release(Change change) {
         return change.entity().name().equals("metadata.version") && change.of("level").after() instanceof Value.Number level
+            && MetadataVersions.isKnown((int) level.number())
             ? " (" + MetadataVersions.name((int) level.number()) + ")" : "";
     }
 

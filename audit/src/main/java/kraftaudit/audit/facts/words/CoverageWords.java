@@ -50,7 +50,7 @@ public final class CoverageWords {
             case OUTSIDE_LOG -> "the part of the period that the log does not reach";
             case GAP -> offsets + " (in no copy)";
             case NO_CHECKPOINT -> "what did not change in " + offsets + " (no checkpoint shows it)";
-            case NOT_UNDERSTOOD -> Names.count(count, "record") + " that this release cannot read";
+            case NOT_UNDERSTOOD -> Names.count(count, "record") + " that this release does not understand";
             case OTHER_QUORUM -> "the full history of the other log (`kraft-audit compare` shows both sides)";
             case DELETED_TOPICS -> "the earlier history of " + Names.count(count, "deleted topic");
             case EARLY_HEALTH -> "the initial state of " + Names.count(count, "partition");

@@ -60,7 +60,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
     /** The capture to audit: it has only the incidents of the period. */
     public CaptureInput narrowed() {
         return new CaptureInput(capture.capture(), capture.clusters(), capture.profile(), capture.schemas(), capture.files(),
-            accounts.stream().map(PeriodAccount::narrowed).toList(), capture.textLogs());
+            accounts.stream().map(PeriodAccount::narrowed).toList(), capture.textLogs(), capture.jars());
     }
 
     private CsvForm form() {

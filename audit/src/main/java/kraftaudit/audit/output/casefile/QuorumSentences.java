@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import kraftaudit.audit.Profiles;
+import kraftaudit.audit.facts.JarWords;
 import kraftaudit.audit.facts.Lookalikes;
 import kraftaudit.audit.facts.voters.EffectWords;
 import kraftaudit.audit.facts.voters.FateWords;
@@ -27,7 +28,6 @@ import kraftaudit.audit.verdict.table.QuorumRow.Facts;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
@@ -197,7 +197,7 @@ public final class QuorumSentences {
     public String clusterId() {
         Profile profile = table.cluster().analysis().profile();
         String summary = English.sentences(List.of(ClusterIdWords.summary(table))) + ".";
-        if (ClusterIdRequirement.isWaived(profile)) {
+        if (ClusterIdRequirement.isNeverNeeded(profile)) {
             return summary;
         }
         Optional<String> numbers = Lookalikes.found(profile);
@@ -210,9 +210,10 @@ public final class QuorumSentences {
             return summary + (compared ? " The recorded id matches that of all copied nodes." : "");
         }
         if (Profiles.isGuess(profile, table.cluster().cluster())) {
-            return summary + " No released Kafka writes the record yet.";
+            return summary + (profile.fitsJars() ? "" : " No released Kafka writes the record yet.");
         }
         return summary + (profile.provisional() ? " No released Kafka writes the record yet; the audit assumes that it is"
-            : " The record is") + " required from metadata.version " + MetadataVersions.shown(profile.firstLevel()) + " on.";
+            : " The record is") + " required from metadata.version " + profile.levels().shown(profile.firstLevel()) + " on"
+            + JarWords.accordingTo(profile) + ".";
     }
 }

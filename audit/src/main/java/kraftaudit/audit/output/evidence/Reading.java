@@ -10,6 +10,7 @@ public enum Reading {
     LOG_LINES("text logs", "every line, from which only times, known events and cleaned error messages are taken"),
     SETTINGS("settings of nodes", "only the settings that hold no secret"),
     INDEX_ENTRIES("indexes", "single entries, to find the end of a log"),
+    DEFINITIONS("jars of Kafka", "the definitions of its records and the names of its levels; nothing is run"),
     NOTHING("other files and folders", "nothing");
 
     private final String files;
@@ -26,6 +27,7 @@ public enum Reading {
             case TOPIC_DIRECTORY -> FOLDER;
             case TEXT_LOG -> LOG_LINES;
             case SERVER_SETTINGS -> SETTINGS;
+            case KAFKA_JAR -> DEFINITIONS;
             case BROKER_CHECKPOINT, PARTITION_LISTING -> WHOLE;
             case OFFSET_INDEX, TIME_INDEX -> INDEX_ENTRIES;
             default -> file.kind().used() ? WHOLE : NOTHING;

@@ -206,8 +206,25 @@ final class RecordRedactor {
         }
         String type = decoder.layout().name;
         byte[] changed = replaced(start, spans);
-        // A field inside a tagged field also changes the length of that one. No record of Kafka's has such a secret.
-        return Optional.of(decodes(changed, key) ? changed : cut(start, start + (key < 0 ? Short.BYTES : 0), type));
+        boolean isOfJar = hasNewFields();
+        if (decodes(changed, key)) {
+            return Optional.of(changed);
+        }
+        // A field inside a tagged field also changes the length of that one. No record that is known here has such a secret.
+        return Optional.of(isOfJar ? overwritten(start, spans) : cut(start, start + (key < 0 ? Short.BYTES : 0), type));
+    }
+
+    private boolean hasNewFields() {
+        return !decoder.layout().isUnderstood || !decoder.layout().newFields.isEmpty();
+    }
+
+    /** The value with the same lengths, so that it still fits its definition. */
+    private byte[] overwritten(int start, List<Span> spans) {
+        byte[] changed = Arrays.copyOfRange(value.bytes(), start, value.endIndex());
+        for (Span span : spans) {
+            Arrays.fill(changed, span.position() - start, span.position() - start + span.content().length, (byte) '*');
+        }
+        return changed;
     }
 
     private boolean decodes(byte[] changed, int key) {
@@ -245,6 +262,11 @@ final class RecordRedactor {
     }
 
     private Subject subject(int key, int field) {
+        boolean isKnownSecret = (key == SCRAM || key == CONFIG) && decoder.layout().isUnderstood
+            && !decoder.layout().newFields.contains(fields.name(field));
+        if (hasNewFields() && !isKnownSecret) {
+            return unknown("field of " + decoder.layout().name);
+        }
         if (key == SCRAM) {
             String mechanism = text("mechanism").equals("1") ? "SCRAM-SHA-256" : "SCRAM-SHA-512";
             return new Subject(Kind.SCRAM, "user " + text("name") + ", " + mechanism);

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.KafkaJars;
 import kraftaudit.audit.output.OutputFolder;
 import kraftaudit.audit.output.OutputRefused;
 import kraftaudit.audit.print.Json;
@@ -32,6 +33,7 @@ import kraftaudit.reader.directory.Reader;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.node.VerifiedListing;
+import kraftaudit.reader.record.KafkaJar;
 import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.reader.text.KnownWords;
 
@@ -153,8 +155,9 @@ public final class Redaction {
     }
 
     private void copyMetadataLogs() throws IOException, OutputRefused {
-        BatchFiles batches = new BatchFiles(new RecordRedactor(settings.schemas(), settings.profile(), clusterIds, removals,
-            words), progress::read);
+        Pipe.Settings read = CaptureLoader.withJars(capture, settings);
+        BatchFiles batches = new BatchFiles(new RecordRedactor(read.schemas(), read.profile(), clusterIds, removals, words),
+            progress::read);
         for (CapturedFile file : all(Reader.SCANNED::contains)) {
             copy.write(file, (out, positions) -> batches.copy(file, out, positions));
         }
@@ -196,12 +199,23 @@ public final class Redaction {
             case LOCK, PRODUCER_SNAPSHOT, TRANSACTION_INDEX, CHECKPOINT_PART, DELETED, TEMPORARY, ALMOST -> leaveOut(file, true);
             // The notes of collect list every file in this folder.
             case FOREIGN -> leaveOut(file, file.note().isEmpty() && parent(file).endsWith(FileNames.METADATA_FOLDER + "/"));
+            case KAFKA_JAR -> copyDefinitions(file);
             case SERVER_SETTINGS -> {
                 if (copy.copyOf(file.path()).isEmpty()) {
                     summary.leftOut.add(file.name());
                 }
             }
             default -> { }
+        }
+    }
+
+    /** The rest of a jar could hold anything. */
+    private void copyDefinitions(CapturedFile jar) throws IOException, OutputRefused {
+        try {
+            KafkaJar definitions = KafkaJars.read(jar);
+            copy.write(jar, (out, positions) -> definitions.writeExcerpt(out));
+        } catch (KafkaJar.Unusable _) {
+            leaveOut(jar, true);
         }
     }
 

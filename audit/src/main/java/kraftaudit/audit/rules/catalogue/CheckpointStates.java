@@ -25,7 +25,9 @@ import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Verdict;
 import kraftaudit.reader.capture.CheckpointId;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
@@ -60,6 +62,7 @@ final class CheckpointStates {
             .filter(checkpoint -> !wrong.containsKey(checkpoint.copy()) && !disputed.contains(checkpoint.copy()))
             .max(Comparator.comparing(CheckpointFacts::id));
         wrong.forEach((copy, result) -> report(input.analysis(), verdict, result, newest.get(copy) == result, results, right));
+        afterUnexaminedRecords(input, verdict, decided);
         withEachOther(input, verdict, decided);
         verdict.otherwise("no log leads up to a checkpoint, and no two copies have one with the same end offset and epoch");
     }
@@ -73,6 +76,22 @@ final class CheckpointStates {
             verdict.undecided("whether checkpoints hold the state that the log gives, as a file could not be read again");
             return List.of();
         }
+    }
+
+    /** A checkpoint that the log leads up to has no result if it differs, and such records can explain that. */
+    private static void afterUnexaminedRecords(ClusterInput input, Verdict verdict, Set<CheckpointFacts> decided) {
+        if (input.analysis().end().filter(state -> !state.unexamined().isEmpty()).isEmpty()
+            && input.cluster().events(Event.UnknownRecord.class).findAny().isEmpty()) {
+            return;
+        }
+        List<CheckpointFacts> all = input.cluster().copies().stream().flatMap(copy -> copy.checkpoints().stream())
+            .filter(CheckpointFacts::usable).toList();
+        input.cluster().main().map(Branch::held).flatMap(log -> all.stream()
+                .filter(one -> !decided.contains(one) && log.has(one.id().endOffset() - 1, one.id().epoch()))
+                .filter(one -> log.startOffset() == 0 || all.stream().anyMatch(base -> base.id().compareTo(one.id()) < 0))
+                .findFirst())
+            .ifPresent(one -> verdict.undecided("whether checkpoint " + one.id() + " of " + one.copy()
+                + " holds the state that the log gives, because some records were not examined"));
     }
 
     /**
@@ -185,7 +204,7 @@ final class CheckpointStates {
 
     /** @param decided checkpoints that the log has decided about; if one of two is wrong, the other is not to blame */
     private static void withEachOther(ClusterInput input, Verdict verdict, Set<CheckpointFacts> decided) {
-        Schemas schemas = Schemas.builtIn().with(input.profile());
+        Schemas schemas = input.analysis().schemas().with(input.profile());
         Map<CheckpointId, CheckpointFacts> firsts = new TreeMap<>();
         unreadTwins(input, verdict);
         for (CopyHistory copy : input.cluster().copies()) {

@@ -3,11 +3,12 @@ package kraftaudit.audit.rules.catalogue;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.Profiles;
+import kraftaudit.audit.facts.JarWords;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.rules.ClusterInput;
 import kraftaudit.audit.rules.Verdict;
 import kraftaudit.reader.event.RecordAt;
-import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.reader.record.KafkaBuild;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
@@ -46,7 +47,7 @@ final class ClusterIdPresence {
 
     private static void report(ClusterInput input, Verdict verdict, ClusterIdWrites.Support support, Missing span) {
         if (Profiles.isGuess(input.profile(), input.cluster())) {
-            verdict.undecided(Profiles.whyUndecided(input.profile(), support.level()));
+            verdict.undecided(JarWords.unsettledAt(input.profile(), support.level()));
             return;
         }
         boolean open = support.open() && span.recordedAt().isEmpty();
@@ -54,8 +55,9 @@ final class ClusterIdPresence {
         String found = "has no cluster id at " + at + (open ? ", the end of the log" : "")
             + span.recordedAt().map(offset -> "; it is recorded at " + offset
             + ", neither in the same batch nor in the same transaction").orElse("");
-        verdict.broken(Where.cause(support.from().record()), "metadata.version " + MetadataVersions.shown(support.level()),
-            "a ClusterIdRecord together with it", found);
+        verdict.broken(Where.cause(support.from().record()),
+            "metadata.version " + input.profile().levels().shown(support.level()),
+            "a ClusterIdRecord together with it" + JarWords.accordingTo(input.profile()), found);
     }
 
     /** Reports what is unknown about the id while the level supports it. */
@@ -88,6 +90,9 @@ final class ClusterIdPresence {
 
     /** Why KIP-1262 does not apply: compares the highest level in any log with the profile's first level. */
     private static String belowFirstLevel(ClusterInput input) {
+        if (input.profile().decidedBy().filter(KafkaBuild::lacksClusterId).isPresent()) {
+            return "no record is needed " + JarWords.whereAbsent(input.profile().decidedBy().get());
+        }
         String profile = "the first level of profile " + input.profile().name()
             + (input.profile().provisional() ? "; no released level supports the record" : "");
         return input.lineages().stream().flatMap(own -> own.branch().state().metadataVersion().values()).max(Integer::compare)
@@ -113,7 +118,7 @@ final class ClusterIdPresence {
                 verdict.examined();
                 if (!spans.writes().isBeside(level.get())) {
                     verdict.broken(Where.cause(support.from().record()),
-                        "metadata.version " + MetadataVersions.shown(support.level()),
+                        "metadata.version " + input.profile().levels().shown(support.level()),
                         "a ClusterIdRecord together with it", "the last one is at " + there.record().offset()
                             + ", from before the level was raised");
                 }

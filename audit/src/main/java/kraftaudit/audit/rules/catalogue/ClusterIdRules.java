@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Profiles;
+import kraftaudit.audit.facts.JarWords;
 import kraftaudit.audit.facts.Lookalikes;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
@@ -29,7 +30,6 @@ import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
@@ -173,7 +173,7 @@ final class ClusterIdRules {
                 } else if (spans.isPremature(at)) {
                     verdict.broken(Where.event(sourced), "ClusterIdRecord " + ((Event.ClusterId) sourced.event()).clusterId(),
                         "metadata.version " + firstLevel + " or above",
-                        "was written at " + level.value().map(v -> "metadata.version " + MetadataVersions.shown(v))
+                        "was written at " + level.value().map(v -> "metadata.version " + input.profile().levels().shown(v))
                         .orElse("no metadata.version"));
                 }
             }
@@ -186,7 +186,7 @@ final class ClusterIdRules {
                     verdict.broken(VoterSets.record(checkpoint, Event.ClusterId.class),
                         "ClusterIdRecord " + checkpoint.clusterIds().get(0), "metadata.version " + firstLevel + " or above",
                         level == null ? "no metadata.version in this file"
-                            : "was written at metadata.version " + MetadataVersions.shown(level) + " in this file");
+                            : "was written at metadata.version " + input.profile().levels().shown(level) + " in this file");
                 }
             }
         }
@@ -225,13 +225,14 @@ final class ClusterIdRules {
         }
         verdict.examined();
         if (count == 0 && Profiles.isGuess(input.profile(), input.cluster())) {
-            verdict.undecided(Profiles.whyUndecided(input.profile(), level));
+            verdict.undecided(JarWords.unsettledAt(input.profile(), level));
         } else if (count == 0) {
             verdict.broken(severity, Where.file(checkpoint.copy(), checkpoint.file()),
-                "metadata.version " + MetadataVersions.shown(level), "one ClusterIdRecord", "has no cluster id in this file");
+                "metadata.version " + input.profile().levels().shown(level), "one ClusterIdRecord",
+                "has no cluster id in this file");
         } else if (count > 1) {
             verdict.broken(Severity.IRREGULAR, VoterSets.record(checkpoint, Event.ClusterId.class),
-                "metadata.version " + MetadataVersions.shown(level), "one ClusterIdRecord", count + " in this file");
+                "metadata.version " + input.profile().levels().shown(level), "one ClusterIdRecord", count + " in this file");
         }
     }
 

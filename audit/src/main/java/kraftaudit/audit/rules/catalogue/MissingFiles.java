@@ -84,6 +84,8 @@ public final class MissingFiles {
         input.capture().files().stream().filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !Files.isReadable(file.path()))
                     .map(IdentityFiles::settings)
             .filter(FileReading::isDenied).forEach(file -> denied("", file, verdict));
+        input.jars().unused().forEach((jar, why) ->
+            verdict.broken(NOTE, Where.file(copy(input, jar), jar), "", "", "a jar was not used: " + why));
         unexplainedChanges(input).forEach((file, how) ->
             verdict.broken(Where.file(copy(input, file), file), "", "", "changed while it was read: " + how));
         // A link or an empty folder may be all that was copied of a voter.

@@ -37,7 +37,7 @@ final class VersionRules {
                 if (level < 1) {
                     verdict.broken(Where.cause(step.record()), "metadata.version " + level, "a level of 1 or above",
                         "no such level");
-                } else if (!MetadataVersions.isKnown(level)) {
+                } else if (!input.profile().levels().isKnown(level)) {
                     verdict.broken(NOTE, Where.cause(step.record()), "metadata.version " + level, "",
                         "unknown level, the highest known is " + MetadataVersions.shown(MetadataVersions.highestKnown()));
                 }

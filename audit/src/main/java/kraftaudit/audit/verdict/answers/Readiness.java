@@ -3,6 +3,7 @@ package kraftaudit.audit.verdict.answers;
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.JarWords;
 import kraftaudit.audit.facts.Lookalikes;
 import kraftaudit.audit.facts.words.RegistrationWords;
 import kraftaudit.audit.print.English;
@@ -12,7 +13,6 @@ import kraftaudit.audit.verdict.table.CheckedLog;
 import kraftaudit.audit.verdict.table.ClusterIdNow;
 import kraftaudit.audit.verdict.table.ClusterIdWords;
 import kraftaudit.reader.event.VersionRange;
-import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.quorum.evidence.Registrations;
 
@@ -52,7 +52,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
     static Readiness of(CheckedLog table) {
         ClusterIdNow now = ClusterIdNow.of(table);
         Analysis analysis = table.cluster().analysis();
-        String level = now.level().map(MetadataVersions::shown).orElse("not set");
+        String level = now.level().map(analysis.profile().levels()::shown).orElse("not set");
         return switch (now.result()) {
             case FAIL -> new Readiness(State.BROKEN, List.of(), ClusterIdWords.whyItFails(table));
             case UNDECIDED -> new Readiness(State.UNKNOWN, List.of(), ClusterIdWords.whyUndecided(table));
@@ -69,7 +69,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
         int first = analysis.profile().firstLevel();
         List<String> obstacles = obstacles(analysis, first);
         return new Readiness(State.NOT_NEEDED, obstacles, "metadata.version is " + level + "; required from " + first + " on"
-            + (analysis.profile().provisional() ? " (provisional)" : "")
+            + (analysis.profile().provisional() ? " (provisional)" : JarWords.accordingTo(analysis.profile()))
             + (obstacles.isEmpty() ? "" : "; upgrade to " + first + " blocked: " + String.join(", ", obstacles)));
     }
 
@@ -96,7 +96,8 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
 
     private static String whyNotNeeded(CheckedLog table) {
         return ClusterIdWords.exemption(table).orElseGet(() -> ClusterIdNow.of(table).level()
-            .map(level -> "metadata.version " + MetadataVersions.name(level)).orElse("no metadata.version is set yet"));
+            .map(level -> "metadata.version " + table.cluster().analysis().profile().levels().name(level))
+            .orElse("no metadata.version is set yet"));
     }
 
     private static List<String> obstacles(Analysis analysis, int first) {

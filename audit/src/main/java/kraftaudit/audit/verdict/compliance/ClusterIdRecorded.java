@@ -2,6 +2,8 @@ package kraftaudit.audit.verdict.compliance;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.facts.JarWords;
+import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.RuleId;
@@ -50,8 +52,9 @@ final class ClusterIdRecorded implements PeriodControl {
         String sentence = ClusterIdSentences.sentence(problem);
         String step = ClusterIdSentences.step(problem);
         return switch (problem.kind()) {
-            case UNSETTLED -> Judgement.incomplete(sentence, NextStep.of(step, "--profile", "none"));
-            case NOT_COMPARED, UNCONFIRMED -> Judgement.incomplete(sentence, NextStep.of(step));
+            case UNSETTLED -> Judgement.incomplete(sentence, askForJars(problem.profile()));
+            case UNCONFIRMED -> Judgement.incomplete(sentence, NextStep.of(step).by(Way.ADD_JARS));
+            case NOT_COMPARED -> Judgement.incomplete(sentence, NextStep.of(step));
             default -> Judgement.fail(sentence, NextStep.of(step).by(Way.FOLLOW_PLAN));
         };
     }
@@ -71,26 +74,36 @@ final class ClusterIdRecorded implements PeriodControl {
         // Ids that only differ between the nodes have a control of their own.
         ClusterIdCheck.Result result = stretch.failsByProfile() ? ClusterIdCheck.Result.FAIL : facts.check().result();
         Judgement judgement = switch (result) {
-            case PASS -> Judgement.supportedBy("the recorded id " + facts.clusterId().orElseThrow() + " and meta.properties");
+            case PASS -> Judgement.supportedBy("the recorded id " + facts.clusterId().orElseThrow() + " and meta.properties"
+                + profile.decidedBy().map(build -> ", read with " + English.and(build.files())).orElse(""));
             case NOT_APPLICABLE -> Judgement.notApplicable("No record is needed " + ClusterIdWords.whereNotNeeded(facts) + ".");
             case FAIL -> failure(stretch);
             case UNDECIDED -> facts.problem().map(ClusterIdRecorded::judgement)
                 .orElseGet(() -> Judgement.incomplete(reason(stretch), stepWithoutLevel()));
         };
-        return judgement.during(Extent.of(stretch));
+        return (result == ClusterIdCheck.Result.PASS ? judgement : withJars(judgement)).during(Extent.of(stretch));
+    }
+
+    private Judgement withJars(Judgement judgement) {
+        return profile.decidedBy().map(build -> judgement.shownBy(English.and(build.files()))).orElse(judgement);
     }
 
     private NextStep stepWithoutLevel() {
         if (ClusterIdRequirement.isRecordedIn(cluster)) {
             return MissingEvidence.ADD_OLDER_COPY;
         }
-        return NextStep.of("If this Kafka does not implement KIP-1262, state that with --profile none.", "--profile", "none")
-            .by();
+        return profile.decidedBy().isPresent() ? MissingEvidence.ADD_OLDER_COPY : askForJars(profile);
+    }
+
+    private static NextStep askForJars(Profile profile) {
+        String step = JarWords.step(profile);
+        return profile.fitsJars() ? NextStep.of(step) : NextStep.of(step, "--profile", "none").by(Way.ADD_JARS);
     }
 
     private Optional<Judgement> withoutRecords(QuorumRow stretch) {
-        if (ClusterIdRequirement.isWaived(profile)) {
-            return Optional.of(Judgement.notApplicable("No record is needed."));
+        if (ClusterIdRequirement.isNeverNeeded(profile)) {
+            return Optional.of(withJars(Judgement.notApplicable("No record is needed"
+                + profile.decidedBy().map(build -> " " + JarWords.whereAbsent(build)).orElse("") + ".")));
         }
         if (stretch.first().isEmpty() || whole.hasNoSegment()) {
             return Optional.empty();
@@ -109,7 +122,8 @@ final class ClusterIdRecorded implements PeriodControl {
 
     @Override
     public String passed(QuorumTable period) {
-        return "The log has a matching ClusterIdRecord wherever its metadata.version needs one.";
+        return "The log has a matching ClusterIdRecord wherever its metadata.version needs one"
+            + JarWords.accordingTo(profile) + ".";
     }
 
     @Override

@@ -15,7 +15,7 @@ public record NextStep(String text, List<String> options, List<Way> ways) {
     }
 
     public enum Way { CHANGE_FILES, CHOOSE_PERIOD, BEGIN_AFTER_BREAK, FOLLOW_PLAN, GIVE_LOG_ZONE, DROP_STATIC_VOTERS,
-            EXPORT_AUDIT }
+            EXPORT_AUDIT, ADD_JARS }
 
     /** Most steps ask for more files, or for newer ones. */
     static NextStep of(String text, String... options) {

@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.JarWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
-import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.quorum.clusterid.ClusterIdProblem;
 
@@ -54,12 +54,12 @@ public final class ClusterIdSentences {
         long last = rows.getLast().last().orElseThrow();
         if (rule == RuleId.M11) {
             return facts.problem().or(() -> Optional.of(new ClusterIdProblem(ClusterIdProblem.Kind.NOT_REPEATED, first, last,
-                facts.level(), facts.clusterId(), List.of(), List.of())));
+                facts.level(), facts.clusterId(), List.of(), List.of(), facts.profile())));
         }
         return log.cluster().cluster().copies().stream().flatMap(copy -> copy.checkpoints().stream())
             .filter(file -> file.usable() && rows.getFirst().holds(file.id().endOffset()) && file.clusterIds().size() != 1)
             .findFirst().map(file -> new ClusterIdProblem(ClusterIdProblem.Kind.IN_CHECKPOINT, first, last, facts.level(),
-                facts.clusterId(), file.clusterIds(), List.of(file.file().name())));
+                facts.clusterId(), file.clusterIds(), List.of(file.file().name()), facts.profile()));
     }
 
     public static String sentence(ClusterIdProblem problem) {
@@ -74,14 +74,15 @@ public final class ClusterIdSentences {
     }
 
     static String why(ClusterIdProblem problem) {
-        String level = problem.level().map(known -> "metadata.version " + MetadataVersions.shown(known))
+        String level = problem.level().map(known -> "metadata.version " + problem.profile().levels().shown(known))
             .orElse("an unknown metadata.version");
         String id = problem.id().orElse("");
         String records = "the log records the id " + id + " at " + level;
+        String requires = level + " requires a cluster id record" + JarWords.accordingTo(problem.profile());
         String copies = Names.some(problem.copies().stream());
         return switch (problem.kind()) {
-            case MISSING -> level + " requires a cluster id record, and there is none";
-            case LATE -> level + " requires a cluster id record, and the id " + id + " was recorded late";
+            case MISSING -> requires + ", and there is none";
+            case LATE -> requires + ", and the id " + id + " was recorded late";
             case IN_CHECKPOINT -> (id.isEmpty() ? level + " requires one cluster id record" : records) + ", but " + copies
                 + " has " + (problem.otherIds().isEmpty() ? "no such record" : "several: " + English.and(problem.otherIds()));
             case NOT_REPEATED -> records + ", but that level was set without a new cluster id record";
@@ -93,7 +94,7 @@ public final class ClusterIdSentences {
                 : ", but " + copies + Names.verb(problem.copies().size(), "has", "have") + " no readable cluster.id");
             case UNCONFIRMED -> "a record with the id " + id + " may be the cluster id record, but it was not written together "
                 + "with " + level;
-            case UNSETTLED -> "there is no cluster id record, and KIP-1262 has not settled whether " + level + " requires one";
+            case UNSETTLED -> JarWords.unsettled(problem.profile(), level);
         };
     }
 
@@ -118,8 +119,9 @@ public final class ClusterIdSentences {
         String copies = problem.copies().isEmpty() ? "each controller" : Names.some(problem.copies().stream());
         return switch (problem.kind()) {
             case MISSING -> "Keep cluster.id in the meta.properties of every node, because no node can learn it from this log. "
-                + "If your build of Kafka should write the record, report a bug to its maintainers. If it writes the record "
-                + "under another key, see `kraft-audit explain profile`.";
+                + (problem.profile().decidedBy().isPresent() ? "Report the missing record to the maintainers of this Kafka."
+                    : "If your build of Kafka should write the record, report a bug to its maintainers. If it writes the record "
+                    + "under another key, see `kraft-audit explain profile`.");
             case IN_CHECKPOINT -> "Keep cluster.id in the meta.properties of every node, because a node that loads this "
                 + "checkpoint cannot rely on it for the id. Report the checkpoint to the maintainers of your build of Kafka.";
             case LATE, PREMATURE, NOT_REPEATED -> "No node needs a repair for the timing of the record. Report to the "
@@ -132,11 +134,8 @@ public final class ClusterIdSentences {
                 + "Otherwise do not edit that file.";
             case NOT_COMPARED -> "Copy the meta.properties of " + copies + " again. If a voter's file has no cluster.id, back it "
                 + "up and add the line cluster.id=" + problem.id().orElseThrow() + ". Do not format the directory.";
-            case UNCONFIRMED -> "Compare that id with cluster.id in meta.properties. If this Kafka implements KIP-1262, give its "
-                + "record key with --profile; rule M18 in `kraft-audit audit --details` shows the key. Otherwise, add "
-                + "--profile none.";
-            case UNSETTLED -> "If this Kafka does not implement KIP-1262, state that with --profile none. If it does, add "
-                + "--profile kip-1262.";
+            case UNCONFIRMED -> "Compare that id with cluster.id in meta.properties. " + JarWords.step(problem.profile());
+            case UNSETTLED -> JarWords.step(problem.profile());
         };
     }
 }

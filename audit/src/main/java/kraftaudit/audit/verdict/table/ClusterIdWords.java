@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.Profiles;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.JarWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.Family;
@@ -125,17 +125,20 @@ public final class ClusterIdWords {
     public static String whereNotNeeded(QuorumRow.Facts facts) {
         if (ClusterIdRequirement.isWaived(facts.profile())) {
             return "according to the operator's statement (--profile none)";
+        } else if (ClusterIdRequirement.isNeverNeeded(facts.profile())) {
+            return JarWords.whereAbsent(facts.profile().decidedBy().orElseThrow());
         } else if (facts.exemption().isPresent()) {
             return facts.exemption().get() == Exemption.CONFLUENT_RELEASE ? "in this release of Confluent Server"
                 : "even at a later metadata.version";
         }
-        return facts.level().isEmpty() ? "before a metadata.version is set" : "at metadata.version " + facts.levelName();
+        return facts.level().isEmpty() ? "before a metadata.version is set"
+            : "at metadata.version " + facts.levelName() + JarWords.accordingTo(facts.profile());
     }
 
     /** Why the record is not needed at the end of the log, unless the level says so. */
     public static Optional<String> exemption(CheckedLog table) {
         return table.rows().getLast().facts()
-            .filter(facts -> facts.exemption().isPresent() || ClusterIdRequirement.isWaived(facts.profile()))
+            .filter(facts -> facts.exemption().isPresent() || ClusterIdRequirement.isNeverNeeded(facts.profile()))
             .map(facts -> "no record is needed " + whereNotNeeded(facts));
     }
 
@@ -200,7 +203,7 @@ public final class ClusterIdWords {
         boolean hasId = facts.clusterId().or(() -> facts.problem().filter(one -> one.kind() == ClusterIdProblem.Kind.UNCONFIRMED)
             .flatMap(ClusterIdProblem::id)).isPresent();
         if (facts.check() == ClusterIdCheck.UNKNOWN && !hasId) {
-            return Optional.of(facts.mayBeRequired() ? Profiles.whyUndecided(facts.profile(), facts.level().orElseThrow())
+            return Optional.of(facts.mayBeRequired() ? JarWords.unsettledAt(facts.profile(), facts.level().orElseThrow())
                 : NOT_SHOWN);
         }
         return facts.problem().map(ClusterIdSentences::why)

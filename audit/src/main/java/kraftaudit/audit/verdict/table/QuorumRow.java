@@ -7,7 +7,6 @@ import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
@@ -65,7 +64,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
 
         /** The name of the metadata.version. */
         public String levelName() {
-            return level().map(known -> MetadataVersions.isKnown(known) ? MetadataVersions.name(known) : "level " + known)
+            return level().map(known -> profile.levels().isKnown(known) ? profile.levels().name(known) : "level " + known)
                 .orElse(required().isPresent() && exemption.isEmpty() ? "not set" : "unknown");
         }
 

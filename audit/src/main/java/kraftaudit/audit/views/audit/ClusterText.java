@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.reader.event.Event;
-import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.reader.settings.LevelNames;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CheckpointFacts;
@@ -54,8 +55,9 @@ public final class ClusterText {
     static List<List<String>> facts(AuditReport report, CaptureHistory cluster) {
         List<List<String>> facts = new ArrayList<>();
         facts.add(List.of("cluster id", identity(cluster)));
-        cluster.main().ifPresent(branch -> facts(facts, cluster, branch));
+        cluster.main().ifPresent(branch -> facts(facts, cluster, branch, report.profile().levels()));
         String numbers = ClusterIdRequirement.isWaived(report.profile()) ? "the operator stated that no ClusterIdRecord is needed"
+            : ClusterIdRequirement.isNeverNeeded(report.profile()) ? "its jars define no ClusterIdRecord"
             : "ClusterIdRecord is key " + report.profile().apiKey() + ", from metadata.version " + report.profile().firstLevel()
                 + " on";
         facts.add(List.of("profile", report.profile().name() + (report.profile().provisional() ? ", provisional" : "") + ": "
@@ -80,15 +82,15 @@ public final class ClusterText {
             .collect(Collectors.joining("; "));
     }
 
-    private static void facts(List<List<String>> facts, CaptureHistory cluster, Branch branch) {
+    private static void facts(List<List<String>> facts, CaptureHistory cluster, Branch branch, LevelNames names) {
         LogState state = branch.state();
         facts.add(List.of("ClusterIdRecord", recorded(state)));
-        facts.add(List.of("metadata.version", levels(state.metadataVersion(), true)));
-        String formatted = formatted(cluster);
+        facts.add(List.of("metadata.version", levels(state.metadataVersion(), names::shown, "not recorded")));
+        String formatted = formatted(cluster, names);
         if (!formatted.isEmpty()) {
             facts.add(List.of("formatted at", formatted));
         }
-        facts.add(List.of("kraft.version", levels(state.kraftVersion(), false)));
+        facts.add(List.of("kraft.version", levels(state.kraftVersion())));
         String others = features(state);
         if (!others.isEmpty()) {
             facts.add(List.of("other features", others));
@@ -117,9 +119,9 @@ public final class ClusterText {
         Map<String, List<String>> byChanges = new LinkedHashMap<>();
         state.features().forEach((name, steps) -> {
             if (!name.equals(LogState.METADATA_VERSION)) {
-                List<Level> changes = changes(steps, false);
+                List<Level> changes = changes(steps, String::valueOf);
                 boolean once = changes.size() == 1;
-                byChanges.computeIfAbsent(once ? changes.get(0).since() : " " + levels(steps, false), c -> new ArrayList<>())
+                byChanges.computeIfAbsent(once ? changes.get(0).since() : " " + levels(steps), c -> new ArrayList<>())
                     .add(name + (once ? " " + changes.get(0).level() : ""));
             }
         });
@@ -130,23 +132,27 @@ public final class ClusterText {
     private record Level(String level, String since) {
     }
 
-    private static String levels(Steps<Integer> steps, boolean named) {
+    private static String levels(Steps<Integer> steps) {
+        return levels(steps, String::valueOf, "0, not recorded");
+    }
+
+    private static String levels(Steps<Integer> steps, Function<Integer, String> shown, String none) {
         if (steps == null) {
             return "not recorded";
         }
-        List<Level> changes = changes(steps, named);
-        return changes.isEmpty() ? named ? "not recorded" : "0, not recorded"
+        List<Level> changes = changes(steps, shown);
+        return changes.isEmpty() ? none
             : changes.stream().limit(SHOWN).map(change -> change.level() + change.since()).collect(Collectors.joining(", "))
             + more(changes.size());
     }
 
     /** The changes of a level, without records that repeat it. */
-    private static List<Level> changes(Steps<Integer> steps, boolean named) {
+    private static List<Level> changes(Steps<Integer> steps, Function<Integer, String> shown) {
         List<Level> changes = new ArrayList<>();
         String last = "";
         for (Step<Integer> step : steps.steps()) {
             String level = !step.known() ? "unknown"
-                : step.value().map(v -> named ? MetadataVersions.shown(v) : Integer.toString(v)).orElse("");
+                : step.value().map(shown).orElse("");
             if (!level.equals(last) && !(level.isEmpty() && changes.isEmpty())) {
                 changes.add(new Level(level.isEmpty() ? "none" : level,
                     step.offset() < 0 ? " from the start" : " from high watermark " + (step.offset() + 1)));
@@ -160,13 +166,13 @@ public final class ClusterText {
         return count > SHOWN ? " and " + (count - SHOWN) + " more" : "";
     }
 
-    private static String formatted(CaptureHistory cluster) {
+    private static String formatted(CaptureHistory cluster, LevelNames names) {
         Map<String, List<String>> byLevel = new LinkedHashMap<>();
         for (CopyHistory copy : cluster.copies()) {
             for (CheckpointFacts bootstrap : copy.bootstraps()) {
                 Integer level = bootstrap.features().get(LogState.METADATA_VERSION);
                 if (level != null) {
-                    byLevel.computeIfAbsent(MetadataVersions.shown(level), l -> new ArrayList<>()).add(copy.id().name());
+                    byLevel.computeIfAbsent(names.shown(level), l -> new ArrayList<>()).add(copy.id().name());
                 }
             }
         }

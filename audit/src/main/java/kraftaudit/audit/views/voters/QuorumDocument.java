@@ -22,7 +22,7 @@ import kraftaudit.audit.verdict.table.QuorumRow.Facts;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.audit.views.audit.VoterChangesText;
-import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.reader.settings.LevelNames;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.proof.ProofKind;
@@ -114,7 +114,8 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
             stall.map(held -> List.copyOf(held.before().ids())).or(() -> voters.flatMap(VoterAnswer::ids)),
             voters.flatMap(VoterAnswer::status),
             voters.map(answer -> answer.proofs(row.last().orElseThrow())).orElse(List.of()), level,
-            facts.flatMap(Facts::required), facts.flatMap(Facts::clusterId), row.result(), name(level), facts.map(Facts::check),
+            facts.flatMap(Facts::required), facts.flatMap(Facts::clusterId), row.result(), name(level, table),
+            facts.map(Facts::check),
             voters.map(answer -> answer.span().source()), RuleId.names(row.brokenRules()), note, voters.map(VoterAnswer::reached),
             voters.stream().flatMap(answer -> answer.branch().holders().stream()).sorted().toList(),
             then.filter(answer -> answer.committed().voters().isPresent()).flatMap(QuorumAnswer::change)
@@ -131,14 +132,16 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
         };
         List<RuleId> broken = table.brokenClusterIdRules();
         return new Row(table.cluster().clusterId(), Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(),
-            Optional.empty(), Optional.empty(), List.of(), now.level(), Optional.empty(), now.id(), result, name(now.level()),
+            Optional.empty(), Optional.empty(), List.of(), now.level(), Optional.empty(), now.id(), result,
+            name(now.level(), table),
             Optional.of(now.check(broken)), Optional.empty(), RuleId.names(broken),
             QuorumWords.NOT_RUN_YET + "; cluster id check: " + ClusterIdWords.summary(table), Optional.empty(), List.of(),
             Optional.empty(), Optional.empty(), Standing.AS_FORMATTED.word(), 1);
     }
 
-    private static Optional<String> name(Optional<Integer> level) {
-        return level.filter(MetadataVersions::isKnown).map(MetadataVersions::name);
+    private static Optional<String> name(Optional<Integer> level, QuorumTable table) {
+        LevelNames names = table.cluster().analysis().profile().levels();
+        return level.filter(names::isKnown).map(names::name);
     }
 
     private static Stream<LostChange> lost(QuorumTable table) {

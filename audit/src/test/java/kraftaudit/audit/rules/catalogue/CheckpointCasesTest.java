@@ -461,6 +461,20 @@ class CheckpointCasesTest {
             .toList(), "how often counts");
     }
 
+    @Test
+    void aRecordThatWasNotExaminedCanExplainADifference() throws Exception {
+        assertEquals("broken", word(withUnexplainedTopic("noop"), "C11"));
+        assertEquals("undecided", word(withUnexplainedTopic("hex 010209 0274 00"), "C11"));
+    }
+
+    private AuditReport withUnexplainedTopic(String record) throws Exception {
+        WrittenLog log = WrittenLog.of("lead 1 + kraft 1 + voters 1 2 3; mv 33; controller 1; controller 2; controller 3; "
+            + record + "; noop 4");
+        return WrittenCapture.of(WrittenCapture.node(log, 1, 1).checkpoint(9, 1, Checkpoints.of(1, WrittenLog.START + 8000,
+            List.of(Control.header(WrittenLog.START + 8000), Control.kraftVersion(1), Control.voters(WrittenVoter.upTo(3))),
+            CheckpointMutants.values(33, DataValues.topic("t", new Uuid(1, 1)))))).audit(folder);
+    }
+
     private AuditReport twoCheckpoints(List<byte[]> first, List<byte[]> second) throws Exception {
         return WrittenCapture.of(withTopics(1, first), withTopics(2, second)).audit(folder);
     }

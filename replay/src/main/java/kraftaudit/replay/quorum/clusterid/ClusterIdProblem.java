@@ -3,6 +3,7 @@ package kraftaudit.replay.quorum.clusterid;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
@@ -14,9 +15,10 @@ import kraftaudit.replay.copy.CopyId;
  * @param id       the recorded id, which for {@link Kind#LATE} takes effect after the range
  * @param otherIds the ids that differ from it
  * @param copies   the copies that have another id, or none
+ * @param profile  the numbers of the check, and the jars that they rest on
  */
 public record ClusterIdProblem(Kind kind, long first, long last, Optional<Integer> level, Optional<String> id,
-    List<String> otherIds, List<String> copies) {
+    List<String> otherIds, List<String> copies, Profile profile) {
     public enum Kind {
         MISSING, LATE, PREMATURE,
         /** A checkpoint has no record, or several. */
@@ -51,13 +53,13 @@ public record ClusterIdProblem(Kind kind, long first, long last, Optional<Intege
         return kind(then, id.isPresent(), !earlier.isEmpty()).map(kind -> {
             if (kind == Kind.UNSETTLED && spans.unconfirmedId().isPresent()) {
                 return new ClusterIdProblem(Kind.UNCONFIRMED, first, last, spans.at(first).level(), spans.unconfirmedId(),
-                    List.of(), List.of());
+                    List.of(), List.of(), spans.requirement().profile());
             }
             List<CopyId> copies = copies(kind, id, cluster);
             List<String> others = kind == Kind.SECOND_ID ? earlier
                 : copies.stream().flatMap(copy -> copy.clusterId().stream()).distinct().toList();
             return new ClusterIdProblem(kind, first, last, spans.at(first).level(), id, others,
-                copies.stream().map(CopyId::name).distinct().toList());
+                copies.stream().map(CopyId::name).distinct().toList(), spans.requirement().profile());
         });
     }
 

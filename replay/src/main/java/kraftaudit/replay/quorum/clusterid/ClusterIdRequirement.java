@@ -16,17 +16,26 @@ import kraftaudit.replay.copy.LogState;
  * @param guessed whether the user gave no profile and no file of the cluster has such a record, not even an aborted or lost one.
  *                KIP-1262 has not settled its first level, so a missing record then leaves the check undecided
  */
-public record ClusterIdRequirement(int firstLevel, boolean guessed) {
+public record ClusterIdRequirement(Profile profile, boolean guessed) {
     /** The first level of a profile which states that this Kafka does not implement KIP-1262. */
     public static final int NO_LEVEL = Short.MAX_VALUE;
 
     public static ClusterIdRequirement of(Profile profile, CaptureHistory cluster) {
-        return new ClusterIdRequirement(profile.firstLevel(), profile.tentative() && !isRecordedIn(cluster));
+        return new ClusterIdRequirement(profile, profile.tentative() && !isRecordedIn(cluster));
     }
 
     /** Whether the operator has stated that no level needs the record. */
     public static boolean isWaived(Profile profile) {
+        return isNeverNeeded(profile) && profile.decidedBy().isEmpty();
+    }
+
+    /** Whether no level needs the record, according to the operator or to Kafka's jars. */
+    public static boolean isNeverNeeded(Profile profile) {
         return profile.firstLevel() == NO_LEVEL;
+    }
+
+    public int firstLevel() {
+        return profile.firstLevel();
     }
 
     public static boolean isRecordedIn(CaptureHistory cluster) {
@@ -55,7 +64,7 @@ public record ClusterIdRequirement(int firstLevel, boolean guessed) {
     }
 
     public boolean isSupportedAt(int level) {
-        return level >= firstLevel;
+        return level >= firstLevel();
     }
 
     /** Empty if only a guess says that the level needs the record. */

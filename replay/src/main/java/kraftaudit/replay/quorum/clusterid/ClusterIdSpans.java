@@ -24,6 +24,7 @@ import kraftaudit.replay.copy.Steps;
  *
  * <p>No release has KIP-1262, so a <i>profile</i> says which metadata.version is the first that <i>supports</i> the record, such
  * as 34. From that level on, the record is also <i>required</i>, unless the profile only guesses the number.
+ * Kafka's jars can replace that guess.
  */
 public final class ClusterIdSpans {
     /** Confluent Server numbers its levels under this name, and they cannot be compared with Apache Kafka's. */
@@ -130,9 +131,8 @@ public final class ClusterIdSpans {
 
     /** Why no record is needed although the level is unknown. */
     private Optional<Exemption> exemption(long offset) {
-        if (requirement.firstLevel() == ClusterIdRequirement.NO_LEVEL) {
-            // The operator has stated that no level needs it.
-            return Optional.of(Exemption.OPERATOR);
+        if (ClusterIdRequirement.isNeverNeeded(requirement.profile())) {
+            return Optional.of(ClusterIdRequirement.isWaived(requirement.profile()) ? Exemption.OPERATOR : Exemption.JARS);
         }
         if (isOlderConfluent) {
             // No node's release knows a level that supports it.

@@ -6,6 +6,8 @@ public enum Exemption {
     LATER_LEVEL,
     /** Confluent Server has levels of its own, but its nodes also register the levels of Apache Kafka that they support. */
     CONFLUENT_RELEASE,
+    /** The jars of this Kafka define no such record. */
+    JARS,
     /** The option --profile none. */
     OPERATOR
 }

@@ -10,7 +10,7 @@ import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.reader.settings.LevelNames;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -24,18 +24,18 @@ public final class LevelLanes {
     private LevelLanes() {
     }
 
-    static List<Lane> of(CaptureHistory history, Clocks clocks) {
+    static List<Lane> of(CaptureHistory history, Clocks clocks, LevelNames names) {
         List<Lane> lanes = new ArrayList<>();
         for (Branch branch : history.branches()) {
             LogState state = branch.state();
             add(lanes, history, branch, clocks, Subject.Type.KRAFT_VERSION, "kraft.version",
                 withDefault(state.kraftVersion(), 0), LevelLanes::kraftVersion);
             add(lanes, history, branch, clocks, Subject.Type.METADATA_VERSION, LogState.METADATA_VERSION,
-                state.metadataVersion(), level -> words(LogState.METADATA_VERSION, level));
+                state.metadataVersion(), names::shown);
             add(lanes, history, branch, clocks, Subject.Type.CLUSTER_ID, "cluster id", state.clusterId(), Function.identity());
             state.features().forEach((name, steps) -> {
                 if (!name.equals(LogState.METADATA_VERSION)) {
-                    add(lanes, history, branch, clocks, Subject.Type.FEATURE, name, steps, level -> words(name, level));
+                    add(lanes, history, branch, clocks, Subject.Type.FEATURE, name, steps, LevelLanes::featureLevel);
                 }
             });
         }
@@ -51,10 +51,8 @@ public final class LevelLanes {
         return step.known() ? kraftVersion(step.value().orElse(0)) : "unknown";
     }
 
-    /** The level of a feature in words. */
-    public static String words(String feature, int level) {
-        return feature.equals(LogState.METADATA_VERSION) ? MetadataVersions.shown(level) : level == 0 ? "removed"
-            : Integer.toString(level);
+    private static String featureLevel(int level) {
+        return level == 0 ? "removed" : Integer.toString(level);
     }
 
     /** If no record sets the level, the default applies. */

@@ -86,7 +86,7 @@ public final class TimelineBuilder {
 
     private List<Lane> logLanes(Supplier<LogChart> chart) {
         return joined(QuorumLanes.of(quorum, clocks, chart), VoterLanes.of(quorum, clocks), CopyLanes.of(history, clocks),
-            LevelLanes.of(history, clocks), RecordLanes.of(history, clocks));
+            LevelLanes.of(history, clocks, quorum.profile().levels()), RecordLanes.of(history, clocks));
     }
 
     private Item placedByTime(Item finding) {
