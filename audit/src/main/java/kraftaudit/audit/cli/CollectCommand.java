@@ -16,6 +16,7 @@ import kraftaudit.audit.cli.shell.StandardOutput;
 import kraftaudit.audit.print.Bundled;
 import kraftaudit.audit.remedy.Script;
 import kraftaudit.audit.views.status.StatusDocument;
+import kraftaudit.reader.collect.Installation;
 import kraftaudit.reader.collect.LogFolders;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Shape;
@@ -35,7 +36,8 @@ import picocli.CommandLine.Spec;
     description = {"", "Run it on a node. It changes none of Kafka's files and copies no message, but the metadata log holds "
         + "credentials, so keep the result private.", "",
         "It looks for the node's text logs in the PATHs and the usual places, and keeps their lines about the quorum, starts "
-            + "and stops, which `check` needs.", "",
+            + "and stops, which `check` needs. If Kafka is newer than this tool or a distribution of its own, it also takes "
+            + "the two jars that define its records.", "",
         "With --into, it adds what is new in the metadata log to a folder that every command can read. It exits with 1 if it "
             + "found damage or missed records, and with 3 if it could not read or write.", "",
         "With --status, it reports on such folders, and exits with 1 if a collector has a problem or has stopped.", "",
@@ -170,6 +172,7 @@ final class CollectCommand implements Callable<Integer>, Formats.Has {
         return ShortLog.fillIn(Bundled.text(CollectCommand.class, "collect.sh"))
             .replace("@USUAL@", String.join(" ", LogFolders.USUAL)).replace("@ADVICE@", LogFolders.ADVICE)
             .replace("@EARLIER@", Long.toString(LogFolders.EARLIER.toSeconds()))
+            .replace("@LIBS@", String.join(" ", Installation.USUAL)).replace("@KNOWN@", Installation.KNOWN)
             .replace("@SHAPES@", Shape.forShell(ServerSettings.KEYS));
     }
 }

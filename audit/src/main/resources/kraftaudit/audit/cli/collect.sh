@@ -8,6 +8,7 @@
 # from it, and their values only if they fit the key.
 # It looks for the node's text logs, and keeps only their lines about the quorum, starts and stops. "--logs FOLDER", before the
 # log directories, takes server.log and its relatives whole instead, but never the request log, which can hold credentials.
+# If the audit does not know this release of Kafka, it also takes the two jars that define its records. It runs nothing of them.
 # Writes nothing on the node, and needs only sh with coreutils and awk, or BusyBox: many images have no tar.
 # Ends with 1 if anything could not be copied. The archive then holds the rest, and says what it lacks.
 
@@ -620,6 +621,46 @@ short_logs() {
     [ -n "$found" ] || warn "found no text log of node $id." '@ADVICE@.'
 }
 
+# ---- Kafka's jars ----
+
+# installations LOG_DIRECTORY: the folders that can have them, one on each line. A machine can have several installations, so
+# the class path of Kafka's process comes first.
+installations() {
+    set -- "$1" $(lock "$1")
+    [ "$2" != held ] || cat "/proc/$5/cmdline" 2>/dev/null | tr '\000:' '\n\n' | while IFS= read -r entry; do
+        case $entry in /*) ;; *) entry=/proc/$5/cwd/$entry ;; esac
+        case ${entry##*/} in kafka-metadata-* | '*') printf '%s\n' "${entry%/*}" ;; esac
+    done
+    printf '%s%s\n%s\n' "$named" "${1%/*}" "${1%/*/*}" | while IFS= read -r base; do printf '%s\n' "$base" "$base/libs"; done
+    printf '%s\n' "${KAFKA_HOME:+$KAFKA_HOME/libs}" @LIBS@
+}
+
+# has_jars FOLDER
+has_jars() {
+    for file in "$1"/kafka-metadata-*.jar; do [ ! -f "$file" ] || return 0; done
+    return 1
+}
+
+# jars LOG_DIRECTORY: those of the first folder that has any, unless the audit knows their release
+jars() {
+    [ -d "$1/__cluster_metadata-0" ] || return 0
+    left=$(installations "$1")$newline libs=
+    while [ -n "$left" ] && [ -z "$libs" ]; do
+        candidate=${left%%"$newline"*} left=${left#*"$newline"}
+        case $candidate in /*) ! has_jars "$candidate" || libs=$(cd -P -- "$candidate" && pwd) ;; esac
+    done
+    case $taken in *"|jars $libs|"*) return 0 ;; esac
+    taken="$taken|jars $libs|"
+    [ -z "$libs" ] || for jar in "$libs"/kafka-metadata-*.jar "$libs"/kafka-server-common-*.jar; do
+        version=${jar##*/}
+        version=${version#kafka-metadata-}
+        version=${version#kafka-server-common-}
+        case ${version%.jar} in @KNOWN@ | '*' | *sources | *javadoc | *-test | *-tests | *-fixtures) continue ;; esac
+        [ -f "$jar" ] && [ -r "$jar" ] && content "$jar" 4<"$jar" ||
+            warn "could not copy $jar, so the cluster id check can be undecided"
+    done
+}
+
 # is_among FOLDER COUNT WORD...: whether it is one of the folders after the first COUNT words, by whatever name
 is_among() {
     wanted=$1
@@ -684,7 +725,7 @@ collect() {
             fi
         done
         named=$named$folder$newline
-        if [ -z "$found" ] && [ -z "$(quorum_logs "$folder" 0 1)" ]; then
+        if [ -z "$found" ] && [ -z "$(quorum_logs "$folder" 0 1)" ] && ! has_jars "$folder" && ! has_jars "$folder/libs"; then
             no_log_directory "$folder"
             reported=$folder result=1 empty="$empty unformatted $(plain "$folder")
 "
@@ -714,6 +755,7 @@ collect() {
         unseen=
     done
     if [ -n "$logs" ]; then text_logs "$logs"; else for each; do short_logs "$each"; done; fi
+    for each; do jars "$each"; done
     zeros 1024
     return "$result"
 }

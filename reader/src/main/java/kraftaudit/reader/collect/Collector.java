@@ -32,6 +32,8 @@ public final class Collector implements AutoCloseable {
     private static final int ATTEMPTS = 3;
     /** Rotation keeps a text log for much longer than this. */
     private static final Duration TEXT_LOG_INTERVAL = Duration.ofSeconds(10);
+    /** Kafka's jars only change in an upgrade. */
+    private static final Duration JAR_INTERVAL = Duration.ofMinutes(10);
 
     private final List<Path> paths;
     private final Optional<Path> logs;
@@ -44,6 +46,7 @@ public final class Collector implements AutoCloseable {
     private final Sealer sealer;
     private final SortedMap<String, Node> nodes = new TreeMap<>();
     private Instant textLogsRead = Instant.EPOCH;
+    private Instant jarsRead = Instant.EPOCH;
     /** It lasts until the text logs are read again. */
     private Optional<Notice> textLogFailure = Optional.empty();
     private Optional<StateChanges> stateChanges = Optional.empty();
@@ -169,6 +172,7 @@ public final class Collector implements AutoCloseable {
             collect(name, directory, now).ifPresent(month -> months.put(name, month));
             failures.put(name, failureFrom(first));
         });
+        collectJars(directories, months, now);
         int first = notices.size();
         if (!nodes.containsKey("") && areTextLogsDue(now)) {
             collectTextLogs(directories.isEmpty() ? failures.keySet() : directories.keySet(), directories, now);
@@ -246,6 +250,22 @@ public final class Collector implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Each month gets them, because it can be checked alone. Without them, the evidence itself is still whole. */
+    private void collectJars(Map<String, Path> directories, Map<String, YearMonth> months, Instant now) {
+        if (Duration.between(jarsRead, now).abs().compareTo(JAR_INTERVAL) < 0 && Months.of(jarsRead).equals(Months.of(now))) {
+            return;
+        }
+        months.forEach((name, month) -> {
+            jarsRead = now;
+            try {
+                Installation.collect(directories.get(name), paths, destination, destination.folder(month).resolve("libs"));
+            } catch (IOException failure) {
+                notices.add(new Notice(Kind.EVENT, "warning: could not copy Kafka's jars (" + SystemReason.of(failure)
+                    + "), so the cluster id check can be undecided"));
+            }
+        });
     }
 
     /** Around the end of a month they are read in every round, so that the month gets its last lines. */
