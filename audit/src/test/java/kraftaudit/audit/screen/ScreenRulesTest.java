@@ -39,7 +39,7 @@ class ScreenRulesTest {
     private static final Path ROOT = Samples.all().getParent();
 
     static Stream<String> captures() throws IOException {
-        return Sweep.share(Captures.archives());
+        return Sweep.share(Captures.archives()).filter(name -> name.matches(System.getProperty("capture", ".*")));
     }
 
     @Sampled
