@@ -9,7 +9,7 @@ import kraftaudit.reader.record.Profile;
 public final class JarWords {
     /** The next step if the check is undecided without them. */
     public static final String ADD = "Add kafka-metadata-*.jar and kafka-server-common-*.jar from the libs folder of the Kafka "
-        + "that the controllers run, or give that folder as a PATH.";
+        + "that the controllers run. You can also give that whole folder beside the copies.";
 
     private JarWords() {
     }
