@@ -130,7 +130,8 @@ final class Ends {
     private static Optional<KafkaProcess> lastServing(List<KafkaProcess> processes, long time) {
         for (int i = processes.size() - 1; i >= 0; i--) {
             KafkaProcess process = processes.get(i);
-            Optional<LogTime> since = process.startSeen() ? process.ready() : Optional.of(process.first());
+            Optional<LogTime> since = process.startSeen() || process.ready().isPresent() ? process.ready()
+                : Optional.of(process.first());
             if (since.filter(ready -> ready.millis() <= time).isPresent()) {
                 return Optional.of(process);
             }
