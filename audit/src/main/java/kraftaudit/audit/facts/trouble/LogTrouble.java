@@ -88,6 +88,8 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         BLOCKED(Severity.IRREGULAR),
         /** Replicas were truncated below their high watermarks. */
         TRUNCATED(Severity.VIOLATION),
+        /** The node ran with another cluster id before. The endings are those of its last process under each earlier id. */
+        FORMATTED(Severity.NOTE),
         /** The process works, but is still repeating an error when the log ends; or the node is {@link Missing}. */
         ONGOING(Severity.NOTE),
         /** Processes ended with a fatal error, and a later one has started. */
@@ -121,7 +123,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     boolean isPast() {
         boolean diskInDoubt = node.current().stream().anyMatch(last -> events.stream()
             .anyMatch(event -> event.is("LOG_DIR_ERROR") && event.last().compareTo(last.first()) >= 0));
-        return !lasts() && kind != Kind.TRUNCATED && !diskInDoubt && !isFormattedAgain();
+        return !lasts() && kind != Kind.TRUNCATED && kind != Kind.FORMATTED && !diskInDoubt && !isFormattedAgain();
     }
 
     static LogTrouble of(NodeLog node, Missing missing) {
@@ -216,7 +218,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** The line that says most about it; empty if no line states it, as for processes that vanished. */
     public Optional<LogEvent> cause() {
-        return missing.isPresent() || isRestoredDisk() ? Optional.empty() : cause(endings, events);
+        return missing.isPresent() || isRestoredDisk() || kind == Kind.FORMATTED ? Optional.empty() : cause(endings, events);
     }
 
     private static Optional<LogEvent> cause(List<Ending> endings, List<LogEvent> events) {

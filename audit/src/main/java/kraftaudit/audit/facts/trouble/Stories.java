@@ -74,6 +74,10 @@ public final class Stories {
             case UNRECOGNIZED -> unrecognized(events, node);
             case SURVIVED -> survived(trouble, trouble.node().nodeId().isPresent() ? node : "a text log");
             case VANISHED -> vanished(trouble, node);
+            case FORMATTED -> Tale.of(node + " came back with a new cluster id"
+                + (trouble.endings().size() > 1 ? " " + times(trouble.endings().size()) : "") + ", and so without its topics",
+                "its metadata was formatted again, or it was given another directory; the last such start followed its end"
+                + at(last(trouble.endings()).at()));
         };
     }
 

@@ -56,7 +56,7 @@ public record Troubles(List<LogTrouble> all) {
                 .flatMap(trouble -> cluster.map(one -> withoutShutdowns(trouble, one)).orElse(Optional.of(trouble)).stream())
                 .map(trouble -> cluster.map(one -> explained(trouble, one)).orElse(trouble)).toList();
             all.addAll(logged);
-            strayedInNewCluster(node, logs).ifPresent(all::add);
+            strayedInNewCluster(node, logs).or(() -> formattedAgain(node, logs)).ifPresent(all::add);
             unstated(node, logged, faults, logs).stream()
                 .filter(missing -> cluster.isEmpty() || isBorneOut(missing, node.nodeId().orElseThrow(), cluster.get()))
                 .forEach(missing -> all.add(LogTrouble.of(node, missing)));
@@ -175,6 +175,20 @@ public record Troubles(List<LogTrouble> all) {
             .anyMatch(other -> other.continuedIn().filter(last -> last.clusterId().equals(log.clusterId())).isPresent());
         return strays.isEmpty() || !wasFormatted ? Optional.empty()
             : Optional.of(new LogTrouble(Kind.SURVIVED, log, List.of(), strays).blaming(CauseKind.ADMIN_ACTION));
+    }
+
+    /** A node that has served under other cluster ids came back without that metadata. */
+    private static Optional<LogTrouble> formattedAgain(NodeLog log, TextLogs logs) {
+        List<Ending> earlier = log.nodeId().stream().boxed().flatMap(id -> logs.ofNode(id).stream())
+            .filter(part -> part.continuedIn().filter(last -> last.clusterId().equals(log.clusterId())).isPresent())
+            .filter(part -> part.clusterId().isPresent() && hasServed(part))
+            .flatMap(part -> part.processes().getLast().ending().stream()).sorted(Comparator.comparing(Ending::at)).toList();
+        return earlier.isEmpty() || log.continuedIn().isPresent() || !hasServed(log) ? Optional.empty()
+            : Optional.of(new LogTrouble(Kind.FORMATTED, log, earlier, List.of()).blaming(CauseKind.DISK_REPLACED));
+    }
+
+    private static boolean hasServed(NodeLog log) {
+        return log.processes().stream().anyMatch(process -> process.ready().isPresent());
     }
 
     /** What happened to a node beyond the trouble that its own lines state. */

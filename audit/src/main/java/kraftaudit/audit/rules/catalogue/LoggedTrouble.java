@@ -199,7 +199,7 @@ final class LoggedTrouble {
                 .filter(any -> trouble.node().nodeId().isPresent() && !sameEvent.passedWithIncidents(trouble));
             case TAILS_CUT -> Optional.of(Urgency.UNCERTAIN).filter(any -> !sameEvent.followsElections(trouble)
                 && !trouble.events().stream().allMatch(Accounts.explainsTruncation(input.analysis())));
-            case TRUNCATED, VANISHED -> Optional.empty();
+            case TRUNCATED, VANISHED, FORMATTED -> Optional.empty();
         };
     }
 

@@ -152,6 +152,10 @@ public final class LogsText {
         if (trouble.kind() == LogTrouble.Kind.VANISHED) {
             return Optional.of(AbsenceWords.advice(trouble.blame().kind()));
         }
+        if (trouble.kind() == LogTrouble.Kind.FORMATTED) {
+            return Optional.of("Unless you wanted a new cluster, keep log.dirs on a disk that outlasts the container or the "
+                + "machine, and format it only before the first start.");
+        }
         if (trouble.lostTemporaryDirectory()) {
             return Optional.of("The node last ran with its data below /tmp, which the system can empty. Set log.dirs to a "
                 + "permanent directory, and move the data there while Kafka is stopped.");
