@@ -22,7 +22,8 @@ final class CauseContradictions {
     private final Set<Cause> known;
     private final Set<Integer> halted;
     private final boolean hadOtherLog;
-    private final boolean isCutBackup;
+    private final boolean isCut;
+    private final boolean isRestored;
 
     private record Cause(String kind, int node) {
     }
@@ -38,8 +39,9 @@ final class CauseContradictions {
         halted = logs.path("trouble").valueStream().filter(trouble -> reduction == Reduction.END && is(trouble, "kind", "DOWN"))
             .map(trouble -> trouble.path("node").asInt()).collect(Collectors.toSet());
         hadOtherLog = whole.hadOtherLog(logs);
-        // So is a log that was cut at the time of a backup, beside the disk that was restored from it.
-        isCutBackup = reduction == Reduction.END && whole.ofIncidents("breaks").anyMatch(event -> is(event, "kind", "RESTORE"));
+        // So is one that was cut at the time of a backup that was restored, or before a second process failed to start.
+        isCut = reduction == Reduction.END;
+        isRestored = whole.ofIncidents("breaks").anyMatch(event -> is(event, "kind", "RESTORE"));
     }
 
     List<String> in(TypedAnswers part) {
@@ -56,7 +58,9 @@ final class CauseContradictions {
                 || !fault.toString().contains(".log:");
             // A power loss is a kill that also lost data, and it is only known for a group of machines.
             case "KILLED" -> known.contains(new Cause("POWER_LOSS", cause.node())) || halted.contains(cause.node())
-                || isCutBackup;
+                || isCut && (isRestored || named.contains(new Cause("ADMIN_ACTION", cause.node())));
+            // A full disk is one of the errors of a disk.
+            case "DISK_ERROR" -> named.contains(new Cause("DISK_FULL", cause.node()));
             case "POWER_LOSS" -> known.contains(new Cause("KILLED", cause.node())) || isNamed(cause.kind());
             // Both ends of a slow link are a wider answer than one of them.
             case "SLOW_NETWORK" -> named.stream().filter(other -> other.kind().equals(cause.kind()))

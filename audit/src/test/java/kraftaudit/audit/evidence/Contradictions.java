@@ -46,6 +46,8 @@ final class Contradictions {
                 .flatMap(other -> other.path("controls").valueStream())
                 .filter(control -> WITH_WITNESSES.contains(control.path("control").asString()))
                 .filter(control -> is(control, "result", "FAIL") || is(control, "result", "INCOMPLETE"))
+                // Only its own settings show that a node has been given another list of static voters.
+                .filter(control -> reduction.keepsCopies() || !control.path("details").asString().contains("has another list"))
                 .forEach(control -> found.add("PASS, but " + control.path("result").asString() + " " + control.path("details")));
         }
     }

@@ -199,10 +199,12 @@ final class LeaderAtEnd {
         if (slowLinks.size() == 1 && quorum.worksWithout(List.of(slowLinks.getFirst().node()))) {
             return disruptedBy(slowLinks.getFirst(), analysis).joining(between);
         }
+        // The slow link can be that of a voter that was not copied.
+        boolean sawAll = quorum.voters().stream().noneMatch(voter -> analysis.cluster().series().of(voter).isEmpty());
         return Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS,
             "The quorum has no leader: the controllers reach each other, but too slowly.")
             .joining(between).as(Assessment.Role.CAUSE).about(quorum.campaigning())
-            .blaming(new Blame(CauseKind.SLOW_NETWORK, quorum.campaigning()))
+            .blaming(new Blame(CauseKind.SLOW_NETWORK, sawAll ? quorum.campaigning() : List.of()))
             .because("Since " + Times.second(first) + " they have elected " + quorum.shortTerms().size() + " leaders, so "
                 + "their addresses and credentials work. Each leader was lost again within seconds.")
             .because(IncidentWords.sentence(epochs(quorum)))
