@@ -8,6 +8,7 @@ import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.Loss;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.QuorumSpell;
+import kraftaudit.replay.account.facts.ReleaseMove;
 import kraftaudit.replay.account.faults.Faults;
 import kraftaudit.replay.account.faults.Leadership;
 import kraftaudit.replay.account.faults.RecordClock;
@@ -30,16 +31,18 @@ import kraftaudit.replay.state.ClusterState;
  * @param faults    of the nodes and of the links between them, with the orderly stops. All lists are in the order of time
  * @param losses    the worst first
  * @param incidents the worst first
+ * @param releases  the upgrades and downgrades that the text logs show
  * @param filesEnd  the last time about which any file says something, in milliseconds since 1970
  */
 public record Account(List<Fault> faults, List<QuorumSpell> quorum, List<PartitionSpell> partitions, List<Loss> losses,
-                      List<IncidentAccount> incidents, long filesEnd) {
+                      List<IncidentAccount> incidents, List<ReleaseMove> releases, long filesEnd) {
     public Account {
         faults = List.copyOf(faults);
         quorum = List.copyOf(quorum);
         partitions = List.copyOf(partitions);
         losses = List.copyOf(losses);
         incidents = List.copyOf(incidents);
+        releases = List.copyOf(releases);
     }
 
     /**
@@ -84,7 +87,8 @@ public record Account(List<Fault> faults, List<QuorumSpell> quorum, List<Partiti
         List<IncidentAccount> incidents =
             new Grouping(new Causes(leadership, index), leadership, replayed.health(), recorded, quorum, filesEnd).of(faults,
                 spells, partitions, losses);
-        return new Account(faults, spells, partitions, losses, incidents, filesEnd);
+        return new Account(faults, spells, partitions, losses, incidents, ReleaseMove.in(Faults.dated(quorum.textLogs())),
+            filesEnd);
     }
 
     /** A node's text log can go back to a time before this metadata log was begun. */

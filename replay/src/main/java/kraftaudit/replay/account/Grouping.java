@@ -2,6 +2,7 @@ package kraftaudit.replay.account;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,8 @@ final class Grouping {
     /** A fault that has lasted for longer is only the background of new trouble. */
     private static final long TOGETHER_MS = 15 * 60_000;
     private static final long NO_BREAK_MS = 2_000;
+    /** A node that fails again this soon had not recovered. */
+    private static final long RELAPSE_MS = 15_000;
 
     private final Causes causes;
     private final Leadership leadership;
@@ -86,8 +89,15 @@ final class Grouping {
 
     List<IncidentAccount> of(List<Fault> faults, List<QuorumSpell> quorum, List<PartitionSpell> partitions, List<Loss> losses) {
         List<Part> parts = new ArrayList<>();
-        faults.stream().filter(fault -> !fault.mayBeOrderly())
-            .forEach(fault -> whileNeeded(fault).ifPresent(time -> parts.add(new Part(time, group -> group.faults.add(fault)))));
+        Map<List<Integer>, Long> lastEnds = new HashMap<>();
+        for (Fault fault : faults.stream().filter(one -> !one.mayBeOrderly()).toList()) {
+            whileNeeded(fault).ifPresent(time -> {
+                long back = lastEnds.getOrDefault(fault.nodes(), When.LONG_AGO);
+                parts.add(new Part(time.first() - back <= RELAPSE_MS ? time.with(Interval.at(Math.min(back, time.first())))
+                    : time, group -> group.faults.add(fault)));
+                lastEnds.put(fault.nodes(), time.last());
+            });
+        }
         quorum.stream().filter(this::isTrouble)
             .forEach(spell -> parts.add(new Part(spell.span().core(), group -> group.quorum.add(spell))));
         partitions.stream().filter(spell -> !spell.isRoutine())

@@ -20,9 +20,13 @@ final class LoggedTerms {
     private record Member(int node, int epoch) {
     }
 
+    /** @param started when the process began that logged it */
+    private record Resignation(long highWatermark, long started) {
+    }
+
     private final Map<Member, NodeLog.RaftLine> left = new HashMap<>();
     private final Map<Member, Long> committed = new HashMap<>();
-    private final Map<Member, Long> highWatermarks = new HashMap<>();
+    private final Map<Member, Resignation> highWatermarks = new HashMap<>();
     private final Map<Integer, LogCoverage> ofCommitters = new HashMap<>();
     private int lastLedEpoch = -1;
 
@@ -33,9 +37,11 @@ final class LoggedTerms {
     private void add(NodeLog log) {
         int node = log.nodeId().getAsInt();
         RaftState before = RaftState.UNKNOWN;
+        long started = When.LONG_AGO;
         for (NodeLog.RaftLine line : log.raftLines()) {
             RaftState now = line.state();
             boolean isDated = line.time().utc().isPresent() && !line.mayBeForged();
+            started = isDated && now.process() != before.process() ? line.time().millis() : started;
             if (now.hasLeader()) {
                 // From Kafka 4.0 on, a follower that has given up its leader can return to it.
                 left.remove(new Member(node, now.epoch()));
@@ -50,7 +56,7 @@ final class LoggedTerms {
                 ofCommitters.put(node, log.coverage());
             }
             if (isDated && line.message() instanceof RaftMessage.Left(int epoch, boolean led, long highWatermark) && led) {
-                highWatermarks.put(new Member(node, epoch), highWatermark);
+                highWatermarks.putIfAbsent(new Member(node, epoch), new Resignation(highWatermark, started));
             }
             before = now;
         }
@@ -72,9 +78,10 @@ final class LoggedTerms {
         return lastLedEpoch <= term.epoch();
     }
 
+    /** A later process can lead the same epoch of a new log. */
     OptionalLong lastHighWatermark(Term term) {
-        return Stream.ofNullable(highWatermarks.get(new Member(term.leader(), term.epoch()))).mapToLong(Long::longValue)
-            .findFirst();
+        return Stream.ofNullable(highWatermarks.get(new Member(term.leader(), term.epoch())))
+            .filter(line -> line.started() <= term.last()).mapToLong(Resignation::highWatermark).findFirst();
     }
 
     Optional<Long> firstCommit(Term term) {

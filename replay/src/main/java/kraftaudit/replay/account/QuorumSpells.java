@@ -111,17 +111,24 @@ final class QuorumSpells {
         OptionalLong waiting =
             logged.lastHighWatermark(term).stream().flatMap(offset -> times.timeIn(term.epoch(), offset).stream())
                 .filter(written -> written < from.earliest()).findFirst();
+        Optional<When> until = term.successor().stream().filter(elected -> !isIdle || showsCommit(elected))
+            .mapToObj(this::firstCommit).findFirst();
         if (waiting.isPresent()) {
-            all.add(new QuorumSpell(QuorumSpell.State.NO_COMMITS, new Span(new When(waiting.getAsLong() - FIRST_COMMIT_MS, over),
-                term.successor().stream().mapToObj(this::firstCommit).findFirst()), evidence));
+            all.add(new QuorumSpell(QuorumSpell.State.NO_COMMITS,
+                new Span(new When(waiting.getAsLong() - FIRST_COMMIT_MS, over), until), evidence));
             return;
         }
         if (hadBacklog && !isIdle) {
             all.add(new QuorumSpell(QuorumSpell.State.LATE_COMMITS, Span.of(When.by(term.last()), from),
                 evidence.by(Inference.LONG_WAITS)));
         }
-        Optional<When> until = term.successor().stream().mapToObj(this::firstCommit).findFirst();
         all.add(new QuorumSpell(QuorumSpell.State.NO_COMMITS, new Span(atFault(from, term), until), evidence));
+    }
+
+    /** After a leader that committed nothing, the mere election of the last one does not show that the quorum works again. */
+    private boolean showsCommit(long elected) {
+        Term last = leadership.at(When.NEVER).orElseThrow();
+        return elected < last.elected() || logged.firstCommit(last).isPresent() || last.last() - elected > Leadership.PATIENCE_MS;
     }
 
     /** The leader's own fault dates the end of its commits better than the timeouts that followed it. */

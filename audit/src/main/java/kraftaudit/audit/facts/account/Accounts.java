@@ -53,8 +53,16 @@ public final class Accounts {
         }
         return period.derivedForPeriod(InPeriod.class,
             _ -> new InPeriod(of(period).incidents().stream().filter(incident -> incident.time().overlaps(period.times()))
+                .filter(incident -> !isOfOtherLog(incident.time().last(), period))
                 .filter(incident -> incident.hasSeriousLoss() || !hasSkew(incident, period)).toList()))
             .incidents();
+    }
+
+    /** A node that led a log of its own can go on fetching from the real quorum, and then has that one's older records too. */
+    public static boolean isOfOtherLog(long end, Analysis analysis) {
+        return analysis.whole().coverage().from().filter(first -> first.offset() == 0 && end < first.timestamp()).isPresent()
+            && analysis.neighbours().stream()
+                .anyMatch(other -> other.cluster().clusterIds().equals(analysis.cluster().clusterIds()));
     }
 
     private static boolean hasSkew(IncidentAccount incident, Analysis analysis) {

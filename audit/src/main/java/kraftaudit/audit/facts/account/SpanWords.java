@@ -13,7 +13,7 @@ public final class SpanWords {
     private SpanWords() {
     }
 
-    static boolean isExact(When when) {
+    public static boolean isExact(When when) {
         return when.width() <= EXACT_MS;
     }
 

@@ -26,6 +26,9 @@ import kraftaudit.replay.state.Origin;
 
 /** An incident in words. Clauses have no full stop. */
 public final class IncidentWords {
+    /** A setting that changes this often before an incident is written by a program. */
+    private static final int OFTEN = 5;
+    private static final int LONGEST_CHANGE = 200;
     private IncidentWords() {
     }
 
@@ -235,8 +238,8 @@ public final class IncidentWords {
     }
 
     /**
-     * Such as {@code 4 min before: topic orders: retention.ms 1 → 2}, the most closely related first. A setting that is written
-     * again and again gets one line, with its last change.
+     * Such as {@code 4 min before: topic orders: retention.ms 1 → 2}, the most closely related first. A setting that changes
+     * all the time explains nothing, and one that changed twice gets one line.
      */
     public static List<String> before(Incident incident, CommonClock clock, int most) {
         Map<Object, List<Change>> alike = new LinkedHashMap<>();
@@ -245,10 +248,16 @@ public final class IncidentWords {
                 : List.of(change.entity().name(), change.differences().stream().map(Difference::attribute).toList());
             alike.computeIfAbsent(key, first -> new ArrayList<>()).add(change);
         }
-        return alike.values().stream().limit(most).map(same ->
+        return alike.values().stream().filter(same -> same.size() < OFTEN).limit(most).map(same ->
             Times.lasted(Math.max(0, clock.of(incident) - clock.of(same.get(0).at()))) + " before: "
-                + ChangeSentences.of(same.get(0))
+                + shortened(ChangeSentences.of(same.get(0)))
                 + (same.size() == 1 ? "" : ", after " + Names.count(same.size() - 1, "earlier change") + " of it")).toList();
+    }
+
+    /** A value can have many kilobytes. */
+    private static String shortened(String change) {
+        return change.codePointCount(0, change.length()) <= LONGEST_CHANGE ? change
+            : change.substring(0, change.offsetByCodePoints(0, LONGEST_CHANGE)) + "...";
     }
 
     /** With a capital letter and a full stop. */

@@ -12,7 +12,6 @@ import kraftaudit.audit.facts.words.DiscardWords;
 import kraftaudit.audit.facts.words.IncidentFactSheet;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.LateWords;
-import kraftaudit.audit.facts.words.RoutineWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -90,11 +89,7 @@ public final class IncidentsText {
             page.blank().line(0, 2, "The text logs also show " + English.count(chosen.truncatedChanges(), "lost voter change")
                 + ". See `kraft-audit voters --changes`.");
         }
-        RoutineWords.line(chosen.incidents(), chosen.changes(), ids -> Names.nodes("broker", ids)).ifPresent(line -> page.blank()
-                .line(0, 2, "Routine: " + line));
-        chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
-            page.line(2, 4, Times.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "
-            + IncidentWords.summary(routine)));
+        RoutineText.write(page, chosen, details);
     }
 
     static String title(ChosenIncidents chosen) {

@@ -1,7 +1,6 @@
 package kraftaudit.audit.views.incidents;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.account.Tells;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.StallOutages;
 import kraftaudit.audit.facts.trouble.StatedCause;
@@ -17,69 +17,37 @@ import kraftaudit.audit.facts.words.IncidentFactSheet;
 import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.replay.account.facts.IncidentAccount;
-import kraftaudit.replay.account.facts.When;
-import kraftaudit.replay.account.nodes.Absence;
-import kraftaudit.replay.account.nodes.CauseKind;
-import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.watermark.Stall;
 
 /** Which entries of the metadata log's own list an incident of the account tells, and what only they can add to its page. */
 public record Told(IncidentAccount account) {
-    private static final Set<Incident.Type> OF_FAULTS = EnumSet.of(Incident.Type.UNCLEAN_ELECTION,
-        Incident.Type.LOG_DIRECTORY_FAILED, Incident.Type.BROKER_FLAPPING, Incident.Type.PARTITIONS_OFFLINE,
-        Incident.Type.BELOW_MIN_ISR, Incident.Type.NO_QUORUM_LEADER, Incident.Type.BROKERS_DOWN, Incident.Type.VOTERS_BEHIND,
-        Incident.Type.REPLICAS_OUT_OF_SYNC, Incident.Type.UNEXPLAINED_RESTART);
-    private static final Set<CauseKind> STATES =
-        EnumSet.of(CauseKind.KILLED, CauseKind.FROZEN, CauseKind.CUT_OFF, CauseKind.SLOW_NETWORK, CauseKind.NOT_SHOWN);
     private static final String CHANGED_BEFORE = "Changed before";
     /** The rows of an {@link IncidentFactSheet} that the account has no fact for. */
     private static final Set<String> FURTHER = Set.of("Unclean leader", "Messages", "Out of sync", "Moving", "Re-elected",
         "Discarded", "Clocks", CHANGED_BEFORE, "Text log");
 
     boolean tells(Incident incident) {
-        Interval time = new Interval(incident.began(), incident.lasts() ? When.NEVER : incident.until().timestamp());
-        return OF_FAULTS.contains(incident.type()) && overlaps(time) && (!incident.lasts() || lasts())
-            && incident.absences().stream().filter(Absence::isFault).allMatch(absence -> hasFaultOf(absence.culprit()));
+        return new Tells(account).recorded(incident);
     }
 
     boolean tells(Unrecorded fault) {
-        if (fault.nodes().isEmpty()) {
-            return account.heldUp().stream().anyMatch(spell -> spell.span().lasts());
-        }
-        return STATES.contains(fault.blame().kind()) && overlaps(fault.during()) && (!fault.lasts() || lasts())
-            && fault.nodes().stream().allMatch(this::hasFaultOf)
-            && account.faults().stream().allMatch(own -> own.reason().isEmpty());
+        return fault.nodes().isEmpty() ? account.heldUp().stream().anyMatch(spell -> spell.span().lasts())
+            : new Tells(account).fault(fault.blame(), fault.nodes(), fault.during(), fault.lasts());
     }
 
     boolean tells(Stall stall) {
-        return holdsUp(StallOutages.during(stall));
+        return new Tells(account).delay(StallOutages.during(stall));
     }
 
     boolean tells(LateSpell spell) {
-        return holdsUp(StallOutages.during(spell));
+        return new Tells(account).delay(StallOutages.during(spell));
     }
 
     boolean tells(Discard lost) {
         return account.losses().stream()
             .anyMatch(loss -> loss.partitions().isEmpty() && loss.first().equals(OptionalLong.of(lost.offset())));
-    }
-
-    private boolean holdsUp(Interval time) {
-        return account.heldUp().stream().anyMatch(spell -> spell.span().possible().overlaps(time));
-    }
-
-    private boolean overlaps(Interval time) {
-        return account.time().overlaps(time);
-    }
-
-    private boolean lasts() {
-        return account.span().lasts() || account.faults().stream().anyMatch(fault -> fault.span().lasts());
-    }
-
-    private boolean hasFaultOf(int node) {
-        return account.faults().stream().anyMatch(fault -> fault.nodes().contains(node));
     }
 
     /** The errors that its nodes logged, what people had changed, and the details of elections and voter changes. */
