@@ -78,7 +78,7 @@ public record Assessment(Urgency urgency, List<RootCause> rootCauses, Role role,
             case RootCause.OfIncident whole -> Stream.of(whole.incident());
             case RootCause.LossIn loss -> Stream.of(loss.incident());
             case RootCause.Shared _, RootCause.OfRule _, RootCause.OfLateCommits _, RootCause.OfFault _, RootCause.Look _,
-                RootCause.Unreplicated _, RootCause.Own _ -> Stream.empty();
+                RootCause.Unreplicated _, RootCause.Own _, RootCause.OfStall _, RootCause.OfAccount _ -> Stream.empty();
         }).findFirst();
     }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.account.nodes.Absence;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Incident;
 
 /** What a finding goes back to. Assessments that have a root cause in common become one diagnosis. */
@@ -49,7 +50,15 @@ public sealed interface RootCause {
     }
 
     /** A time in which the quorum committed late. It is the outage, so it leads the faults behind it. */
-    record OfLateCommits(long offset) implements RootCause {
+    record OfLateCommits(Interval time) implements RootCause {
+    }
+
+    /** A voter change that held up all commits for a time. */
+    record OfStall(Interval time) implements RootCause {
+    }
+
+    /** An outage as the account tells it. It leads whatever the rules say about it. */
+    record OfAccount(Interval time) implements RootCause {
     }
 
     /** A fault that is in no incident. */

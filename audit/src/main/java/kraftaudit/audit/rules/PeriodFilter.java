@@ -88,7 +88,8 @@ final class PeriodFilter {
                 yield Optional.of(Interval.since(period.last().timestamp()));
             }
             case RootCause.Shared _, RootCause.OfRule _, RootCause.OfLateCommits _, RootCause.OfFault _, RootCause.Look _,
-                RootCause.Unreplicated _, RootCause.Own _ -> Optional.of(assessment.urgency() == Urgency.OVER
+                RootCause.Unreplicated _, RootCause.Own _, RootCause.OfStall _,
+                RootCause.OfAccount _ -> Optional.of(assessment.urgency() == Urgency.OVER
                     ? Interval.at(assessment.time().orElse(written)) : Interval.since(assessment.time().orElse(-1)));
         };
     }

@@ -39,7 +39,7 @@ public record PostMortem(String headline, String period, String cause, List<Stri
             : Stream.concat(Stream.of(LostWords.HEADER), incident.losses().stream().limit(most).map(lost::row)).toList();
         return new PostMortem(headline(incident, analysis), SpanWords.period(incident.span()),
             why.cause(incident.triggers()).orElse("The files do not show it."),
-            limited(incident.factors().stream().map(why::factor).distinct().toList(), most, "factor"),
+            limited(factors(incident, analysis), most, "factor"),
             impact(incident, impact, analysis, most),
             lost.summary(incident) + (incident.losses().size() > most
                 ? " The table has the worst " + most + " of " + Names.number(incident.losses().size()) + " rows." : ""),
@@ -54,6 +54,20 @@ public record PostMortem(String headline, String period, String cause, List<Stri
             .sentence(LostWords.worst(incident.losses()).filter(_ -> incident.hasSeriousLoss() || incident.faults().isEmpty())
                 .or(() -> new ImpactWords(Accounts.of(analysis).filesEnd()).worst(incident)).orElseGet(
                     () -> faults.isEmpty() ? "a new leader may lack committed messages" : new FaultWords(nodes).clause(faults)));
+    }
+
+    /** Its cause and the worst thing about it, with the date. */
+    public static String summary(IncidentAccount incident, Analysis analysis) {
+        String harm = new ImpactWords(Accounts.of(analysis).filesEnd()).worst(incident).orElseThrow();
+        return cause(incident, analysis).map(cause -> cause + " " + IncidentWords.sentence(harm))
+            .orElseGet(() -> IncidentWords.sentence(harm + ", starting " + SpanWords.at(incident.span().from(), -1)));
+    }
+
+    /** What made it worse, as sentences. */
+    public static List<String> factors(IncidentAccount incident, Analysis analysis) {
+        WhyWords why = new WhyWords(new FaultWords(Nodes.of(analysis.whole())), SpanWords.listed(incident.span().from()),
+            Accounts.of(analysis).filesEnd());
+        return incident.factors().stream().map(why::factor).distinct().toList();
     }
 
     /** A sentence; empty if the files do not show the cause. */

@@ -37,7 +37,7 @@ final class LateQuorum {
                 && new Interval(incident.began(), incident.until().timestamp()).overlaps(during))
             .map(RootCause::of);
         Assessment late = Assessment.of(spell.isOngoing() ? Urgency.DOWN : Urgency.OVER,
-                new RootCause.OfLateCommits(spell.offset()), LateWords.outage(spell))
+                new RootCause.OfLateCommits(during), LateWords.outage(spell))
             .joining(Stream.concat(faults, incidents).toList()).as(Assessment.Role.CAUSE).at(spell.time().from())
             .about(spell.followers()).because(LateWords.why(spell)).inShort(List.of(String.join(" ", LateWords.why(spell))));
         return spell.isOngoing() ? late.joining(List.of(RootCause.Shared.MEMBERS)).needs(actions(spell)) : late;

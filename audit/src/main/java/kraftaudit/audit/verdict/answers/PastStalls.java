@@ -38,7 +38,7 @@ final class PastStalls {
             .filter(fault -> histories.interval(fault).overlaps(StallOutages.during(stall))).map(RootCause.OfFault::new);
         boolean isOver = QuorumChanges.of(analysis.quorum()).all().stream().noneMatch(change -> change.outcome().isPending()
             && stall.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)));
-        RootCause own = isOver ? RootCause.own(PastStalls.class, stall.record().offset()) : RootCause.own(QuorumChange.class);
+        RootCause own = isOver ? new RootCause.OfStall(StallOutages.during(stall)) : RootCause.own(QuorumChange.class);
         return Assessment.of(isOver ? Urgency.OVER : Urgency.UNCERTAIN, own, StallWords.outage(stall))
             .joining(Stream.concat(incidents, faults).toList()).as(Assessment.Role.CAUSE).at(stall.record().timestamp())
             .about(stall.waitsFor()).because(StallWords.why(stall)).shownBy(stall.line().stream().toList());

@@ -64,6 +64,7 @@ public final class Diagnoser {
     public static Triage of(AuditReport report, Function<ClusterReport, List<Assessment>> further, ScriptFolder script) {
         Grouping grouping = new Grouping(report);
         report.clusters().forEach(cluster -> further.apply(cluster).forEach(assessment -> grouping.add(cluster, assessment)));
+        report.clusters().forEach(grouping::retell);
         grouping.addLooks();
         List<Group> groups = grouping.ranked();
         Triage usual = new Diagnoser(report, Script.FOLDER, script.isWritten()).triage(groups, grouping.notes());

@@ -29,6 +29,8 @@ import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Subject;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.Trigger;
 import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.Absences;
 import kraftaudit.replay.account.nodes.Blame;
@@ -39,10 +41,14 @@ import kraftaudit.replay.health.Incident;
 
 /** The assessments that share a root cause, on their way to becoming a diagnosis. */
 final class Group {
+    private static final int MOST_FACTORS = 3;
+
     private final Optional<ClusterReport> cluster;
     private final List<Member> members = new ArrayList<>();
     /** Findings that follow from the root cause and add nothing to it. */
     private final List<Finding> explained = new ArrayList<>();
+    /** What the account says made it worse. */
+    private final List<String> factors = new ArrayList<>();
     /** Null until it is needed, and again when the members change. */
     private Aftermath aftermath;
 
@@ -108,6 +114,43 @@ final class Group {
     /** Takes over the findings of another group, but not its words or actions. */
     void absorb(Group other) {
         explained.addAll(other.findings());
+    }
+
+    /** Puts other words before those of its members, which then only add their findings, causes and steps. */
+    void retell(Assessment lead, List<String> madeWorse) {
+        factors.addAll(madeWorse);
+        members.replaceAll(member -> new Member(member.assessment().as(Assessment.Role.DETAIL), member.finding()));
+        add(new Member(lead, Optional.empty()));
+    }
+
+    /** Whether it is over, and only about an incident or a time in which commits were held up. */
+    boolean isPastOutage() {
+        return members.stream().allMatch(member -> member.assessment().urgency() == Urgency.OVER) && times().findAny().isPresent()
+            && findings().stream().allMatch(finding -> finding.rule().family() == Family.H && !finding.is(RuleId.H14));
+    }
+
+    /** Those of its incidents and its {@link #delays}. */
+    Stream<Interval> times() {
+        return Stream.concat(incidents().map(one -> new Interval(one.began(), one.until().timestamp())), delays());
+    }
+
+    /** The times in which commits were held up. */
+    Stream<Interval> delays() {
+        return members.stream().flatMap(member -> member.assessment().rootCauses().stream()).flatMap(root -> switch (root) {
+            case RootCause.OfStall(Interval time) -> Stream.of(time);
+            case RootCause.OfLateCommits(Interval time) -> Stream.of(time);
+            case RootCause.Shared _, RootCause.OfRule _, RootCause.OfIncident _, RootCause.OfFault _, RootCause.Look _,
+                RootCause.LossIn _, RootCause.Unreplicated _, RootCause.Own _, RootCause.OfAccount _ -> Stream.empty();
+        });
+    }
+
+    /** Its sentences about the cause. Those about a delay of the commits only count if the account has no other cause. */
+    List<String> groundsOf(IncidentAccount account) {
+        boolean blamesChange = account.triggers().stream().anyMatch(Trigger.OfVoterChange.class::isInstance);
+        return ranked().stream().map(Member::assessment)
+            .filter(one -> blamesChange || !(one.rootCause() instanceof RootCause.OfStall))
+            .filter(one -> account.triggers().isEmpty() || !(one.rootCause() instanceof RootCause.OfLateCommits))
+            .map(one -> one.gist().orElse(one.why())).filter(why -> !why.isEmpty()).findFirst().orElse(List.of());
     }
 
     private List<Member> ranked() {
@@ -221,13 +264,18 @@ final class Group {
             .orElseGet(() -> Reasons.inShort(ranked));
         List<String> related = Reasons.related(ranked).stream().filter(other -> !suspect.equals(Optional.of(other))).toList();
         StallCauses stalls = StallCauses.of(this, groups);
-        List<String> further = aftermath().map(one -> one.further(time())).orElse(List.of());
+        List<String> further = Stream.concat(factors.stream().limit(MOST_FACTORS),
+            aftermath().stream().flatMap(one -> one.further(time()).stream())).toList();
         String summary = insteadOfAllClear(groups) + lead.summary() + more(ranked, names)
-            + aftermath().flatMap(Aftermath::inSummary).map(sentence -> " " + sentence).orElse("");
+            + aftermath().filter(_ -> !isRetold()).flatMap(Aftermath::inSummary).map(sentence -> " " + sentence).orElse("");
         List<String> why = stalls.after(Stream.concat(Reasons.of(ranked).stream(), further.stream()).toList());
         return new Diagnosis(lead.urgency(), clusterId(), summary, why, time(), nodes(), partitions, evidence(blame), findings,
             incident(), blame.kind(), blame.nodes(), stalls.after(shortWhy),
             Stream.concat(further.stream(), related.stream()).toList(), lead.isLook());
+    }
+
+    private boolean isRetold() {
+        return lead().rootCause() instanceof RootCause.OfAccount;
     }
 
     private Optional<Aftermath> aftermath() {
@@ -278,7 +326,7 @@ final class Group {
     }
 
     /** An outage begins with its first node, but a quorum is lost with its last. */
-    private OptionalLong time() {
+    OptionalLong time() {
         LongStream ofFinding = findings().stream().limit(1).flatMapToLong(first -> first.where().timestamp().stream());
         OptionalLong stated = LongStream.concat(lead().time().stream(), ofFinding.filter(Times::isTime)).findFirst();
         if (stated.isPresent() || lead().urgency() != Urgency.DOWN) {
@@ -360,6 +408,11 @@ final class Group {
         };
     }
 
+    /** Whether it is only a remark on the settings, of which nothing shows that it does harm. */
+    boolean isNoteOnSettings() {
+        return lead().isLook() && !findings().isEmpty() && findings().stream().allMatch(one -> one.rule().family() == Family.N);
+    }
+
     /** Whether it is only about settings that let some clients fail, and that are not new. */
     boolean isWeakness() {
         return lead().urgency() == Urgency.AT_RISK && !actions().isEmpty()
@@ -376,6 +429,7 @@ final class Group {
 
     /** Whether something is down, or an incident stopped clients or the quorum. */
     boolean isOutage() {
-        return lead().urgency().compareTo(Urgency.DOWN) <= 0 || aftermath().filter(Aftermath::stoppedWork).isPresent();
+        return lead().urgency().compareTo(Urgency.DOWN) <= 0 || isRetold()
+            || aftermath().filter(Aftermath::stoppedWork).isPresent();
     }
 }

@@ -82,12 +82,31 @@ final class Grouping {
         }
     }
 
+    /** Lets the account tell the outages that are over, and add what it knows about a quorum that does not work. */
+    void retell(ClusterReport cluster) {
+        List<Group> own = groups.values().stream().distinct()
+            .filter(group -> group.cluster().orElse(null) == cluster && !ofOriginal.contains(group)).toList();
+        List<Urgency> urgencies = own.stream().map(group -> group.lead().urgency()).toList();
+        if (own.stream().anyMatch(Group::stopsQuorum) && Collections.disjoint(urgencies, Set.of(Urgency.ACT_NOW, Urgency.LOST))
+            && own.stream().flatMap(group -> group.actions().stream()).noneMatch(action -> action.type() == Action.Type.HOLD)) {
+            OngoingHalt.bySlowDisks(cluster.analysis()).ifPresent(halt -> add(cluster, halt));
+        } else if (urgencies.contains(Urgency.AT_RISK) && !urgencies.contains(Urgency.DOWN)) {
+            OngoingHalt.despiteLeaders(cluster.analysis()).ifPresent(halt -> add(cluster, halt));
+        }
+        for (Retelling retelling : Retelling.of(cluster.analysis(), own)) {
+            Group first = retelling.groups().getFirst();
+            retelling.groups().stream().skip(1).forEach(other -> join(first, other));
+            retelling.applyTo(first, cluster.analysis());
+        }
+    }
+
     /**
      * Beside a pressing diagnosis or a doubt, a look adds no step, since a restart could then end the quorum. About a node with a
      * pressing diagnosis, or about a period in the past, it adds nothing.
      */
     void addLooks() {
         List<Group> pressing = groups.values().stream().filter(group -> group.lead().urgency().isPressing()).toList();
+        boolean hadOutage = groups.values().stream().anyMatch(Group::isOutage);
         boolean isCalm = pressing.isEmpty() && groups.values().stream().noneMatch(Group::isDoubtBeyondComplaints);
         for (Look look : looks) {
             Assessment seen = look.member().assessment();
@@ -95,7 +114,9 @@ final class Grouping {
             if (isPast || pressing.stream().anyMatch(group -> group.concerns(seen.nodes()))) {
                 look.member().finding().ifPresent(notes::add);
             } else {
-                group(look.cluster(), seen).add(new Group.Member(isCalm ? seen : seen.withoutActions(), look.member().finding()));
+                boolean yields = hadOutage && look.member().finding().filter(one -> one.rule().family() == Family.N).isPresent();
+                group(look.cluster(), seen)
+                    .add(new Group.Member(isCalm && !yields ? seen : seen.withoutActions(), look.member().finding()));
             }
         }
     }
@@ -266,7 +287,9 @@ final class Grouping {
             .collect(Collectors.toSet());
         // A look can explain a complaint, but nothing can be called up or down while the evidence is in doubt.
         boolean looksLead = ranked.stream().noneMatch(Group::isDoubtBeyondComplaints);
+        boolean hadOutage = ranked.stream().anyMatch(Group::isOutage);
         ranked.sort(Comparator.comparing((Group group) -> !leading.contains(group))
+            .thenComparing(group -> hadOutage && group.isNoteOnSettings())
             .thenComparing(group -> group.lead().isLook() != looksLead)
             .thenComparing(group -> group.lead().isLook() && group.actions().isEmpty())
             .thenComparing(urgencies::get)

@@ -72,7 +72,7 @@ class MisleadingSignsTest {
     @Slow
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        new-disk | audit | Controller 1 was killed, and the quorum had no working leader for 13 s | froze
+        new-disk | audit | controller 1 was killed, or lost power. The quorum committed nothing for 1 | froze
         new-disk | audit | Unknown leader endpoints (Endpoints | check server.log
         new-disk | incidents | Controller 1 halted | (hidden)
         old-timestamps | incidents | retention deleted new messages of events-0 | No incident
@@ -172,7 +172,7 @@ class MisleadingSignsTest {
     @Test
     void aFencingSecondsAfterALongSilenceBelongsToIt() {
         assertHas(audit(ALONE + "broker 1 epoch 4; unfence 1 epoch 4; noop 50; fence 1 epoch 4; unfence 1 epoch 4; noop 3",
-            offset -> offset > 50 ? 7_200_000 : 0), "froze for 2 h");
+            offset -> offset > 50 ? 7_200_000 : 0), "node 1 froze. The quorum committed nothing for 1 h 59 min");
     }
 
     /** Both brokers are shut down and started again. The follower stays out of sync until the next shutdown. */

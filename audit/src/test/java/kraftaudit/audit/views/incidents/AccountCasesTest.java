@@ -131,6 +131,40 @@ class AccountCasesTest {
         assertTrue(screen.startsWith("No problem found"), screen);
     }
 
+    /** Each pattern is for the first screen, up to its facts about the cluster. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        wrong-voter-removed          | OVER .*controller 4 was killed.* And .*controller 3 was removed.*no voter to spare.*
+        dead-quorum-called-at-risk   | DOWN The quorum has committed nothing for at least 1 min.*Start controller 3.*
+        broker-dies-without-quorum   | OVER .*broker 11 was killed.*2 partitions of payments.*nobody could fence.*3 froze.*
+        backlog-called-leaderless    | (?!.*no working leader).*The quorum committed late for.*
+        outage-begins-when-fenced    | OVER At 2027-01-08 10:41:31Z, broker 13 was killed(?!.*10:41:46).*
+        late-commits-blamed-on-burst | OVER The quorum committed late.*controller 3 was stopped. The quorum committed late.*
+        port-note-above-stall        | OVER [^W]*committed nothing for 23 s(?!.*Restart).*UNCERTAIN Broker 11 advertises.*
+        slow-storage                 | DOWN [^.]*took seconds for each write to the disk(?!.*reach each other).*
+        wiped-at-each-start          | Node 1 came back with a new cluster id twice.*
+        """)
+    void theFirstScreenTellsWhatWasPlayed(String name, String pattern) {
+        String screen = Ran.run("audit", folder(name)).flat().split(" Cluster \\S{22}, ")[0];
+        assertTrue(screen.matches(pattern), screen);
+    }
+
+    @Test
+    void routineHasTheReleasesOfAnUpgradeAndTheLengthOfARestart() {
+        String upgrade = Ran.run("incidents", "--details", folder("healthy-upgrade-alarms")).flat();
+        Stream.of(1, 2, 3, 11, 12)
+            .forEach(node -> assertTrue(upgrade.contains("node " + node + " moved from Kafka 3.9.1 to 4.4.0"), upgrade));
+        String restart = Ran.run("incidents", "--details", folder("late-commits-blamed-on-burst")).flat();
+        assertTrue(restart.matches(".*10:47:1[12]Z 5[12] s restart of controller 3.*"), restart);
+    }
+
+    @Test
+    void anIncidentBeforeASecondLogIsOnlyListedForTheFirst() {
+        String[] clusters = Ran.run("incidents", folder("incident-listed-in-both-logs")).flat().split("Cluster enI");
+        assertTrue(clusters[1].contains("no working leader for 14 s"), clusters[1]);
+        assertFalse(clusters[2].contains("no working leader for 14 s"), clusters[2]);
+    }
+
     @Test
     void theMarkdownHasThePageWithItsChronology() {
         String page = Ran.run("incidents", "--format", "markdown", folder("broker-dies-without-quorum-2")).out();

@@ -44,7 +44,7 @@ class FaultsInTurnTest {
     void votersThatStoodStillExplainWhyThereWasNoLeader() throws Exception {
         assertHas(typedDiagnoses(audit(ALL_NODES)).toString(), "OVER FROZEN [1,2,3]");
         assertHas(Ran.run("audit", ALL_NODES).flat(),
-            "controllers 1 and 3 froze for 22 s, and the quorum had no working leader for 22 s");
+            "controllers 1, 2 and 3 froze. The quorum committed nothing for 22 s");
     }
 
     @Test

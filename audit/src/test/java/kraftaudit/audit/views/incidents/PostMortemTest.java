@@ -45,7 +45,7 @@ class PostMortemTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        audit     | firewall          | The leader of partition orders-1 was down for 54 s | no partition without a leader
+        audit     | firewall          | took no writes with acks=all, the worst of them for 55 s | no partition without a leader
         audit     | firewall          | Do that only when all nodes are up and in sync     | Restart Kafka, so that
         incidents | firewall          | controller 1 wrote 41 more records                 | stopped writing
         incidents | firewall          | topic invoices created                             | frozen or cut off
@@ -54,7 +54,7 @@ class PostMortemTest {
         audit     | slow-clock        | At or before 2027-01-05 03:22:56Z, controller 2    | 03:22:16Z, controller 2
         incidents | slow-clock        | at or before 2027-01-05 03:22:56Z                  | Ended 03:22:28Z
         incidents | slow-clock        | 47 s before: topic orders created                  | 03:22:28Z
-        audit     | killed-then-frozen | the leader of 5 partitions (orders and solo) was down for 8 s | And Before
+        audit     | killed-then-frozen | no writes with acks=all, the worst of them for 34 s | Before Kafka
         audit     | short-cut         | broker 1 briefly lost contact with the quorum      | 09:39:40Z
         incidents | short-cut         | before 2027-01-05 09:39:54Z                        | 09:39:40Z
         incidents | timed-lost        | Routine: 1 restart                                 | whether that was planned

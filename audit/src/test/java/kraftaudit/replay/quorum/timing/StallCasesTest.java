@@ -143,15 +143,16 @@ class StallCasesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"stall-is-no-incident/copies, 45, 1", "last-voter-stalls/afterwards, 64, 2",
-        "stall-taken-for-shutdown/copies, 39, 1"})
-    void aStallIsAnIncidentWithItsLength(String capture, long seconds, int awaited) throws Exception {
+    @CsvSource({"stall-is-no-incident/copies, 45, 1, remove controller",
+        "last-voter-stalls/afterwards, 64, 2, controller 2 was killed",
+        "stall-taken-for-shutdown/copies, 39, 1, removal of controller"})
+    void aStallIsAnIncidentWithItsLength(String capture, long seconds, int awaited, String cause) throws Exception {
         JsonNode stall = run(capture, "incidents", "--format=json").json().at("/clusters/0/stalls/0");
         Duration length = Duration.between(Instant.parse(stall.get("from").asString()), Instant.parse(stall.get("until")
             .asString()));
         assertTrue(length.toSeconds() <= seconds && length.toSeconds() >= seconds - 2, length::toString);
         assertEquals("[" + awaited + "]", stall.get("waitsFor").toString());
-        assertTrue(run(capture, "audit", "--format=json").json().get("diagnoses").toString().contains("removal of controller"));
+        assertTrue(run(capture, "audit", "--format=json").json().get("diagnoses").toString().contains(cause));
     }
 
     /** The controller logs that one event took 45 s, which was the wait for its commit. */

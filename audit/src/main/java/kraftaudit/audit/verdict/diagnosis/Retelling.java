@@ -1,0 +1,106 @@
+package kraftaudit.audit.verdict.diagnosis;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.account.SpanWords;
+import kraftaudit.audit.facts.account.Tells;
+import kraftaudit.audit.remedy.Assessment;
+import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.NodeState;
+import kraftaudit.replay.account.facts.TopicImpact;
+import kraftaudit.replay.account.facts.Trigger;
+import kraftaudit.replay.account.facts.When;
+import kraftaudit.replay.account.nodes.Absences;
+import kraftaudit.replay.account.nodes.Blame;
+import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.TimeIndex;
+import kraftaudit.replay.health.Incident;
+
+/**
+ * A past outage in the words of the account. The rules each see one source, so they can report one outage several times, and
+ * date it by the record in which Kafka noticed it. Their findings and steps are kept.
+ *
+ * @param groups those that it takes in. The first one has the cause, if any has
+ * @param cause  empty if the rules name none
+ */
+record Retelling(IncidentAccount account, List<Group> groups, Optional<Blame> cause) {
+    private static final Set<Incident.Type> OUTAGES = EnumSet.of(Incident.Type.PARTITIONS_OFFLINE, Incident.Type.BELOW_MIN_ISR,
+        Incident.Type.NO_QUORUM_LEADER, Incident.Type.BROKERS_DOWN, Incident.Type.VOTERS_BEHIND,
+        Incident.Type.REPLICAS_OUT_OF_SYNC);
+    private static final Map<CauseKind, NodeState> STATES =
+        Map.of(CauseKind.KILLED, NodeState.DEAD, CauseKind.FROZEN, NodeState.FROZEN, CauseKind.CUT_OFF, NodeState.CUT_OFF);
+
+    /** @param groups those of one cluster */
+    static List<Retelling> of(Analysis analysis, List<Group> groups) {
+        List<Group> past = groups.stream().filter(Group::isPastOutage).toList();
+        if (past.isEmpty()) {
+            return List.of();
+        }
+        List<IncidentAccount> accounts = Accounts.incidents(analysis).stream().filter(Retelling::isOutage).toList();
+        TimeIndex<IncidentAccount> byTime = new TimeIndex<>();
+        accounts.forEach(account -> byTime.add(account, account.time()));
+        Map<IncidentAccount, List<Group>> told = new IdentityHashMap<>();
+        for (Group group : past) {
+            group.times().flatMap(byTime::near).filter(account -> tells(new Tells(account), group)).findFirst()
+                .ifPresent(account -> told.computeIfAbsent(account, _ -> new ArrayList<>()).add(group));
+        }
+        return accounts.stream().filter(told::containsKey).flatMap(account -> of(account, told.get(account)).stream()).toList();
+    }
+
+    /** Losses, faults of replication and stated errors have diagnoses of their own, which say more. */
+    private static boolean isOutage(IncidentAccount account) {
+        boolean didHarm = account.impact().stream().anyMatch(TopicImpact::isCertain) || !account.heldUp().isEmpty();
+        return didHarm && !account.span().lasts() && !new Tells(account).hasStatedReason()
+            && Accounts.ofReplication(account).isEmpty() && !Accounts.mayLoseCommitted(account);
+    }
+
+    private static boolean tells(Tells tells, Group group) {
+        return group.incidents().allMatch(incident -> OUTAGES.contains(incident.type()) && tells.recorded(incident))
+            && group.delays().allMatch(tells::delay);
+    }
+
+    /**
+     * It takes a cause that the rules name too, or a delay of the commits, for which they name none. A second fault keeps its own
+     * diagnosis, because each diagnosis has one cause.
+     */
+    private static Optional<Retelling> of(IncidentAccount account, List<Group> told) {
+        List<Integer> culprits =
+            Trigger.faults(account.triggers()).stream().flatMap(fault -> fault.nodes().stream()).distinct().sorted().toList();
+        Optional<Blame> cause = told.stream().filter(group -> hasCause(group, account)).map(Group::blame)
+            .filter(blame -> blame.nodes().equals(culprits)).findFirst();
+        List<Group> taken = told.stream().filter(group -> !group.blame().kind().isShown()
+                || cause.filter(group.blame()::equals).isPresent())
+            .sorted(Comparator.comparing(group -> !group.blame().kind().isShown())).toList();
+        boolean isAgreed = cause.isPresent() || taken.stream().flatMap(Group::delays).findAny().isPresent();
+        return isAgreed ? Optional.of(new Retelling(account, taken, cause)) : Optional.empty();
+    }
+
+    /** A node can fail twice in one incident. */
+    private static boolean hasCause(Group group, IncidentAccount account) {
+        CauseKind kind = group.blame().kind();
+        return STATES.containsKey(kind) && group.time().stream().anyMatch(time -> Trigger.faults(account.triggers()).stream()
+            .anyMatch(fault -> fault.states().contains(STATES.get(kind))
+                && fault.span().from().widened(Absences.FENCED_WITHIN_MS).overlaps(When.at(time))));
+    }
+
+    /** Gives the joined group its words. A vague start leaves it the time that its rules found. */
+    void applyTo(Group joined, Analysis analysis) {
+        When began = Trigger.faults(account.triggers()).stream().map(fault -> fault.span().from()).reduce(When::orSooner)
+            .orElse(account.span().from());
+        Assessment lead = Assessment.of(Urgency.OVER, new RootCause.OfAccount(account.time()),
+                PostMortem.summary(account, analysis)).as(Assessment.Role.CAUSE).about(joined.lead().nodes())
+            .at(SpanWords.isExact(began) ? SpanWords.listed(began) : joined.time().orElse(-1)).because(joined.groundsOf(account));
+        joined.retell(cause.map(lead::blaming).orElse(lead), PostMortem.factors(account, analysis));
+    }
+}
