@@ -122,6 +122,12 @@ class KafkaJarsTest {
     }
 
     @Test
+    void whatAPatchedKafkaWrotePassesByJarsWithItsNumbers() throws Exception {
+        String libs = libs(later().clusterId(30, 34), "4.6.0");
+        assertHas(control(Samples.folder("cluster-id-at-upgrade").toString(), libs), "PASS", "kafka-metadata-4.6.0.jar");
+    }
+
+    @Test
     void jarsThatCannotHaveWrittenTheLogDecideNothing() throws Exception {
         String libs = released();
         assertHas(control(written("mv 35"), libs), "INCOMPLETE", "they do not know metadata.version 35");
