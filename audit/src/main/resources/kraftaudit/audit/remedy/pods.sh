@@ -11,6 +11,7 @@
 # Its manifest is pods/POD.json, which you can edit. The script reads these variables:
 #
 #     IMAGE      another image for the repair pods, if Kafka's has no Java 25
+#     RUN_AS     USER:GROUP of Kafka as numbers, for that image, if Kafka's container does not run
 #     DATA       the log directories, with commas between them, if Kafka's container does not run
 #     OPERATOR   NAMESPACE/NAME of the deployment of an operator that is busy or down; it is scaled to 0 until the start
 #     FIX        the folder of the plan, if it is not called fix
@@ -110,6 +111,10 @@ note() {
   [ -n "${DATA:-}" ] || echo "$seen" | grep -q '/__cluster_metadata-0$' ||
     no "no volume of $1 has a metadata log, so stopping the pod may destroy it. Set DATA to log.dirs and metadata.log.dir"
   [ -n "${IMAGE:-}" ] || must_have_java "$1"
+  if [ -n "${IMAGE:-}" ] && [ -n "$seen" ]; then
+    ids=$(k exec "$1" -c "$container" -- sh -c 'echo "$(id -u):$(id -g)"') || no 'kubectl failed. Run this again'
+    echo "$ids" >"pods/$1.ids"
+  fi
   write_manifest "$1"
 }
 
@@ -171,6 +176,19 @@ json() {
   echo "${value:-$2}"
 }
 
+# Another image has another user, usually root. The kubelet would refuse that under runAsNonRoot, but only once Kafka is stopped.
+run_as_kafka() {
+  case $pod_security$security in *'"runAsUser"'*) return 0 ;; esac
+  ids=${RUN_AS:-$(for file in "pods/$1.ids" "pods/${1%-*}"-[0-9]*.ids; do [ ! -e "$file" ] || cat "$file"; done | head -n 1)}
+  if echo "$ids" | grep -qx '[0-9][0-9]*:[0-9][0-9]*'; then
+    added="\"runAsUser\": ${ids%:*}"
+    case $pod_security$security in *'"runAsGroup"'*) ;; *) added="$added, \"runAsGroup\": ${ids#*:}" ;; esac
+    if [ "$security" = '{}' ]; then security="{$added}"; else security="{$added, ${security#?}"; fi
+  elif [ -n "${RUN_AS:-}" ] || echo "$pod_security$security" | grep -q '"runAsNonRoot": *true'; then
+    no "the repair pod of $1 needs Kafka's user. Set RUN_AS to its numbers, such as 1001:0. No pod was stopped yet"
+  fi
+}
+
 write_manifest() {
   account=$(json serviceAccountName default)
   pod_security=$(json securityContext '{}')
@@ -179,6 +197,7 @@ write_manifest() {
   selector=$(json nodeSelector '{}')
   image=$(field "$object" "$CONTAINER"'{{$c.image}}')
   security=$(json "containers[?(@.name==\"$container\")].securityContext" '{}')
+  [ -z "${IMAGE:-}" ] || run_as_kafka "$1"
   resources=$(json "containers[?(@.name==\"$container\")].resources" '{}')
   echo "$claims" | awk '!seen[$0]++' >"pods/$1.paths"
   mounts=$(echo "$mounts" | awk -F '\t' '$2 != ""')
@@ -286,7 +305,13 @@ exists() {
   [ -n "$found" ]
 }
 
+find_jars() {
+  LIB=${LIB:-$(dirname "$(readlink -f "$(command -v kraft-audit || echo .)")")/../lib}
+  ls "$LIB"/audit-*.jar >/dev/null 2>&1 || no "set LIB to the folder lib of kraft-audit's archive. A checkout has no such folder"
+}
+
 stop() {
+  find_jars
   mkdir -p pods
   absent=
   for pod in $pods; do
@@ -332,8 +357,7 @@ send() {
 }
 
 collect() {
-  LIB=${LIB:-$(dirname "$(readlink -f "$(command -v kraft-audit || echo .)")")/../lib}
-  ls "$LIB"/audit-*.jar >/dev/null 2>&1 || no "set LIB to the folder lib of kraft-audit's archive"
+  find_jars
   mkdir -p copies
   for pod in $pods; do
     [ ! -e "copies/$pod.tar" ] || no "copies/$pod.tar exists: move the earlier copies away"
@@ -393,5 +417,5 @@ case " $*" in *' -'*) command= ;; esac
 case $command:${pods:+pods} in
   stop:pods | collect:pods | start: | resume:) "$command" ;;
   run:pods) run "$step" ;;
-  *) sed -n '2,18s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+  *) sed -n '2,19s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac

@@ -5,7 +5,8 @@ printf '%s\n' "${*//$'\n'/ }" >>calls
 [ "$(wc -l <calls)" -ne "${FAIL:-0}" ] || { echo 'Error from server: request timed out' >&2; exit 1; }
 case "$*" in
   exec*'java -version'*) echo "openjdk version \"${JAVA:-25.0.3}\" 2026-04-21" ;;
-  exec*) set -- "${@//\/proc\//$PWD/proc/}"; exec sh -c "${*: -1}" ;;
+  exec*'id -u'*) echo 1001:0 ;;
+  exec*) [ -z "${CRASHED:-}" ] || exit 1; set -- "${@//\/proc\//$PWD/proc/}"; exec sh -c "${*: -1}" ;;
   *'-o name pod/'*) pod=${*: -1}; [ -e deleted ] || [[ " $PODS " != *" ${pod#pod/} "* ]] || echo "$pod" ;;
   *'-o name persistentvolumeclaim/'*) [[ ${*: -1} != *-k-[0-2] ]] || echo "${*: -1}" ;;
   *'-o name'*) echo "${*: -1}" ;;
@@ -14,6 +15,7 @@ case "$*" in
   *'$c.env'*) printf '%s\n' POD=k-0 '' 'PLACE=kafka/$(POD)' ;;
   *watchedNamespace*) echo "${WATCHED:-}" ;;
   *'$c.name'* | *'$c.image'* | *'.metadata.labels'*) echo kafka ;;
+  *'].securityContext}') echo "${SECURITY:-}" ;;
   *whenScaled*) echo "${WHEN_SCALED:-Retain}" ;;
   *spec.replicas*) echo 3 ;;
   'get kafkatopics'*) echo orders ;;

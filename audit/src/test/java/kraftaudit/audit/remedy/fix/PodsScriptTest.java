@@ -36,11 +36,12 @@ class PodsScriptTest {
         assertTrue(kubectl.toFile().setExecutable(true));
         Files.createDirectories(folder.resolve("claim/data/__cluster_metadata-0"));
         Files.createFile(folder.resolve("claim/data/meta.properties"));
+        Files.createFile(Files.createDirectories(folder.resolve("lib")).resolve("audit-1.jar"));
     }
 
     private Shell stop(String variables, String shell, String pods) throws Exception {
         return Shell.run("sh", folder, Map.of("SET", "StatefulSet/k", "PODS", "k-0"),
-            "rm -rf pods calls deleted; PATH=$PWD/bin:$PATH " + variables + " " + shell + " pods.sh stop " + pods);
+            "rm -rf pods calls deleted; PATH=$PWD/bin:$PATH LIB=lib " + variables + " " + shell + " pods.sh stop " + pods);
     }
 
     private List<String> calls() throws Exception {
@@ -71,6 +72,26 @@ class PodsScriptTest {
         refuses("JAVA=21.0.9", "k-0", "has no Java 25");
         assertEquals(0, stop("JAVA=21.0.9 IMAGE=newer", "sh", "k-0").code());
         assertEquals("newer", inManifest("image"));
+    }
+
+    @Test
+    void missingJarsAreFoundBeforeAnyPodIsStopped() throws Exception {
+        Shell ran = stop("LIB=checkout", "sh", "k-0");
+        assertTrue(ran.code() != 0 && ran.printed().contains("set LIB"), ran::printed);
+        assertTrue(Files.notExists(folder.resolve("calls")));
+    }
+
+    @Test
+    void anotherImageRunsAsKafkasUser() throws Exception {
+        String restricted = "IMAGE=newer SECURITY='{\"runAsNonRoot\":true}'";
+        assertEquals(0, stop(restricted, "sh", "k-0").code());
+        assertEquals(List.of("1001", "0", "true"),
+            List.of(inManifest("runAsUser"), inManifest("runAsGroup"), inManifest("runAsNonRoot")));
+        refuses(restricted + " CRASHED=yes DATA=$PWD/claim/data", "k-0", "Set RUN_AS");
+        assertEquals(0, stop(restricted + " CRASHED=yes DATA=$PWD/claim/data RUN_AS=7:8", "sh", "k-0").code());
+        assertEquals("7", inManifest("runAsUser"));
+        assertEquals(0, stop("IMAGE=newer SECURITY='{\"runAsUser\":5}'", "sh", "k-0").code());
+        assertEquals("5", inManifest("runAsUser"));
     }
 
     /** The Java of a container that has crashed cannot be asked before the stop. */
