@@ -5,11 +5,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import kraftaudit.audit.facts.replicas.BorrowedId;
+import kraftaudit.audit.facts.replicas.TakenId;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.node.NodeCopies;
+import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.lineage.Break;
@@ -17,14 +19,14 @@ import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.textlog.NodeLog;
 
 /**
- * The machines that ran with the node id of another one: a broker that was given that id, or the nodes of a clone. Their text
+ * The machines that ran with the node id of another one: a node that was given that id, or the nodes of a clone. Their text
  * logs must not be joined with those of the id's owner, where each of their starts would look like the restart after a kill.
  *
  * @param clones the copies on the other side of a clone
  * @param rest   all other copies of those clusters
  */
-record SecondMachines(List<BorrowedId> brokers, List<CopyId> clones, List<CopyId> rest) {
-    static final SecondMachines NONE = new SecondMachines(List.of(), List.of(), List.of());
+record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<CopyId> clones, List<CopyId> rest) {
+    static final SecondMachines NONE = new SecondMachines(List.of(), List.of(), List.of(), List.of());
 
     /** @param lineage that of a cluster. Only what its copies show is used */
     static SecondMachines of(List<CaptureHistory> all, List<CapturedFile> others, Function<CaptureHistory, Lineage> lineage) {
@@ -35,7 +37,8 @@ record SecondMachines(List<BorrowedId> brokers, List<CopyId> clones, List<CopyId
                 cluster.copies().forEach(copy -> (isClone(copy.id(), cluster) ? clones : rest).add(copy.id()));
             }
         }
-        return new SecondMachines(borrowedIds(ClusterLogs.scansOf(all), others), clones, rest);
+        List<NodeCopy> nodes = ifIdsRepeat(ClusterLogs.scansOf(all), others);
+        return new SecondMachines(BorrowedId.among(nodes), TakenId.among(nodes), clones, rest);
     }
 
     private static boolean isCopiedClone(Break event) {
@@ -49,11 +52,11 @@ record SecondMachines(List<BorrowedId> brokers, List<CopyId> clones, List<CopyId
     }
 
     /** The settings are only read if two disks have one node id. */
-    private static List<BorrowedId> borrowedIds(List<DirectoryScan> scans, List<CapturedFile> others) {
+    private static List<NodeCopy> ifIdsRepeat(List<DirectoryScan> scans, List<CapturedFile> others) {
         List<MetaProperties> ids = scans.stream().flatMap(scan -> scan.metaProperties().flatMap(FileReading::value).stream())
             .toList();
         boolean isPossible = ids.stream().map(MetaProperties::nodeId).distinct().count() < ids.size();
-        return isPossible ? BorrowedId.among(NodeCopies.of(scans, others).nodes()) : List.of();
+        return isPossible ? NodeCopies.of(scans, others).nodes() : List.of();
     }
 
     /** Whether a file lies nearer to the directory of such a machine than to the owner's. */
@@ -70,7 +73,7 @@ record SecondMachines(List<BorrowedId> brokers, List<CopyId> clones, List<CopyId
     }
 
     private boolean isOfClone(String file) {
-        return nearness(file, clones) > nearness(file, rest);
+        return nearness(file, clones) > nearness(file, rest) || controllers.stream().anyMatch(taken -> taken.holds(file));
     }
 
     /** How many folders the path of a file shares with the nearest of some copies. */

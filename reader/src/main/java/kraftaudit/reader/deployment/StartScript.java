@@ -105,7 +105,7 @@ final class StartScript {
         List<String> forbidden = hasOwnScript ? List.of() : fatalVariables(Claim.REFUSES, onlyVariables);
         Image image = name.image() == Image.UNSTATED && !isEnvFile ? Image.BITNAMI : name.image();
         Launch launch = new Launch(container.name(), image, name.release(), whole, files, container.hosts(), container.replicas(),
-            whole ? clusterId() : Optional.empty(), missing, forbidden, container.site(),
+            clusterId(whole), missing, forbidden, container.site(),
             onlyVariables && !isEnvFile ? lacking() : Set.of(), isKnown && !isEnvFile ? ignored() : List.of(),
             whole && !container.image().contains("kafka-native") && HeapOptions.isInverted(variables),
             caveats(isKnown, hasOwnScript));
@@ -219,9 +219,10 @@ final class StartScript {
         return new Caveats(gaps, unset.stream().map(Container::shown).toList(), assumed, hasOwnScript);
     }
 
-    private Optional<String> clusterId() {
+    /** @param whole whether all variables are known, so that the image uses its default if none has an id */
+    private Optional<String> clusterId(boolean whole) {
         return Optional.ofNullable(variables.get("CLUSTER_ID")).filter(id -> !id.isEmpty())
-            .or(() -> name.subjects(Claim.FORMATS).stream().filter(id -> name.hasKnownScript()).findFirst())
+            .or(() -> name.subjects(Claim.FORMATS).stream().filter(id -> whole && name.hasKnownScript()).findFirst())
             .map(id -> id.replaceFirst("==$", "")).filter(id -> id.matches("[\\w-]{1,64}"))
             .map(id -> name.subjects(Claim.WRAPS).isEmpty() ? id : "Some(" + id + ")");
     }

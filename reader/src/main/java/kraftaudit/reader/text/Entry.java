@@ -19,7 +19,8 @@ public record Entry(Writer writer, Origin origin, long line, Stamp stamp, Level 
     public static final int LONGEST_CLIENT_TEXT = Short.MAX_VALUE;
     /** How the messages begin that the coordinators log for every partition, and that name no id. */
     public static final List<String> WITHOUT_IDS = List.of("Elected as ", "Resigned as ", "Scheduling ", "Finished ", "Started ",
-        "Starting up", "Startup complete", "Shutting down", "Shutdown complete");
+        "Starting up", "Startup complete", "Shutting down", "Shutdown complete", "Closing coordinator runtime",
+        "Event processor closed", "Coordinator runtime closed");
 
     /** Whether a message has the context of a coordinator, which prints ids that clients choose. */
     public static boolean isOfCoordinator(String message) {

@@ -93,7 +93,7 @@ public record BorrowedId(NodeCopy broker, NodeCopy owner) {
     }
 
     /** How many folders the path of a file shares with that of the node's first log directory. */
-    private static int nearness(String file, NodeCopy node) {
+    static int nearness(String file, NodeCopy node) {
         return Arrays.mismatch(file.split("/"), node.disks().get(0).place().split("/"));
     }
 }

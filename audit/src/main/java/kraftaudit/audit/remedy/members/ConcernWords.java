@@ -78,10 +78,7 @@ public final class ConcernWords {
                     + text(addresses.recorded(first)) + ", but it has moved to " + text(addresses.of(first))),
                 "Settings do not override that record, and only a leader can change it.");
             case LISTS_DIFFER -> lists(ids);
-            case CLONE -> new Told(Urgency.AT_RISK, CauseKind.DISK_RESTORED, verb(ids, "has", "have")
-                + " a clone of the disk of node " + members.machines().originalOf(first).orElseThrow(),
-                "Each controller needs a disk that was formatted for it.",
-                "Do not edit the ids by hand: with the node.id of the original, two processes would act as one voter.");
+            case CLONE -> cloned(ids);
             case DYNAMIC_FORMAT -> new Told(Urgency.AT_RISK, CauseKind.SETTING, verb(ids, "was", "were")
                 + " formatted for a dynamic quorum, but this one is static", "Such a voter halts as soon as it is elected.",
                 "In Kafka 4.4, --no-initial-controllers writes kraft.version 1 to the disk.");
@@ -249,6 +246,21 @@ public final class ConcernWords {
         return new Told(Urgency.DOWN, CauseKind.SETTING, members.name(ids) + " cannot join: " + (ids.size() == 1 ? "it has"
             : "they have") + (own.size() == 1 ? " the cluster id " : " the cluster ids ") + English.and(own)
             + ", but the quorum has " + Names.clusterId(other.ofQuorum().orElseThrow()), why);
+    }
+
+    private Told cloned(List<Integer> ids) {
+        int first = ids.getFirst();
+        int original = members.machines().originalOf(first).orElseThrow();
+        if (members.machines().hasTakenId(first)) {
+            return new Told(Urgency.DOWN, CauseKind.SETTING, "the machine of " + members.name(List.of(first))
+                + " has the node.id of " + members.name(List.of(original)),
+                "It listens at " + KafkaTools.hostAndPort(machine(first).address().orElseThrow()) + ", which " + Addresses.VOTERS
+                    + " gives to voter " + first + ". This is the copy " + machine(first).label() + ".",
+                "The other machine with that id needs no change.");
+        }
+        return new Told(Urgency.AT_RISK, CauseKind.DISK_RESTORED, verb(ids, "has", "have") + " a clone of the disk of node "
+            + original, "Each controller needs a disk that was formatted for it.",
+            "Do not edit the ids by hand: with the node.id of the original, two processes would act as one voter.");
     }
 
     private Told foreign(List<Integer> ids) {

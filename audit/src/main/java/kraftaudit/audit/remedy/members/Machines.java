@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.replicas.TakenId;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.ServerSettings;
@@ -29,6 +30,7 @@ public final class Machines {
     private final SortedMap<Integer, Machine> byId = new TreeMap<>();
     private final List<Machine> twins = new ArrayList<>();
     private final Map<Integer, Integer> originals = new HashMap<>();
+    private final List<TakenId> taken;
     private final Optional<TwinBranch> twinBranch;
     /** The offset at which a node of another history became the last leader of this one. */
     private final Optional<Long> strangersElection;
@@ -36,6 +38,7 @@ public final class Machines {
     Machines(Rivals rivals, Listings listings) {
         analysis = rivals.kept();
         this.listings = listings;
+        taken = TakenId.among(analysis.copiesOfNodes());
         Map<Integer, List<Machine>> copies = analysis.copiesOfNodes().stream().filter(copy -> copy.id() >= 0)
             .map(copy -> new Machine(copy, analysis)).collect(Collectors.groupingBy(machine -> machine.copy().id()));
         boolean isSeries = copies.values().stream().filter(Machines::areOfOneMachine).count() > Math.max(1, copies.size() / 2);
@@ -80,8 +83,10 @@ public final class Machines {
         int id = newest.copy().id();
         List<Machine> claimants = new ArrayList<>();
         for (Machine machine : sameId) {
-            if (isUneditedClone(machine, sameId)) {
-                int meant = machine.otherId().orElseThrow();
+            Optional<Integer> byAddress = taken.stream().filter(one -> one.machine() == machine.copy()).map(TakenId::voter)
+                .findFirst();
+            if (byAddress.isPresent() || isUneditedClone(machine, sameId)) {
+                int meant = byAddress.or(machine::otherId).orElseThrow();
                 byId.put(meant, machine);
                 originals.put(meant, id);
             } else {
@@ -194,6 +199,16 @@ public final class Machines {
         boolean listsBoth = machine.copy().settings()
             .filter(own -> own.voterIds().contains(machine.copy().id()) && Addresses.listsItself(own)).isPresent();
         return idIsFree && (isElsewhere || listsBoth || sameId.stream().anyMatch(other -> other.otherId().isEmpty()));
+    }
+
+    /** Whether the machine of a node runs with the id of another. */
+    boolean hasTakenId(int id) {
+        return originals.containsKey(id) && taken.stream().anyMatch(one -> one.voter() == id);
+    }
+
+    /** Whether the settings of a node need another node.id. */
+    boolean hasWrongId(int id) {
+        return hasTakenId(id) || of(id).flatMap(Machine::otherId).isPresent() && !originals.containsKey(id);
     }
 
     /** The original has the listed disk, and had its address first. */

@@ -248,7 +248,8 @@ final class MemberFacts {
             return machine.isPresent() ? Process.DOWN : bySigns(id, log, NodeEnd.Vote.NOT_SHOWN);
         }
         if (machine.filter(own -> own.isBlank() || own.copy().id() != id).isPresent()) {
-            return Process.DOWN;
+            // Kafka refuses a disk with another id, unless the settings have that id too.
+            return machines.hasTakenId(id) ? Process.SILENT : Process.DOWN;
         }
         if (!machines.twinsOf(id).isEmpty()) {
             // Their text logs read as those of one node.
@@ -338,7 +339,7 @@ final class MemberFacts {
         Map<Trait, Boolean> traits = new EnumMap<>(Trait.class);
         traits.put(Trait.TWIN, !machines.twinsOf(id).isEmpty());
         traits.put(Trait.CLONE, isController && machines.originalOf(id).isPresent());
-        traits.put(Trait.OTHER_ID, machine.flatMap(Machine::otherId).isPresent() && machines.originalOf(id).isEmpty());
+        traits.put(Trait.OTHER_ID, machines.hasWrongId(id));
         traits.put(Trait.HAS_REPLICAS, machine.filter(own -> own.copy().hasFolders()).isPresent()
             && machines.originalOf(id).isEmpty() && Nodes.of(analysis).brokers().contains(id));
         traits.put(Trait.EPOCH_AHEAD, isController && !isVoter && machine.filter(this::isAheadInVain).isPresent());

@@ -98,8 +98,10 @@ final class SettingLines {
         if (member.has(Trait.NEW_MACHINE)) {
             newMachine();
         } else if (member.has(Trait.OTHER_ID)) {
-            remarks.add("First make sure that no other machine is node " + member.id() + ". If one is, this disk is a clone: "
-                + "stop here, and repeat the audit with the files of both.");
+            if (!members.machines().hasTakenId(member.id())) {
+                remarks.add("First make sure that no other machine is node " + member.id() + ". If one is, this disk is a "
+                    + "clone: stop here, and repeat the audit with the files of both.");
+            }
             values.put("node.id", Integer.toString(member.id()));
         }
         if (member.has(Trait.NO_ROLE)) {

@@ -320,10 +320,7 @@ final class LoggedTrouble {
             return assessment;
         }
         if (!sameEvent.hasRepair(trouble)) {
-            assessment = assessment.needs(reviewOfChanges(trouble));
-            Optional<UnresolvedVoters> unresolved = UnresolvedVoters.of(trouble, input.analysis());
-            assessment = unresolved.isPresent() ? unresolved.get().explain(assessment, nodes)
-                : withAdvice(assessment, trouble);
+            assessment = withSteps(assessment.needs(reviewOfChanges(trouble)), trouble);
         }
         boolean hasExited = urgency == Urgency.DOWN && trouble.kind() == Kind.DOWN;
         if (hasExited && SameEvent.isAboutOtherLog(cause(trouble))) {
@@ -332,6 +329,12 @@ final class LoggedTrouble {
                 + "the node's log directories. At its next start, it can discard committed metadata."));
         }
         return hasExited ? assessment.needs(Action.start(assessment.nodes())) : assessment;
+    }
+
+    private Assessment withSteps(Assessment assessment, LogTrouble trouble) {
+        return UnresolvedVoters.of(trouble, input.analysis()).map(voters -> voters.explain(assessment, nodes))
+            .or(() -> UnreachableSelf.of(trouble, input.analysis()).map(self -> self.explain(assessment)))
+            .orElseGet(() -> withAdvice(assessment, trouble));
     }
 
     /** Without a known cause, a start with the same changes is likely to fail again. */

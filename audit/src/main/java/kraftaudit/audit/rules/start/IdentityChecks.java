@@ -343,12 +343,13 @@ final class IdentityChecks {
     /** Apache's image runs the format at every start, which fails on a directory with another id. */
     private void idOfImage(Launch launch) {
         Optional<String> wanted = clusterId().map(id -> id.replaceFirst("==$", ""));
-        if (launch.whole() && launch.clusterId().isPresent() && wanted.isPresent() && !launch.clusterId().equals(wanted)) {
+        if (launch.clusterId().isPresent() && wanted.isPresent() && !launch.clusterId().equals(wanted)) {
             String id = Names.clusterId(wanted.get());
             String what = "its container is set up for another cluster id than " + id;
             Action fix = Action.of(Type.CHANGE_SETTING, "Set the cluster id in the container's environment to " + id
                 + ". In Apache's and Confluent's images, that is CLUSTER_ID.");
-            found.add(launch.image() != Launch.Image.APACHE ? Problem.of(RuleId.N01, Effect.AT_RISK, node, what, fix)
+            boolean formats = launch.whole() && launch.image() == Launch.Image.APACHE;
+            found.add(!formats ? Problem.of(RuleId.N01, Effect.AT_RISK, node, what, fix)
                 : SettingsChecks.atItsNextStart(analysis, node, Problem.of(RuleId.N01, Effect.REFUSES, node, what, fix)));
         }
     }

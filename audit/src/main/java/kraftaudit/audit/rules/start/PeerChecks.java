@@ -162,7 +162,7 @@ final class PeerChecks {
 
     private void clusterIds() {
         Map<String, List<Integer>> byId = new LinkedHashMap<>();
-        settings.byId().forEach((id, node) -> node.given().launch().flatMap(Launch::clusterId)
+        settings.byId().forEach((id, node) -> node.given().launch().filter(Launch::whole).flatMap(Launch::clusterId)
             .ifPresent(cluster -> byId.computeIfAbsent(cluster, any -> new ArrayList<>()).add(id)));
         if (byId.size() > 1) {
             String wrapped = byId.keySet().stream().anyMatch(id -> id.startsWith("Some("))

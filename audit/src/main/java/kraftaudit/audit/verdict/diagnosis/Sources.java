@@ -22,6 +22,7 @@ import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.replicas.BrokerCopy;
+import kraftaudit.audit.facts.replicas.TakenId;
 import kraftaudit.audit.facts.settings.ClusterSettings;
 import kraftaudit.audit.facts.trouble.LogWords;
 import kraftaudit.audit.facts.words.CoverageWords;
@@ -152,7 +153,8 @@ public final class Sources {
     private Stream<Integer> nodesOf(Predicate<Group> helped) {
         Stream<Integer> ids = trouble.isEmpty() ? nodes.all().stream() : trouble.stream().filter(helped)
             .flatMap(group -> OpenCauses.suspects(group, nodes).stream()).distinct().filter(nodes.all()::contains).sorted();
-        return ids.filter(id -> !isInOtherHistory(id));
+        List<Integer> underOtherId = TakenId.among(analysis.copiesOfNodes()).stream().map(TakenId::voter).toList();
+        return ids.filter(id -> !isInOtherHistory(id) && !underOtherId.contains(id));
     }
 
     /** The files of such a node are examined with the history that it has now, so adding them would not help this one. */

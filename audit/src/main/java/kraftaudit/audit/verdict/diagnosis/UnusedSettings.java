@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.replicas.BorrowedId;
+import kraftaudit.audit.facts.replicas.TakenId;
 import kraftaudit.audit.print.English;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -71,8 +72,9 @@ public final class UnusedSettings {
     private UnusedSettings(Analysis analysis) {
         use = analysis.settingsUse();
         notOwn = analysis.settingsOfOthers();
-        diagnosed = BorrowedId.among(analysis.copiesOfNodes()).stream()
-            .map(one -> one.broker().settingsFile().orElseThrow().file().name()).toList();
+        diagnosed = Stream.concat(BorrowedId.among(analysis.copiesOfNodes()).stream().map(BorrowedId::broker),
+                TakenId.among(analysis.copiesOfNodes()).stream().flatMap(taken -> Stream.of(taken.machine(), taken.owner())))
+            .map(copy -> copy.settingsFile().orElseThrow().file().name()).toList();
         seen = use.files().stream().filter(UnusedSettings::maySetSomething).toList();
         readings = IdentityFiles.settingsOfNodes(seen.stream().filter(file -> !file.onlyLooksLikeSettings())
             .filter(file -> file.kind() == FileKind.SERVER_SETTINGS || file.kind() == FileKind.FOREIGN).toList(),

@@ -78,7 +78,7 @@ public record Concern(Type type, List<Integer> nodes) {
             case LISTS_DIFFER -> quorum.ids(member -> member.isController() && hasOtherList(quorum, member));
             case CLONE -> having(quorum, Trait.CLONE);
             case DYNAMIC_FORMAT -> quorum.voters(voter -> voter.has(Trait.DYNAMIC_FORMAT));
-            case OTHER_ID -> having(quorum, Trait.OTHER_ID);
+            case OTHER_ID -> Ids.minus(having(quorum, Trait.OTHER_ID), having(quorum, Trait.CLONE));
             case NEW_DISK -> quorum.voters(voter -> voter.disk() == Disk.REPLACED && !voter.has(Trait.CLONE));
             case EMPTY_VOTER -> quorum.voters(voter -> voter.disk() == Disk.BLANK
                 || voter.disk() == Disk.OWN && voter.log() == Log.EMPTY && !voter.isRunning()
