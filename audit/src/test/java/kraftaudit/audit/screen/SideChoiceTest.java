@@ -2,14 +2,18 @@ package kraftaudit.audit.screen;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.verdict.diagnosis.Audits;
+import kraftaudit.written.Batches;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,6 +66,22 @@ class SideChoiceTest {
             + "--accept-loss --output > from the log of node1 > Save the folders > How to go back", "no side is the default");
         Audits.assertInOrder(run(SMOKE, "plan --from=node11").flat(), "from the log of node11 > smoke-a and smoke-b > "
             + "How to go back", "no side is the default");
+    }
+
+    @Test
+    void topicsThatARecoveryGaveUpAreNoRisk(@TempDir Path folder) throws Exception {
+        Path recovered = Captures.unpacked(Path.of("src/test/resources/side-given-up.tar.xz"));
+        Audits.assertInOrder(Ran.run("audit", "--running", recovered.toString()).flat(), "given up in the recovery", "AT RISK");
+
+        // Messages from after the recovery show that something else has lost their topic.
+        PackedCaptures.copy(recovered, folder);
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(one -> one.toString().matches(".*-stray/0+\\.\\w+")).toList()) {
+                Files.write(file, file.toString().endsWith(".log") ? Batches.data(0, 0, 1_800_000_000_000L, new byte[] {1})
+                    : new byte[0]);
+            }
+        }
+        Audits.assertInOrder(Ran.run("audit", "--running", folder.toString()).flat(), "AT RISK > has renamed", "given up in");
     }
 
     @Test

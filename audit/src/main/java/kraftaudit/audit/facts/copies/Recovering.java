@@ -96,13 +96,13 @@ public final class Recovering {
     }
 
     private static Recovery recovery(CaptureHistory history, Set<String> wrong, List<Recovery.Undone> undone,
-            Optional<SideTopics> larger) {
-        return history.main().map(main -> new Recovering(history, main).ranking(wrong, undone, larger))
+            Optional<PreferredSide> side) {
+        return history.main().map(main -> new Recovering(history, main).ranking(wrong, undone, side))
             .orElse(new Recovery(List.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of(), 0,
-            Optional.empty(), true, List.of(), List.of(), List.of()));
+            Optional.empty(), true, List.of(), List.of(), Optional.empty()));
     }
 
-    private Recovery ranking(Set<String> wrong, List<Recovery.Undone> undone, Optional<SideTopics> larger) {
+    private Recovery ranking(Set<String> wrong, List<Recovery.Undone> undone, Optional<PreferredSide> side) {
         Predicate<CopyHistory> bad = copy -> wrong.contains(copy.id().name()) || copy.checkpoints().stream()
             .filter(checkpoint -> checkpoint.file().kind() == FileKind.CHECKPOINT).reduce((first, last) -> last)
             .filter(newest -> !newest.usable()).isPresent();
@@ -110,10 +110,10 @@ public final class Recovering {
         byTip.sort(Comparator.comparing(Tip::of).reversed().thenComparing(this::role).thenComparing(bad::test)
             .thenComparing(copy -> !history.series().isCurrent(copy.id().name())).thenComparing(copy -> copy.id().name()));
         List<CopyHistory> current = byTip.stream().filter(copy -> history.series().isCurrent(copy.id().name())).toList();
-        Optional<CopyHistory> withTopics = larger.flatMap(one -> byTip.stream()
+        Optional<CopyHistory> ofSide = side.flatMap(one -> byTip.stream()
             .filter(copy -> one.branch().holders().contains(copy.id().name()) && missingStart(copy).isEmpty()).findFirst());
         // An earlier capture is the better source only if the disks have lost something since.
-        Optional<CopyHistory> best = withTopics.or(() -> recommended(current).filter(this::holdsProven))
+        Optional<CopyHistory> best = ofSide.or(() -> recommended(current).filter(this::holdsProven))
             .or(() -> recommended(byTip));
         List<Recovery.Ranked> ranking = byTip.stream().map(copy -> ranked(copy, best)).toList();
         List<String> equals = best.isEmpty() ? List.of() : current.stream()
@@ -125,7 +125,7 @@ public final class Recovering {
             voters.stream().filter(v -> !Copies.of(history, v).isEmpty()).toList(),
             voters.stream().filter(v -> Copies.of(history, v).isEmpty()).toList(), provenEnd, rest(current),
             everAppended.isEmpty(), history.copies().stream().filter(bad).map(copy -> copy.id().name()).toList(), undone,
-            withTopics.flatMap(any -> larger).map(SideTopics::names).orElse(List.of()));
+            ofSide.flatMap(_ -> side));
     }
 
     /**

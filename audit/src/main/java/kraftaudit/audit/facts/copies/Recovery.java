@@ -22,11 +22,11 @@ import kraftaudit.replay.VoterSpan;
  * @param voterless   whether no voters are known, so that every copy counts the same
  * @param badCheckpoints names of copies whose newest checkpoint is damaged, or that have one with a wrong state
  * @param undone      what a restore undid. If a copy still has it, the ranking counts it as a lost tail
- * @param savedTopics the topics for which the recommended copy is not on the main branch; usually empty
+ * @param side        that of the recommended copy, if it is not the main branch; usually empty
  */
 public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<String> equals, Optional<VoterSpan> lastProven,
                        List<Voter> present, List<Voter> missing, long provenEnd, Optional<Rest> rest, boolean voterless,
-                       List<String> badCheckpoints, List<Undone> undone, List<String> savedTopics) {
+                       List<String> badCheckpoints, List<Undone> undone, Optional<PreferredSide> side) {
     public Recovery {
         ranking = List.copyOf(ranking);
         equals = List.copyOf(equals);
@@ -34,7 +34,11 @@ public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<
         missing = List.copyOf(missing);
         badCheckpoints = List.copyOf(badCheckpoints);
         undone = List.copyOf(undone);
-        savedTopics = List.copyOf(savedTopics);
+    }
+
+    /** Why the recommended copy is not on the main branch, as a clause. */
+    public Optional<String> advantage() {
+        return side.flatMap(PreferredSide::advantage);
     }
 
     /**

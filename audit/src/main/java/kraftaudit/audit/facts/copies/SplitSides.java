@@ -20,6 +20,7 @@ import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.StateFold;
 
@@ -74,18 +75,26 @@ public final class SplitSides {
         return branches.isEmpty() || !best().isEmpty() ? List.of() : branches.stream().map(this::againstAll).toList();
     }
 
-    /** The side that a plan keeps; empty if the operator has to choose, or if several are equally good. */
-    public Optional<Branch> kept() {
+    /** The side that a plan keeps; empty if the operator has to choose, or if these two are equally good. */
+    public Optional<Branch> kept(Branch one, Branch other) {
         List<Branch> best = best();
-        return best.size() == 1 ? Optional.of(best.getFirst()) : Optional.empty();
+        return best.containsAll(List.of(one, other)) ? Optional.empty() : best.stream().findFirst();
     }
 
     /** The side that a recovery has to start from in place of the main branch. */
-    Optional<SideTopics> insteadOfMain() {
-        return best().stream().findFirst().filter(side -> !side.isMain()).map(side -> only(side, branches.getFirst()));
+    Optional<PreferredSide> insteadOfMain() {
+        return best().stream().findFirst().filter(side -> !side.isMain()).map(side -> preferred(side, branches.getFirst()));
     }
 
-    /** The chosen side, or else those that lack no message, and if possible no empty topic either. */
+    /** What speaks for one branch and against another. */
+    public PreferredSide preferred(Branch side, Branch opposite) {
+        return new PreferredSide(side, only(side, opposite).names(), allBrokersOn(side));
+    }
+
+    /**
+     * The chosen side, or else those that lack no message, and if possible no empty topic either. Of those, the side that all
+     * brokers followed is the only one that has served clients.
+     */
     private List<Branch> best() {
         Optional<Branch> chosen = analysis.keptCopy().flatMap(copy -> Stream.concat(
             branches.stream().filter(side -> side.holders().contains(copy)),
@@ -95,7 +104,22 @@ public final class SplitSides {
         }
         List<Branch> whole = branches.stream().filter(side -> lacking(side).noneMatch(one -> one.messages().mayExist())).toList();
         List<Branch> complete = whole.stream().filter(side -> lacking(side).allMatch(one -> one.names().isEmpty())).toList();
-        return complete.isEmpty() ? whole : complete;
+        List<Branch> equals = complete.isEmpty() ? whole : complete;
+        List<Branch> followed = equals.stream().filter(side -> equals.size() > 1 && !allBrokersOn(side).isEmpty()).toList();
+        return followed.isEmpty() ? equals : followed;
+    }
+
+    /** None unless two groups of controllers have split, and the copies show every broker on this side. */
+    private List<Integer> allBrokersOn(Branch branch) {
+        List<Split> splits = Split.all(analysis.cluster());
+        if (splits.size() != 1 || !splits.getFirst().isBetweenControllers() || Split.succession(analysis).isPresent()) {
+            return List.of();
+        }
+        List<Split.Side> sides = List.of(splits.getFirst().main(), splits.getFirst().other());
+        List<Integer> brokers = Stream.concat(analysis.entitiesAtEnd(Kind.BROKER).map(Entity::nodeId),
+            sides.stream().flatMap(side -> side.brokers().stream())).distinct().sorted().toList();
+        return sides.stream().anyMatch(side -> side.branch() == branch && brokers.stream()
+            .allMatch(id -> side.brokers().contains(id) || side.controllers().contains(id))) ? brokers : List.of();
     }
 
     private Stream<SideTopics> lacking(Branch side) {

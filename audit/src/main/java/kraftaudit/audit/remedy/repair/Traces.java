@@ -2,6 +2,7 @@ package kraftaudit.audit.remedy.repair;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -94,6 +95,15 @@ public final class Traces {
         return copy.scan().leaderEpochs().isEmpty() && copy.quorumState()
             .filter(state -> state.leaderId().isEmpty() && state.votedId().isEmpty())
             .filter(state -> state.leaderEpoch() >= logs + SeenLimits.EPOCH_MARGIN).isPresent();
+    }
+
+    /** When a quorum last started from a log of {@code recover} that may have lost records, which the operator had to accept. */
+    public static OptionalLong lastLossyRecovery(CaptureHistory cluster) {
+        return cluster.series().current().stream().flatMapToLong(copy -> ownRecords(copy).filter(ids -> ids.brokerEpoch() < 0)
+            .filter(last -> copy.epochs().stream().anyMatch(span -> span.endOffset() == last.at().offset() + 1
+                && span.startIsHere() && span.leaderChange().isEmpty()))
+            .flatMap(last -> copy.epochs().stream().filter(span -> span.startOffset() == last.at().offset() + 1))
+            .mapToLong(EpochSpan::firstTimestamp)).max();
     }
 
     private static Stream<Event.ProducerIds> ownRecords(CopyHistory copy) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.Copies;
+import kraftaudit.audit.facts.copies.PreferredSide;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.SplitSides;
 import kraftaudit.audit.facts.history.QuorumSigns;
@@ -115,9 +116,10 @@ final class LostBranches {
                     + Names.theTopics(one.names()) + ".").collect(Collectors.joining()));
         String ids = new Purpose.Recovery(QuorumSigns.atEnd(analysis).voters()).ids();
         Action recover = open.map(sides -> sides.recoveries(ids))
-            .or(() -> split.kept().map(kept -> recovery(analysis, kept, kept.isMain() ? other : main)))
-            .orElseGet(() -> Action.of(Action.Type.RECOVER_QUORUM, choice + " These commands change nothing. Each prints a plan "
-                + "that shows what you would lose and how to save the affected messages.")
+            .or(() -> split.kept(main, other).map(kept -> recovery(analysis, kept, kept.isMain() ? other : main)))
+            .orElseGet(() -> Action.of(Action.Type.RECOVER_QUORUM, choice + " Neither has a topic with messages that the other "
+                + "lacks, so use the first unless you need a change that it loses. These commands change nothing, and print a "
+                + "plan that shows what you would lose.")
                 .tool("recover", from(analysis, main) + " --voters " + ids + " --plan")
                 .tool("recover", from(analysis, other) + " --voters " + ids + " --plan"));
         List<String> orphans = split.onNoSide();
@@ -132,11 +134,13 @@ final class LostBranches {
     }
 
     private static Action recovery(Analysis analysis, Branch kept, Branch opposite) {
-        List<String> topics = SplitSides.of(analysis).only(kept, opposite).names();
+        PreferredSide side = SplitSides.of(analysis).preferred(kept, opposite);
+        String where = side.brokers().isEmpty() ? "on " + Copies.owners(analysis, kept.holders())
+            : "that " + Names.nodes("broker", side.brokers()) + " followed";
         List<Integer> voters = QuorumSigns.atEnd(analysis).voters();
         String ids = new Purpose.Recovery(voters).ids();
         Action recover = Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the history "
-            + (topics.isEmpty() ? "on " + Copies.owners(analysis, kept.holders()) : "with " + Names.theTopics(topics))
+            + (side.topics().isEmpty() ? where : "with " + Names.theTopics(side.topics()))
             + ". This command changes nothing, and prints the plan and what it loses. To keep the other history instead, use "
             + from(analysis, opposite) + ".").tool("recover", from(analysis, kept) + " --voters " + ids + " --plan");
         Optional<String> copy = Copies.best(analysis, kept).filter(any -> !voters.isEmpty());

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.WipedMetadata;
 import kraftaudit.audit.facts.lineage.Generations;
@@ -19,9 +21,14 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.remedy.Action;
 import kraftaudit.audit.remedy.Action.Type;
+import kraftaudit.audit.remedy.Assessment;
+import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.audit.remedy.repair.Traces;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.start.Problem.Effect;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.space.DirectoryFiles;
+import kraftaudit.reader.space.FolderFiles;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.plan.crash.AssumedRecovery;
@@ -54,10 +61,32 @@ final class MetadataChecks {
             return lostByRecovery(node, held, MessageChecks.namesakes(analysis, rows));
         }
         WipedMetadata wipe = WipedMetadata.of(analysis, held);
-        List<Replica> unknown = wipe.unknown();
-        if (unknown.isEmpty()) {
+        return wipe.unknown().isEmpty() ? Optional.empty()
+            : givenUp(analysis, node, wipe.unknown()).or(() -> unknownTopics(analysis, node, wipe));
+    }
+
+    /** A topic that had messages before a recovery, and that the recovered log has never heard of, was given up with it. */
+    private static Optional<Problem> givenUp(Analysis analysis, BrokerCopy node, List<Replica> unknown) {
+        long recovered = Traces.lastLossyRecovery(analysis.cluster()).orElse(-1);
+        if (recovered < 0 || !unknown.stream().allMatch(one -> one.why() == Why.ALREADY_STRAY && isOlder(one, recovered))) {
             return Optional.empty();
         }
+        String what = Nodes.of(analysis).name(List.of(node.id())) + " still has " + withMessages(unknown)
+            + " of topics that were given up in the recovery of " + Times.second(recovered);
+        return Optional.of(Problem.diagnosed(RuleId.N07, Effect.NOTE, node.id(), what,
+            Assessment.of(Urgency.OVER, RootCause.own(MetadataChecks.class), IncidentWords.sentence(what))
+                .about(List.of(node.id())).at(recovered).needs(Action.of(Type.FOLLOW_UP, List.of(node.id()), "Once you no longer "
+                    + "need the messages that the recovery gave up, move the *-stray folders out of the log directories."))));
+    }
+
+    private static boolean isOlder(Replica replica, long time) {
+        FolderFiles files = new DirectoryFiles(replica.disk().orElseThrow()).of(replica.folder().orElseThrow());
+        return IntStream.range(0, files.segments().size()).mapToLong(segment -> files.largestTimestamp(segment).atLeast())
+            .anyMatch(written -> 0 <= written && written < time);
+    }
+
+    private static Optional<Problem> unknownTopics(Analysis analysis, BrokerCopy node, WipedMetadata wipe) {
+        List<Replica> unknown = wipe.unknown();
         boolean coming = unknown.stream().anyMatch(one -> one.why() == Why.UNKNOWN_TOPIC);
         StrayFolders strays = StrayFolders.of(analysis, node.id());
         Clause folders = Clause.it(coming ? "would " + strays.fateOf(withMessages(unknown))
@@ -65,7 +94,7 @@ final class MetadataChecks {
         Optional<Origin> birth = wipe.birth();
         boolean hasGoneBack = analysis.lineage().breaks().stream()
             .anyMatch(event -> event.isCertain() && event.kind().isSuccession());
-        if (birth.isEmpty() && unknown.size() < held.size() && !hasGoneBack) {
+        if (birth.isEmpty() && unknown.size() < wipe.held().size() && !hasGoneBack) {
             return Optional.of(Problem.of(RuleId.N07, Effect.NOTE, node,
                     folders.plus(", whose topics may have been deleted before "
                 + "the log begins"), Action.of(Type.FOLLOW_UP,

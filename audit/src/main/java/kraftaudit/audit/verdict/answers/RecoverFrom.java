@@ -44,7 +44,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         }
         Recovery.Ranked best = recovery.best().get();
         List<String> others = new ArrayList<>();
-        lacking(recovery, best, history).filter(any -> recovery.savedTopics().isEmpty()).ifPresent(others::add);
+        lacking(recovery, best, history).filter(any -> recovery.advantage().isEmpty()).ifPresent(others::add);
         recovery.badCheckpoints().stream().filter(copy -> !copy.equals(best.copy()) && history.series().isCurrent(copy))
             .limit(NAMED).forEach(copy -> others.add(copy + " has a bad checkpoint"));
         List<String> reasons = new ArrayList<>();
@@ -82,9 +82,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         if (recovery.badCheckpoints().contains(best.copy())) {
             reasons.add("its checkpoint is WRONG or damaged, and Kafka would start from it");
         }
-        if (!recovery.savedTopics().isEmpty()) {
-            reasons.add("only its history has " + Names.theTopics(recovery.savedTopics()));
-        }
+        recovery.advantage().ifPresent(reasons::add);
         if (history.conflict()) {
             reasons.add("CONFLICT: there are two committed histories, and a recovery keeps only one");
         } else if (recovery.provenEnd() == 0) {

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.English;
-import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.reader.event.Voter;
@@ -32,7 +31,7 @@ final class RecoveryText {
             return;
         }
         Recovery.Ranked best = recovery.best().get();
-        page.line(best.holdsProven() || !recovery.savedTopics().isEmpty() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 4,
+        page.line(best.holdsProven() || recovery.advantage().isPresent() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 4,
             recommended(recovery, best, comparison.cluster().series()));
         proven(page, recovery, best, comparison.cluster());
         voters(page, recovery, comparison.cluster());
@@ -67,8 +66,8 @@ final class RecoveryText {
     private static String recommended(Recovery recovery, Recovery.Ranked best, Series series) {
         Recovery.Ranked ahead = recovery.ranking().get(0);
         String text = " ends at offset " + best.endOffset() + " in epoch " + best.lastEpoch() + ". ";
-        if (!recovery.savedTopics().isEmpty()) {
-            text += "Only its history has " + Names.theTopics(recovery.savedTopics()) + ".";
+        if (recovery.advantage().isPresent()) {
+            text += English.sentences(List.of(recovery.advantage().get())) + ".";
         } else if (ahead.copy().equals(best.copy())) {
             text += "No copy has a later epoch, or a longer log in that epoch.";
         } else {
@@ -95,7 +94,7 @@ final class RecoveryText {
             page.line(2, 4, "It holds every record known to be committed"
                 + (cluster.conflict() ? " on the main branch" : ofRestore) + extent
                 + (best.dead() > 0 ? " It diverges from the main branch at offset " + best.deadFrom().orElse(0) + "." : ""));
-        } else if (recovery.savedTopics().isEmpty()) {
+        } else if (recovery.advantage().isEmpty()) {
             page.line(Page.Mark.BAD, "INCOMPLETE", 2, 4, ": No copy holds every record known to be committed. This one lacks "
                 + lacks(best, cluster) + ".");
         }
