@@ -189,6 +189,26 @@ run_as_kafka() {
   fi
 }
 
+# Only a pod shows whether the kubelet can pull and run another image. It has no volume, so it can run beside Kafka.
+try_image() {
+  cat >pods/trial <<MANIFEST
+{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "kraft-audit-trial"},
+ "spec": {"restartPolicy": "Never", "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 1,
+  "serviceAccountName": "$account", "securityContext": $pod_security, "imagePullSecrets": $secrets,
+  "tolerations": $tolerations, "nodeSelector": $selector,
+  "containers": [{"name": "repair", "image": "$IMAGE", "command": ["sh", "-c", "sleep 600"], "securityContext": $security}]}}
+MANIFEST
+  k delete --ignore-not-found -f pods/trial >/dev/null
+  answer=$(k create -f pods/trial 2>&1) || case $answer in
+    *quota*) echo "$IMAGE was not tried, because the quota has no room for another pod." >&2; return 0 ;;
+    *) no "Kubernetes refuses a pod with $IMAGE: $answer" ;;
+  esac
+  k wait --for=condition=Ready --timeout=3m pod/kraft-audit-trial >/dev/null ||
+    no "$IMAGE does not start, and kubectl describe pod kraft-audit-trial says why. No pod was stopped yet"
+  has_java kraft-audit-trial repair || no "$IMAGE has no Java 25. No pod was stopped yet"
+  k delete -f pods/trial >/dev/null
+}
+
 write_manifest() {
   account=$(json serviceAccountName default)
   pod_security=$(json securityContext '{}')
@@ -222,6 +242,8 @@ MANIFEST
   # The repair pod asks for what the Kafka pod has, so a quota has room for it once that pod is gone.
   answer=$(k create --dry-run=server -f "pods/$1.unfinished" 2>&1) ||
     case $answer in *'exceeded quota'*) ;; *) no "Kubernetes would refuse the repair pod of $1: $answer" ;; esac
+  [ -z "${IMAGE:-}" ] || [ -n "${tried:-}" ] || try_image
+  tried=yes
   mv "pods/$1.unfinished" "pods/$1.json"
 }
 

@@ -65,6 +65,18 @@ stop_node() {
   [ -n "$DRY_RUN" ] || echo "node $node is stopped"
 }
 
+# What the later steps need on this node. It has to show before the node is stopped.
+must_be_equipped() {
+  [ -n "${START:-}" ] || [ -x "$(kafka_script server-start)" ] ||
+    no 'set KAFKA to where Kafka is installed, or START to the command that starts it. This node was not stopped'
+  major=$("${JAVA_HOME:+$JAVA_HOME/bin/}java" -version 2>&1 | sed -n 's/.* version "\([0-9][0-9]*\).*/\1/p')
+  [ "${major:-0}" -ge 17 ] || no 'later steps need Java 17: put it on the PATH, or set JAVA_HOME. This node was not stopped'
+  [ -r "$FIX/fix.jar" ] || no "$FIX/fix.jar is missing: copy the whole folder of the plan. This node was not stopped"
+  above=$OLD
+  until [ -e "${above:-/}" ]; do above=${above%/*}; done
+  [ -d "${above:-/}" ] && [ -w "${above:-/}" ] || no "$OLD cannot be written: set OLD to another folder. This node was not stopped"
+}
+
 # The copy can hold passwords.
 save_settings() (
   umask 077

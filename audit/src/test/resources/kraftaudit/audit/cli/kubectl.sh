@@ -4,6 +4,9 @@
 printf '%s\n' "${*//$'\n'/ }" >>calls
 [ "$(wc -l <calls)" -ne "${FAIL:-0}" ] || { echo 'Error from server: request timed out' >&2; exit 1; }
 case "$*" in
+  'exec kraft-audit-trial'*) echo "openjdk version \"${IMAGE_JAVA:-25.0.3}\" 2026-04-21" ;;
+  wait*kraft-audit-trial) [ "${IMAGE:-}" != missing ] || exit 1 ;;
+  'create -f pods/trial') [ -z "${QUOTA:-}" ] || { echo 'Error from server (Forbidden): exceeded quota' >&2; exit 1; } ;;
   exec*'java -version'*) echo "openjdk version \"${JAVA:-25.0.3}\" 2026-04-21" ;;
   exec*'id -u'*) echo 1001:0 ;;
   exec*) [ -z "${CRASHED:-}" ] || exit 1; set -- "${@//\/proc\//$PWD/proc/}"; exec sh -c "${*: -1}" ;;

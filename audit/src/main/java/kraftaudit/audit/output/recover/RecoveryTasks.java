@@ -43,7 +43,7 @@ final class RecoveryTasks {
         Stream<String> checks = plan.voters().stream().filter(voter -> nodes.contains(voter.voter().id()))
             .flatMap(voter -> mustBeAsCopied(voter).stream()
                 .map(line -> "[ \"$node\" != " + voter.voter().id() + " ] || " + line));
-        return on(cluster, nodes, Stream.concat(Stream.of("stop_node", "save_settings"), checks).toList());
+        return on(cluster, nodes, Stream.concat(Stream.of("must_be_equipped", "stop_node", "save_settings"), checks).toList());
     }
 
     /** A history that is given up must not have grown either, because it could have topics by now that no plan has named. */

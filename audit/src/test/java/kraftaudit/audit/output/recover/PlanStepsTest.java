@@ -212,6 +212,22 @@ final class PlanStepsTest {
 
     @Slow
     @Test
+    void whatALaterStepLacksIsFoundBeforeTheStop() throws Exception {
+        recover("combined-node", "1");
+        Map<String, String> node = node(1, "node1/d1", "node1/d2");
+        node.put("STOP", "touch stopped");
+        Path java = Files.createDirectories(folder.resolve("java11/bin")).resolve("java");
+        assertTrue(Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"11.0.2\"'\n").toFile().setExecutable(true));
+
+        refuses(node, "KAFKA=$PWD/elsewhere " + command("Stop "), "set KAFKA");
+        refuses(node, "JAVA_HOME=$PWD/java11 " + command("Stop "), "need Java 17");
+        refuses(node, "OLD=$CONFIG/old " + command("Stop "), "cannot be written");
+        works(node, "KAFKA= START=true " + command("Stop "));
+        assertTrue(Files.exists(folder.resolve("stopped")));
+    }
+
+    @Slow
+    @Test
     void aStepChecksWhatItReliesOn() throws Exception {
         recover("reconfiguration", "1,7=new:9093");
         String place = command(PLACE);

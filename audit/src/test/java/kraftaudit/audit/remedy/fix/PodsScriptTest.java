@@ -51,7 +51,8 @@ class PodsScriptTest {
     private void refuses(String variables, String pods, String why) throws Exception {
         Shell ran = stop(variables, "sh", pods);
         assertTrue(ran.code() != 0 && ran.printed().contains(why), ran::printed);
-        assertEquals(List.of(), calls().stream().filter(call -> call.matches("(scale|delete|annotate) .*")).toList());
+        assertEquals(List.of(), calls().stream()
+            .filter(call -> call.matches("(scale|delete|annotate) .*") && !call.endsWith("-f pods/trial")).toList());
     }
 
     @Slow
@@ -72,6 +73,15 @@ class PodsScriptTest {
         refuses("JAVA=21.0.9", "k-0", "has no Java 25");
         assertEquals(0, stop("JAVA=21.0.9 IMAGE=newer", "sh", "k-0").code());
         assertEquals("newer", inManifest("image"));
+    }
+
+    @Test
+    void anotherImageIsTriedBeforeAnyPodIsStopped() throws Exception {
+        refuses("IMAGE=missing", "k-0", "does not start");
+        refuses("IMAGE=older IMAGE_JAVA=21.0.9", "k-0", "older has no Java 25");
+        assertEquals("older", new ObjectMapper().readTree(folder.resolve("pods/trial").toFile()).findValue("image").asString());
+        Shell full = stop("IMAGE=newer QUOTA=full", "sh", "k-0");
+        assertTrue(full.code() == 0 && full.printed().contains("was not tried"), full::printed);
     }
 
     @Test
