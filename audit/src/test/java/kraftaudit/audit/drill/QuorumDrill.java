@@ -42,17 +42,20 @@ final class QuorumDrill {
     /**
      * Takes a folder with VERSION (the jars) and VERSION.classpath for each release, a work folder, the first port, and seeds.
      * Each seed is a {@link VoterJob}, unless {@code --mistakes} stands before them. With {@code --hazards}, the job has one.
+     * With {@code --sides}, it is a {@link SidesDrill}.
      */
     public static void main(String[] arguments) throws Exception {
         Path releases = Path.of(arguments[0]);
         Path work = Path.of(arguments[1]);
         int port = Integer.parseInt(arguments[2]);
-        boolean ofMistakes = arguments[3].equals("--mistakes");
-        boolean ofHazards = arguments[3].equals("--hazards");
-        Function<Long, VoterJob> jobs = ofHazards ? VoterJob::withHazard : VoterJob::draw;
-        Map<String, List<Long>> seeds = Stream.of(arguments).skip(ofMistakes || ofHazards ? 4 : 3).map(Long::valueOf)
-            .collect(Collectors.groupingBy(seed -> ofMistakes ? RELEASES.get(Math.floorMod(seed, RELEASES.size()))
-                : jobs.apply(seed).release()));
+        String mode = arguments[3].startsWith("--") ? arguments[3] : "";
+        Function<Long, VoterJob> jobs = mode.equals("--hazards") ? VoterJob::withHazard : VoterJob::draw;
+        Map<String, List<Long>> seeds = Stream.of(arguments).skip(mode.isEmpty() ? 3 : 4).map(Long::valueOf)
+            .collect(Collectors.groupingBy(seed -> switch (mode) {
+                case "--mistakes" -> RELEASES.get(Math.floorMod(seed, RELEASES.size()));
+                case "--sides" -> SidesDrill.release(seed);
+                default -> jobs.apply(seed).release();
+            }));
         Map<String, Integer> verdicts = new TreeMap<>();
         for (String version : seeds.keySet()) {
             Installation kafka = Installation.of(version, Files.readString(releases.resolve(version + ".classpath")).strip(),
@@ -61,12 +64,15 @@ final class QuorumDrill {
                 kafka.home())) {
                 QuorumMachines.shareTools(kafka, tools);
                 for (long seed : seeds.get(version)) {
-                    ClusterShape shape = ofMistakes ? ClusterShape.PLAIN : jobs.apply(seed).shape();
+                    ClusterShape shape = mode.matches("--mistakes|--sides") ? ClusterShape.PLAIN : jobs.apply(seed).shape();
                     Instant begun = Instant.now();
                     try (QuorumMachines machines = new QuorumMachines(kafka, Files.createTempDirectory(work, seed + "-"), port,
                         shape)) {
-                        String result = ofMistakes ? new QuorumDrill(machines, seed).play()
-                            : new VoterJobDrill(machines, jobs.apply(seed), seed).play();
+                        String result = switch (mode) {
+                            case "--mistakes" -> new QuorumDrill(machines, seed).play();
+                            case "--sides" -> new SidesDrill(machines, seed).play();
+                            default -> new VoterJobDrill(machines, jobs.apply(seed), seed).play();
+                        };
                         long seconds = Duration.between(begun, Instant.now()).toSeconds();
                         System.out.println(seed + " " + version + " " + seconds + "s " + result);
                         verdicts.merge(result.startsWith("SOUND") ? "SOUND" : result.split(" \\(")[0], 1, Integer::sum);

@@ -128,6 +128,21 @@ final class QuorumOperator {
         throw new IllegalStateException("the plans do not end");
     }
 
+    /** Follows the audit up to the choice that it offers, and then the plan that keeps the side of a copy. */
+    void chooseSide(String copy) throws Exception {
+        done.add("| audit:");
+        JsonNode audit = ask("audit", "");
+        if (audit.get("plan").findValues("commands").stream().flatMap(JsonNode::valueStream)
+            .noneMatch(command -> command.asString().equals("kraft-audit plan COPIES --from=" + copy))) {
+            throw new IllegalStateException("the audit does not offer the side of " + copy);
+        }
+        follow(audit, false);
+        done.add("| plan:");
+        if (!follow(ask("plan", "--from=" + copy), false)) {
+            throw new IllegalStateException("the plan for the side of " + copy + " does not end");
+        }
+    }
+
     /** False if a step says to ask again. */
     private boolean follow(JsonNode answer, boolean recovering) throws Exception {
         boolean isHeld = false;

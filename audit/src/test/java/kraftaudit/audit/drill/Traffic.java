@@ -22,13 +22,15 @@ final class Traffic implements AutoCloseable {
     static final int PARTITIONS = 3;
 
     private final String brokers;
+    private final String topic;
     private final KafkaProducer<String, String> producer;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private int sent;
 
-    Traffic(String brokers) {
+    Traffic(String brokers, String topic) {
         this.brokers = brokers;
+        this.topic = topic;
         producer = new KafkaProducer<>(Map.of("bootstrap.servers", brokers, "acks", "all", "max.block.ms", 2_000),
             new StringSerializer(), new StringSerializer());
         clock.scheduleWithFixedDelay(this::send, 0, 100, TimeUnit.MILLISECONDS);
@@ -36,7 +38,7 @@ final class Traffic implements AutoCloseable {
 
     private void send() {
         String message = Integer.toString(++sent);
-        producer.send(new ProducerRecord<>(TOPIC, sent % PARTITIONS, null, message), (written, failure) -> {
+        producer.send(new ProducerRecord<>(topic, sent % PARTITIONS, null, message), (written, failure) -> {
             if (failure == null) {
                 acknowledged.add(message);
             }
@@ -52,7 +54,7 @@ final class Traffic implements AutoCloseable {
         Set<String> missing = new HashSet<>(acknowledged);
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", brokers,
             "auto.offset.reset", "earliest"), new StringDeserializer(), new StringDeserializer())) {
-            consumer.assign(IntStream.range(0, PARTITIONS).mapToObj(number -> new TopicPartition(TOPIC, number)).toList());
+            consumer.assign(IntStream.range(0, PARTITIONS).mapToObj(number -> new TopicPartition(topic, number)).toList());
             QuorumView.within(QuorumView.PATIENCE_SECONDS, () -> {
                 consumer.poll(Duration.ofSeconds(1)).forEach(record -> missing.remove(record.value()));
                 return missing.isEmpty();

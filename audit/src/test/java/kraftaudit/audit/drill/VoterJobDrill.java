@@ -36,7 +36,7 @@ final class VoterJobDrill {
         } catch (IllegalStateException broken) {
             return "NOT SET UP (" + broken.getMessage() + ") " + job;
         }
-        try (Traffic traffic = new Traffic(machines.brokerAddresses())) {
+        try (Traffic traffic = new Traffic(machines.brokerAddresses(), Traffic.TOPIC)) {
             if (!QuorumView.within(PATIENCE_SECONDS, () -> traffic.acknowledged() > 20)) {
                 return "NOT SET UP (no message was acknowledged) " + job;
             }
