@@ -110,7 +110,8 @@ public final class CommandLineTool {
             return commandLine(List.of(args), out, bytes, err, terminal).execute(args);
         }
         String[] rest = Arrays.copyOfRange(args, 1, args.length);
-        List<Path> paths = List.of("audit", "voters", "check", "describe").contains(args[0]) ? onlyPaths(rest) : List.of();
+        List<Path> paths = List.of("audit", "voters", "check", "describe", "incidents", "compare").contains(args[0])
+            ? onlyPaths(rest) : List.of();
         if (paths.isEmpty()) {
             CommandLine line = alone(args[0], out, bytes, err, terminal);
             if (line.getCommand() instanceof CaptureCommand command) {
@@ -122,6 +123,8 @@ public final class CommandLineTool {
             case "voters" -> new VotersCommand();
             case "check" -> new CheckCommand();
             case "describe" -> new DescribeCommand();
+            case "incidents" -> new IncidentsCommand();
+            case "compare" -> new CompareCommand();
             default -> new AuditCommand();
         };
         command.output().on(terminal);

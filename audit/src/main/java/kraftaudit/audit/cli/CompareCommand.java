@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
     "  kraft-audit compare --format json node1 node2 node3"})
 final class CompareCommand extends CaptureCommand {
     @Mixin
-    private FormatOption format;
+    private FormatOption format = new FormatOption();
 
     @Override
     public Formats formats() {

@@ -55,16 +55,16 @@ final class IncidentsCommand extends CaptureCommand {
     private Format format = Format.TEXT;
 
     @Mixin
-    private IncidentFilter wanted;
+    private IncidentFilter wanted = new IncidentFilter();
 
     @Mixin
-    private PeriodOptions period;
+    private PeriodOptions period = new PeriodOptions();
 
     @Option(names = "--details", description = "text: the whole post-mortem of each incident, and every routine event")
     private boolean details;
 
     @Mixin
-    private FailOnOption failOn;
+    private FailOnOption failOn = new FailOnOption();
 
     @Override
     public Formats formats() {

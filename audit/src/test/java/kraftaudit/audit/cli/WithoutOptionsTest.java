@@ -16,7 +16,8 @@ import picocli.CommandLine;
 class WithoutOptionsTest {
     @Test
     void everyOptionBeginsWithItsDefault() throws IllegalAccessException {
-        List<Supplier<CaptureCommand>> commands = List.of(AuditCommand::new, VotersCommand::new, DescribeCommand::new);
+        List<Supplier<CaptureCommand>> commands = List.of(AuditCommand::new, VotersCommand::new, DescribeCommand::new,
+            IncidentsCommand::new, CompareCommand::new);
         for (Supplier<CaptureCommand> command : commands) {
             CaptureCommand parsed = command.get();
             new CommandLine(parsed).setCaseInsensitiveEnumValuesAllowed(true).parseArgs();
@@ -43,7 +44,7 @@ class WithoutOptionsTest {
     @ValueSource(strings = {"../samples/reconfiguration", "../samples/emergencies/lost-quorum.tar.xz", "no such folder", "",
         "src/test/logs/disk-full", "src/test/logs/disk-full/node1/logs"})
     void theAnswerIsTheSame(String path) {
-        for (String command : List.of("audit", "voters", "describe")) {
+        for (String command : List.of("audit", "voters", "describe", "incidents", "compare")) {
             assertEquals(Ran.run(command, "--", path), Ran.run(command, path));
         }
     }
