@@ -51,14 +51,21 @@ final class LoggedTerms {
                 && (!now.hasLeader() || now.epoch() != before.epoch())) {
                 left.put(new Member(node, before.epoch()), line);
             }
-            if (isDated && line.message() instanceof RaftMessage.Committed commit) {
-                committed.putIfAbsent(new Member(node, commit.epoch()), line.time().millis());
-                ofCommitters.put(node, log.coverage());
-            }
-            if (isDated && line.message() instanceof RaftMessage.Left(int epoch, boolean led, long highWatermark) && led) {
-                highWatermarks.putIfAbsent(new Member(node, epoch), new Resignation(highWatermark, started));
+            if (isDated) {
+                addWatermark(line, log, started);
             }
             before = now;
+        }
+    }
+
+    private void addWatermark(NodeLog.RaftLine line, NodeLog log, long started) {
+        int node = log.nodeId().getAsInt();
+        if (line.message() instanceof RaftMessage.Committed commit) {
+            committed.putIfAbsent(new Member(node, commit.epoch()), line.time().millis());
+            ofCommitters.put(node, log.coverage());
+        }
+        if (line.message() instanceof RaftMessage.Left(int epoch, boolean led, long highWatermark) && led) {
+            highWatermarks.putIfAbsent(new Member(node, epoch), new Resignation(highWatermark, started));
         }
     }
 

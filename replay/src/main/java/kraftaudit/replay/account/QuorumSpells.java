@@ -92,11 +92,8 @@ final class QuorumSpells {
     }
 
     private void addEnd(Term term, List<QuorumSpell> all) {
-        boolean isLast = leadership.at(When.NEVER).orElseThrow() == term;
         boolean isIdle = logged.committedNothing(term);
-        boolean endsLog = isLast && (SilentEnd.shownUntil(quorum) - term.last() > Leadership.PATIENCE_MS
-            || logged.isLastLeader(term) && filesEnd - logged.left(term.leader(), term.epoch()) > Leadership.PATIENCE_MS);
-        if (!term.brokeOff() && !endsLog && !(isIdle && term.successor().isPresent()) || quorum.isUndone(term.last() + 1)) {
+        if (!term.brokeOff() && !endsLog(term) && !(isIdle && term.successor().isPresent()) || quorum.isUndone(term.last() + 1)) {
             return;
         }
         long next = term.successor().orElse(filesEnd);
@@ -123,6 +120,13 @@ final class QuorumSpells {
                 evidence.by(Inference.LONG_WAITS)));
         }
         all.add(new QuorumSpell(QuorumSpell.State.NO_COMMITS, new Span(atFault(from, term), until), evidence));
+    }
+
+    /** Whether it is the last term, and the files go on well beyond it. */
+    private boolean endsLog(Term term) {
+        return leadership.at(When.NEVER).orElseThrow() == term
+            && (SilentEnd.shownUntil(quorum) - term.last() > Leadership.PATIENCE_MS || logged.isLastLeader(term)
+                && filesEnd - logged.left(term.leader(), term.epoch()) > Leadership.PATIENCE_MS);
     }
 
     /** After a leader that committed nothing, the mere election of the last one does not show that the quorum works again. */
