@@ -88,8 +88,13 @@ public final class WrittenJars {
 
     /** Adds KIP-1262. A level above 34 has to be added too. */
     public WrittenJars clusterId(int key, int level) {
-        methods.put("isClusterIdSupported", level);
-        return clusterIdRecord(key);
+        return method("isClusterIdSupported", level).clusterIdRecord(key);
+    }
+
+    /** Adds a method that is true from that level on. */
+    public WrittenJars method(String name, int level) {
+        methods.put(name, level);
+        return this;
     }
 
     public WrittenJars clusterIdRecord(int key) {

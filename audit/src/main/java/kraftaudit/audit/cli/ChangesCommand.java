@@ -141,7 +141,7 @@ final class ChangesCommand extends CaptureCommand {
             page.line(0, 2, "What changed for this principal. The log does not record who made a change.");
         }
         out.print(page);
-        ChangesText text = new ChangesText(out::print, output().style(), details);
+        ChangesText text = new ChangesText(out::print, output().style(), details, analysis.profile().levels());
         Import.of(analysis.cluster()).ifPresent(text::mark);
         if (net) {
             text.net(changes.net());

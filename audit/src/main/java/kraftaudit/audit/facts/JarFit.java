@@ -59,12 +59,14 @@ final class JarFit {
 
     /**
      * A newer release has to read the files, so it is normally no obstacle. But it may give the record to a level that was still
-     * unstable in the release that wrote them, and must not fail that one.
+     * unstable in the release that wrote them, and must not fail that one. A registration can be older than the controller's
+     * release, which supports at least the levels in the log.
      */
     private static Optional<JarEvidence> ofNewerRelease(KafkaBuild build, List<DirectoryScan> scans) {
-        int first = firstLevel(build).orElse(ClusterIdRequirement.NO_LEVEL);
+        int first = firstLevel(build).orElse(1);
         return events(scans).filter(Event.RegisterController.class::isInstance)
             .flatMap(event -> highestLevel((Event.RegisterController) event).stream()).max(Integer::compare)
+            .map(registered -> levels(scans).reduce(registered, Math::max))
             .filter(supported -> supported < build.levels().stable() && levels(scans).anyMatch(level -> level >= first))
             .map(supported -> new JarEvidence(build, Outcome.NEWER_THAN_CONTROLLERS, supported));
     }

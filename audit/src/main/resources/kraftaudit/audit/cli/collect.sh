@@ -641,7 +641,7 @@ has_jars() {
     return 1
 }
 
-# jars LOG_DIRECTORY: those of the first folder that has any, unless the audit knows their release
+# jars LOG_DIRECTORY: those of the first folder that has any, unless the audit knows their release. It reads 64 MiB at most.
 jars() {
     [ -d "$1/__cluster_metadata-0" ] || return 0
     left=$(installations "$1")$newline libs=
@@ -656,7 +656,7 @@ jars() {
         version=${version#kafka-metadata-}
         version=${version#kafka-server-common-}
         case ${version%.jar} in @KNOWN@ | '*' | *sources | *javadoc | *-test | *-tests | *-fixtures) continue ;; esac
-        [ -f "$jar" ] && [ -r "$jar" ] && content "$jar" 4<"$jar" ||
+        [ -f "$jar" ] && [ -r "$jar" ] && [ "$(length "$jar")" -le 67108864 ] && content "$jar" 4<"$jar" ||
             warn "could not copy $jar, so the cluster id check can be undecided"
     done
 }

@@ -151,11 +151,32 @@ class KafkaJarsTest {
     }
 
     @Test
+    void unclearJarsOfANewerReleaseChangeNoAnswer() throws Exception {
+        String sample = Samples.folder("dynamic-4.1").toString();
+        assertHas(control(sample, libs(later().clusterIdRecord(31).stable(35), "4.5.0")), "NOT_APPLICABLE");
+    }
+
+    /** A controller does not always register again after an upgrade (KAFKA-20247). */
+    @Test
+    void aLevelInTheLogCountsForMoreThanAnOldRegistration() throws Exception {
+        assertHas(control(written("mv 36"), libs(later().clusterId(31, 36).stable(36), "4.6.0")), "FAIL");
+    }
+
+    @Test
+    void theIdOfAnotherClusterGivesNoLevel() throws Exception {
+        WrittenJars jars = later().clusterIdRecord(31).method("isMirrorClusterIdSupported", 35);
+        assertHas(control(written("mv 35"), libs(jars, "4.6.0")), "INCOMPLETE");
+        assertHas(control(written("mv 35"), libs(jars.clusterId(31, 36), "4.6.1")), "NOT_APPLICABLE");
+    }
+
+    @Test
     void theJarsNameTheLevels() throws Exception {
         String capture = written("mv 36");
         String libs = libs(later(), "4.6.0");
         assertHas(Ran.run("audit", "--details", capture, libs).flat(), "36 (4.6-IV0) from high watermark 8");
         assertHas(Ran.run("timeline", "--format", "csv", capture, libs).out(), "36 (4.6-IV0)");
+        assertHas(Ran.run("changes", capture, libs).flat(), "36 (4.6-IV0)");
+        assertHas(Ran.run("audit", "--details", written("mv 36; mv 35"), libs).flat(), "36 (4.6-IV0) or above");
     }
 
     @Test
@@ -273,6 +294,17 @@ class KafkaJarsTest {
         Ran collector = Ran.run("collect", "--into", evidence.toString(), node);
         assertEquals(0, collector.code(), collector.out() + collector.err());
         assertHas(control(evidence.toString()), result);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theScriptLeavesAJarThatIsTooLargeToBeRead() throws Exception {
+        String node = written("mv 35") + "/node1";
+        Path libs = later().write(folder.resolve("capture/libs"), "4.6.0");
+        try (RandomAccessFile file = new RandomAccessFile(libs.resolve("kafka-metadata-4.6.0.jar").toFile(), "rw")) {
+            file.setLength((64 << 20) + 1);
+        }
+        assertTrue(Files.size(Path.of(byScript(node))) < 1 << 20);
     }
 
     @Test

@@ -17,14 +17,17 @@ public record KafkaBuild(String version, List<String> files, JarRecords records,
 
     /** The first level that has the ClusterIdRecord; empty if there is no such record, or the jars do not show one level. */
     public OptionalInt clusterIdLevel() {
-        List<Integer> found = levels.supports().entrySet().stream().filter(method -> method.getKey().contains("ClusterId"))
+        List<Integer> found = levels.supports().entrySet().stream().filter(method -> isOfClusterId(method.getKey()))
             .map(Map.Entry::getValue).distinct().toList();
         return records.clusterId().isPresent() && found.size() == 1 ? OptionalInt.of(found.getFirst()) : OptionalInt.empty();
     }
 
     /** Whether neither jar has a trace of KIP-1262. */
     public boolean lacksClusterId() {
-        return !records.mentionsClusterId()
-            && levels.supports().keySet().stream().noneMatch(name -> name.startsWith("isClusterId"));
+        return !records.mentionsClusterId() && levels.supports().keySet().stream().noneMatch(KafkaBuild::isOfClusterId);
+    }
+
+    private static boolean isOfClusterId(String method) {
+        return method.startsWith("isClusterId");
     }
 }

@@ -3,7 +3,7 @@ package kraftaudit.audit.facts.words;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import kraftaudit.audit.print.Times;
-import kraftaudit.reader.settings.MetadataVersions;
+import kraftaudit.reader.settings.LevelNames;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ConfigResource;
@@ -20,6 +20,10 @@ public final class ChangeSentences {
 
     /** One change of one entity. */
     public static String of(Change change) {
+        return of(change, LevelNames.BUILT_IN);
+    }
+
+    public static String of(Change change, LevelNames levels) {
         String name = change.entity().name();
         if (!change.entity().isNamed() && change.entity().kind() != Kind.PARTITION) {
             return change.entity().kind() == Kind.TOPIC ? "topic with id " + name + " deleted; no copy has its name"
@@ -27,7 +31,7 @@ public final class ChangeSentences {
         }
         return switch (change.entity().kind()) {
             case CLUSTER -> each(change, NodeSentences::cluster);
-            case FEATURE -> each(change, difference -> step(name, difference)) + release(change);
+            case FEATURE -> each(change, difference -> step(name, difference)) + release(change, levels);
             case CONTROLLER, BROKER -> NodeSentences.node(change);
             case TOPIC -> "topic " + name + " "
                 + (change.action() == Action.CHANGED ? "deleted and created again" : change.action());
@@ -57,10 +61,10 @@ public final class ChangeSentences {
     }
 
     /** The release that a level of metadata.version belongs to. */
-    private static String release(Change change) {
+    private static String release(Change change, LevelNames levels) {
         return change.entity().name().equals("metadata.version") && change.of("level").after() instanceof Value.Number level
-            && MetadataVersions.isKnown((int) level.number())
-            ? " (" + MetadataVersions.name((int) level.number()) + ")" : "";
+            && levels.isKnown((int) level.number())
+            ? " (" + levels.name((int) level.number()) + ")" : "";
     }
 
     private static String each(Change change, Function<Difference, String> words) {

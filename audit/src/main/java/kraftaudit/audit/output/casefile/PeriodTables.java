@@ -128,7 +128,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
             CaptureHistory cluster = account.analysis().cluster();
             out.accept(new Page(Style.PLAIN).line(0, 2, Words.cluster(cluster)).toString());
             new ClusterChanges(all.capture, cluster, Wanted.ALL, account.offsets())
-                .groups(new ChangesText(out, Style.PLAIN, true));
+                .groups(new ChangesText(out, Style.PLAIN, true, account.analysis().profile().levels()));
             out.accept("\n");
         }
     }

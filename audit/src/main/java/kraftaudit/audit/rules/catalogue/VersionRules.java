@@ -13,6 +13,7 @@ import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.Rule;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Verdict;
+import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.settings.MetadataVersions;
 import kraftaudit.replay.copy.Step;
 
@@ -52,24 +53,24 @@ final class VersionRules {
                 boolean here = step.known() && step.value().isPresent();
                 if (here && last != null && own.has(step.offset())) {
                     verdict.examined();
-                    falls(verdict, step, last.value().orElseThrow(), step.value().get(), input.profile().firstLevel());
+                    falls(verdict, step, last.value().orElseThrow(), step.value().get(), input.profile());
                 }
                 last = here ? step : null;
             }
         }
     }
 
-    private static void falls(Verdict verdict, Step<Integer> step, int from, int to, int firstLevel) {
+    private static void falls(Verdict verdict, Step<Integer> step, int from, int to, Profile profile) {
         if (to >= from) {
             return;
         }
-        List<Integer> changes = MetadataVersions.formatChanges(to, Math.min(from, firstLevel));
+        List<Integer> changes = MetadataVersions.formatChanges(to, Math.min(from, profile.firstLevel()));
         // A build that writes ClusterIdRecord at a level of a released Kafka has its own meanings for the levels above.
         boolean foreign = changes.size() < MetadataVersions.formatChanges(to, from).size();
         String across = changes.isEmpty()
             ? foreign ? "; what these levels change in this build is not known" : "; no level between changes the format"
             : "; the format changes at " + String.join(", ", changes.stream().map(MetadataVersions::shown).toList());
         verdict.broken(changes.isEmpty() ? NOTE : IRREGULAR, Where.cause(step.record()), "metadata.version " + to,
-            MetadataVersions.shown(from) + " or above", "down from " + from + across);
+            profile.levels().shown(from) + " or above", "down from " + from + across);
     }
 }

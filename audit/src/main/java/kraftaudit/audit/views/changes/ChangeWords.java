@@ -7,6 +7,7 @@ import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.facts.words.PartitionSentences;
 import kraftaudit.audit.print.English;
+import kraftaudit.reader.settings.LevelNames;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Kind;
@@ -20,7 +21,11 @@ public final class ChangeWords {
 
     /** What a group of changes amounts to, on one line. */
     public static String of(ChangeGroup group) {
-        return of(group, group.cause().map(cause -> ChangeSentences.of(cause.change())).orElse(""));
+        return of(group, LevelNames.BUILT_IN);
+    }
+
+    static String of(ChangeGroup group, LevelNames levels) {
+        return of(group, group.cause().map(cause -> ChangeSentences.of(cause.change(), levels)).orElse(""));
     }
 
     /** @param head the words for its cause */

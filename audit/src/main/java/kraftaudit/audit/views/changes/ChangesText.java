@@ -10,6 +10,7 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Page;
 import kraftaudit.audit.print.Style;
 import kraftaudit.audit.print.Times;
+import kraftaudit.reader.settings.LevelNames;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Kind;
@@ -25,6 +26,7 @@ public final class ChangesText implements Consumer<ChangeGroup> {
     private final Consumer<String> out;
     private final Style style;
     private final boolean details;
+    private final LevelNames levels;
     private String day = "";
     private long groups;
     private Optional<Import> imported = Optional.empty();
@@ -35,10 +37,11 @@ public final class ChangesText implements Consumer<ChangeGroup> {
     private boolean unproven;
 
     /** @param details whether every change of a group gets a line of its own */
-    public ChangesText(Consumer<String> out, Style style, boolean details) {
+    public ChangesText(Consumer<String> out, Style style, boolean details, LevelNames levels) {
         this.out = out;
         this.style = style;
         this.details = details;
+        this.levels = levels;
     }
 
     /** Tells the changes of this transaction as imported. */
@@ -49,10 +52,10 @@ public final class ChangesText implements Consumer<ChangeGroup> {
     private String words(ChangeGroup group) {
         Change first = group.first().change();
         if (imported.isEmpty() || !imported.get().has(first.at()) || first.entity().kind() == Kind.CLUSTER) {
-            return ChangeWords.of(group);
+            return ChangeWords.of(group, levels);
         }
         return "imported from ZooKeeper: " + (first.entity().kind() == Kind.TOPIC
-            ? ChangeWords.of(group, "topic " + first.entity().name()) : ChangeWords.of(group));
+            ? ChangeWords.of(group, "topic " + first.entity().name()) : ChangeWords.of(group, levels));
     }
 
     /** How many groups there were. */
