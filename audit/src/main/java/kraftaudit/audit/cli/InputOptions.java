@@ -38,9 +38,10 @@ final class InputOptions {
     private List<Path> paths = List.of();
 
     @Option(names = "--profile", paramLabel = "NAME|FILE",
-        description = "which record key and metadata.version level carry KIP-1262: kip-1262, kip-1262-draft, "
-            + "numbers such as key=29,level=31, or a JSON file with name, apiKey, schema, firstLevel. With a profile, a missing "
-            + "record fails the check; by default it fails only if the files show that this Kafka writes the record. "
+        description = "the record key and metadata.version level of KIP-1262, if you cannot give Kafka's jars as a PATH: "
+            + "numbers such as key=29,level=31, a JSON file with name, apiKey, schema, firstLevel, or the drafts kip-1262 and "
+            + "kip-1262-draft, which can fail a healthy cluster. With a profile, a missing record fails the check; by default "
+            + "it fails only if the log or the jars show that this Kafka writes the record. "
             + "The value none states that this Kafka does not implement KIP-1262")
     private Optional<String> profile = Optional.empty();
 
