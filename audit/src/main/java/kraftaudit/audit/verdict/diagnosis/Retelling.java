@@ -83,7 +83,9 @@ record Retelling(IncidentAccount account, List<Group> groups, Optional<Blame> ca
                 || cause.filter(group.blame()::equals).isPresent())
             .sorted(Comparator.comparing(group -> !group.blame().kind().isShown())).toList();
         boolean isAgreed = cause.isPresent() || taken.stream().flatMap(Group::delays).findAny().isPresent();
-        return isAgreed ? Optional.of(new Retelling(account, taken, cause)) : Optional.empty();
+        // A delay that nothing else went with is already told whole, with its longest wait.
+        boolean saysMore = !account.triggers().isEmpty() || taken.size() > 1;
+        return isAgreed && saysMore ? Optional.of(new Retelling(account, taken, cause)) : Optional.empty();
     }
 
     /** A node can fail twice in one incident. */
