@@ -89,7 +89,7 @@ public final class CaptureLoader {
         List<CaptureHistory> replayed = CapturedNodes.withWholeNodes(sorted.present(), capture.others());
         SecondMachines second = textFiles.isEmpty() ? SecondMachines.NONE
             : SecondMachines.of(replayed, capture.others(), cluster -> sorted.lineageOf(cluster, TextLogs.NONE));
-        NodeFolders folders = NodeFolders.of(scans, second::hold);
+        NodeFolders folders = NodeFolders.of(scans, second::hold, second::configuredId);
         TextLogs textLogs = textFiles.isEmpty() ? TextLogs.NONE
             : TextLogReading.read(capture, scans, records, folders, settings, progress::read);
         Witnessed files = look.again(taking, progress::read);

@@ -13,6 +13,7 @@ import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lineage.UnrelatedLogs;
+import kraftaudit.replay.quorum.evidence.Registrations;
 import kraftaudit.replay.textlog.Ending;
 import kraftaudit.replay.textlog.KafkaProcess;
 import kraftaudit.replay.textlog.NodeLog;
@@ -36,7 +37,7 @@ final class ClusterLogs {
             Optional<CaptureHistory> owner = owner(log, all, folders);
             if (owner.isPresent()) {
                 ofOthers.addAll(log.files());
-                if (owner.get() == cluster && !second.isOfClone(log)) {
+                if (owner.get() == cluster && !second.isOfClone(log) && !hasMovedOn(log, logs, cluster, folders)) {
                     nodes.add(second.isOfBroker(log) ? ofUnknownNode(log) : log);
                 }
             } else if (log.clusterId().isEmpty() && endsWithFailure(log) && cluster == all.get(0)) {
@@ -45,6 +46,14 @@ final class ClusterLogs {
         }
         nodes.forEach(log -> log.files().forEach(ofOthers::remove));
         return new TextLogs(nodes, logs.files().stream().filter(file -> !ofOthers.contains(file.name())).toList());
+    }
+
+    /** Whether a node has gone on at another machine since this one got a new id, so that the log is no longer the node's. */
+    private static boolean hasMovedOn(NodeLog log, TextLogs logs, CaptureHistory cluster, NodeFolders folders) {
+        return folders.wasRenumbered(log, logs) && cluster.main().stream()
+            .flatMap(main -> Registrations.of(cluster, main).all().stream())
+            .anyMatch(later -> later.logged() && later.node() == log.nodeId().orElseThrow()
+                && later.at().timestamp() > log.last().utc().orElse(Long.MAX_VALUE));
     }
 
     static List<DirectoryScan> scansOf(List<CaptureHistory> all) {

@@ -3,8 +3,10 @@ package kraftaudit.audit.facts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.facts.replicas.BorrowedId;
+import kraftaudit.audit.facts.replicas.OwnFolder;
 import kraftaudit.audit.facts.replicas.TakenId;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.directory.DirectoryScan;
@@ -22,11 +24,13 @@ import kraftaudit.replay.textlog.NodeLog;
  * The machines that ran with the node id of another one: a node that was given that id, or the nodes of a clone. Their text
  * logs must not be joined with those of the id's owner, where each of their starts would look like the restart after a kill.
  *
+ * @param disks  the machines whose disks have the id of another copy, and whose settings have an id of their own
  * @param clones the copies on the other side of a clone
  * @param rest   all other copies of those clusters
  */
-record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<CopyId> clones, List<CopyId> rest) {
-    static final SecondMachines NONE = new SecondMachines(List.of(), List.of(), List.of(), List.of());
+record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<OwnFolder> disks, List<CopyId> clones,
+    List<CopyId> rest) {
+    static final SecondMachines NONE = new SecondMachines(List.of(), List.of(), List.of(), List.of(), List.of());
 
     /** @param lineage that of a cluster. Only what its copies show is used */
     static SecondMachines of(List<CaptureHistory> all, List<CapturedFile> others, Function<CaptureHistory, Lineage> lineage) {
@@ -38,7 +42,14 @@ record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<
             }
         }
         List<NodeCopy> nodes = ifIdsRepeat(ClusterLogs.scansOf(all), others);
-        return new SecondMachines(BorrowedId.among(nodes), TakenId.among(nodes), clones, rest);
+        return new SecondMachines(BorrowedId.among(nodes), TakenId.among(nodes), withClonedDisks(nodes), clones, rest);
+    }
+
+    private static List<OwnFolder> withClonedDisks(List<NodeCopy> nodes) {
+        return nodes.stream().filter(node -> node.settings().stream().flatMapToInt(own -> own.nodeId().stream())
+                .anyMatch(id -> id != node.id()))
+            .filter(node -> nodes.stream().anyMatch(other -> other != node && other.id() == node.id()))
+            .map(node -> new OwnFolder(node, nodes)).toList();
     }
 
     private static boolean isCopiedClone(Break event) {
@@ -62,6 +73,12 @@ record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<
     /** Whether a file lies nearer to the directory of such a machine than to the owner's. */
     boolean hold(String file) {
         return brokers.stream().anyMatch(broker -> broker.holds(file)) || isOfClone(file);
+    }
+
+    /** The node id in the settings, for a file of a machine with a cloned disk. */
+    Optional<Integer> configuredId(String file) {
+        return disks.stream().filter(folder -> folder.holds(file)).findFirst()
+            .map(folder -> folder.machine().settings().orElseThrow().nodeId().orElseThrow());
     }
 
     boolean isOfBroker(NodeLog log) {

@@ -35,6 +35,7 @@ import kraftaudit.replay.copy.order.EmptiedDisks;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.lineage.UnrelatedLogs;
+import kraftaudit.replay.textlog.lives.NodeFolders;
 
 /** The nodes of a capture, by cluster. The directories of one node can have different cluster ids. Thread-safe. */
 public final class CapturedNodes {
@@ -195,7 +196,9 @@ public final class CapturedNodes {
     private synchronized Map<Integer, ServerSettings> printed(CaptureHistory cluster) {
         return printed.computeIfAbsent(cluster, any -> {
             Map<Integer, ServerSettings> byId = new TreeMap<>();
-            textLogs.apply(cluster).nodes().forEach(log -> log.nodeId()
+            TextLogs logs = textLogs.apply(cluster);
+            NodeFolders folders = NodeFolders.of(cluster.scans().toList());
+            logs.nodes().stream().filter(log -> !folders.wasRenumbered(log, logs)).forEach(log -> log.nodeId()
                 .ifPresent(id -> log.settings().ifPresent(settings -> byId.put(id, settings))));
             return byId;
         });

@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.MetaProperties;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.textlog.NodeLog;
 
 /** Finds the node in whose folder a text log lies, such as {@code broker-0/logs/pod.log} beside {@code broker-0/data}. */
 public final class NodeFolders {
@@ -20,22 +23,28 @@ public final class NodeFolders {
     /** The nodes whose log directories are in each folder, at any depth. */
     private final Map<String, Set<Node>> below = new HashMap<>();
     private final Predicate<String> ofSecondMachine;
+    private final Function<String, Optional<Integer>> configuredId;
 
     /** What meta.properties says. */
     public record Node(int id, Optional<String> clusterId) {
     }
 
-    private NodeFolders(Predicate<String> ofSecondMachine) {
+    private NodeFolders(Predicate<String> ofSecondMachine, Function<String, Optional<Integer>> configuredId) {
+        this.configuredId = configuredId;
         this.ofSecondMachine = ofSecondMachine;
     }
 
     public static NodeFolders of(List<DirectoryScan> scans) {
-        return of(scans, file -> false);
+        return of(scans, _ -> false, _ -> Optional.empty());
     }
 
-    /** @param ofSecondMachine accepts the files of a machine that runs with the id of another */
-    public static NodeFolders of(List<DirectoryScan> scans, Predicate<String> ofSecondMachine) {
-        NodeFolders folders = new NodeFolders(ofSecondMachine);
+    /**
+     * @param ofSecondMachine accepts the files of a machine that runs with the id of another
+     * @param configuredId    for a file of a machine with a cloned disk, the node id in its settings
+     */
+    public static NodeFolders of(List<DirectoryScan> scans, Predicate<String> ofSecondMachine,
+        Function<String, Optional<Integer>> configuredId) {
+        NodeFolders folders = new NodeFolders(ofSecondMachine, configuredId);
         for (FileReading<MetaProperties> file : scans.stream().flatMap(scan -> scan.metaProperties().stream()).toList()) {
             file.value().filter(meta -> meta.nodeId().isPresent())
                 .ifPresent(meta -> folders.add(file.file().name(), new Node(meta.nodeId().getAsInt(), meta.clusterId())));
@@ -55,6 +64,11 @@ public final class NodeFolders {
         return ofSecondMachine.test(file);
     }
 
+    /** Like {@link #nodeOf}, but a process on a cloned disk has the id of its settings. */
+    Optional<Node> writerOf(String file) {
+        return nodeOf(file).map(disk -> new Node(configuredId.apply(file).orElse(disk.id()), disk.clusterId()));
+    }
+
     Set<Node> all() {
         return below.getOrDefault("", Set.of());
     }
@@ -67,6 +81,14 @@ public final class NodeFolders {
         }
         Set<Node> nodes = below.getOrDefault(folder, Set.of());
         return nodes.size() == 1 ? nodes.stream().findFirst() : Optional.empty();
+    }
+
+    /** Whether the machine that ran a node last has since started as the node in whose folder that log is. */
+    public boolean wasRenumbered(NodeLog log, TextLogs all) {
+        Optional<Node> owner = log.current().flatMap(last -> nodeOf(last.line().file()))
+            .filter(node -> node.id() != log.nodeId().orElse(node.id()));
+        return owner.stream().flatMap(node -> all.ofNode(node.id()).stream()).flatMap(own -> own.processes().stream())
+            .anyMatch(later -> later.first().compareTo(log.last()) > 0 && nodeOf(later.line().file()).equals(owner));
     }
 
     /** Ends with a slash, unless it is the top of the capture. */

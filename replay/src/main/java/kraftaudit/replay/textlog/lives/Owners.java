@@ -15,6 +15,7 @@ import kraftaudit.reader.collect.Months;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Writer;
 import kraftaudit.replay.textlog.Field;
+import kraftaudit.replay.textlog.RaftState;
 
 /**
  * Finds the node and the cluster of runs that do not name them, such as a start that failed early or the log of the authorizer.
@@ -66,7 +67,7 @@ final class Owners {
         inherit(ofProcesses, run -> new Scope(run.line.file(), run.writer), false);
         inherit(ofProcesses, run -> new Scope(ownFolder(run) + family(run), run.writer), false);
         inherit(ofProcesses, run -> new Scope(ownFolder(run), run.writer), true);
-        ofProcesses.stream().collect(Collectors.groupingBy(run -> folders.nodeOf(run.line.file())))
+        ofProcesses.stream().collect(Collectors.groupingBy(run -> folders.writerOf(run.line.file())))
             .forEach((node, inFolder) -> node.ifPresent(owner -> adoptFolder(inFolder, owner.id())));
         inherit(ofProcesses.stream().filter(run -> !folder(run).equals(ownFolder(run))).toList(),
             run -> new Scope(folder(run), run.writer), true);
@@ -126,14 +127,22 @@ final class Owners {
     private static void adoptStartsUnderFormerId(List<Run> ofLog, int node) {
         Comparator<Run> byBeginning = Comparator.comparingLong(run -> run.first.written());
         List<Run> former = ofLog.stream().filter(run -> run.node != Context.NO_NODE && run.node != node).toList();
-        boolean neverRan = former.stream().min(byBeginning)
-            .filter(first -> first.hasStart || first.has(Life.NO_HIGH_WATERMARK)).isPresent()
-            && former.stream().noneMatch(run -> run.has(Life.READY));
-        boolean wasRenumbered = ofLog.stream().filter(run -> run.node == node && run.hasStart)
+        boolean showsStart = former.stream().min(byBeginning)
+            .filter(first -> first.hasStart || first.has(Life.NO_HIGH_WATERMARK)).isPresent();
+        boolean neverRan = (showsStart || neverKnewLeader(former)) && former.stream().noneMatch(run -> run.has(Life.READY));
+        boolean wasRenumbered = ofLog.stream().filter(run -> run.node == node)
+            .filter(run -> run.hasStart || run.raft.transitions().anyMatch(Transition::isStart))
             .anyMatch(start -> former.stream().allMatch(run -> run.last.written() < start.first.written()));
         if (neverRan && wasRenumbered) {
             former.forEach(run -> run.node = node);
         }
+    }
+
+    /** A filter can remove the lines of a start, and leave the transitions of the Raft client. */
+    private static boolean neverKnewLeader(List<Run> runs) {
+        List<Transition> transitions = runs.stream().flatMap(run -> run.raft.transitions()).toList();
+        return transitions.stream().anyMatch(Transition::isStart)
+            && transitions.stream().allMatch(transition -> transition.to().role() == RaftState.Role.WITHOUT_LEADER);
     }
 
     /** The only log in a node's folder is that node's, unless a line or a number in the file's name points to another. */

@@ -90,6 +90,10 @@ final class RaftLines {
         return steps;
     }
 
+    Stream<Transition> transitions() {
+        return steps.stream().flatMap(step -> step.transition.stream());
+    }
+
     Stream<RaftMessage> messages() {
         return steps.stream().flatMap(step -> step.messages.stream());
     }
