@@ -15,6 +15,7 @@ import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.verdict.table.QuorumWords;
+import kraftaudit.replay.quorum.changes.Effect;
 import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.changes.QuorumChange.Outcome;
 import kraftaudit.replay.quorum.changes.QuorumChanges;
@@ -53,7 +54,7 @@ final class ChangesCompleted implements PeriodControl {
     }
 
     private Optional<Judgement> unrepaired(QuorumChange change) {
-        if (change.outcome() != Outcome.LOST || LostChanges.acceptance(change, request).isPresent()) {
+        if (change.outcome() != Outcome.LOST || isUpgrade(change) || LostChanges.acceptance(change, request).isPresent()) {
             return Optional.empty();
         }
         Optional<QuorumChange> retry = QuorumChanges.of(analysis.quorum()).retryOf(change);
@@ -65,6 +66,11 @@ final class ChangesCompleted implements PeriodControl {
             + OpenChanges.describe(change) + ".", NextStep.of("Repeat the change, and copy the controllers again. If it was "
                 + "given up on purpose, record that with --accept " + accept + ".", "--accept", accept))
             .shownBy(FateWords.reason(change), FateWords.evidence(change)));
+    }
+
+    /** It changes no voter. That is also why the elections of a static quorum need no witness. */
+    private static boolean isUpgrade(QuorumChange change) {
+        return change.kind() == Effect.Kind.TO_DYNAMIC;
     }
 
     /** A dynamic quorum records each change. A static one does not, so unknown voters mean that a change is possible. */
@@ -84,6 +90,9 @@ final class ChangesCompleted implements PeriodControl {
             .filter(retry -> retry.outcome() == Outcome.COMMITTED).ifPresent(retry -> sentences.add("The lost change ("
                 + FateWords.summary(lost) + ") was repeated successfully" + Times.ifKnown(" at ", retry.timestamp().orElse(-1))
                 + (period.allChanges().contains(retry) ? "." : ", outside the period."))));
+        if (LostChanges.of(period).anyMatch(ChangesCompleted::isUpgrade)) {
+            sentences.add("The lost upgrade to a dynamic quorum changed no voter.");
+        }
         UnfinishedChange.of(period).ifPresent(change -> sentences.add(change.sentence()));
         period.coverage().last().facts().flatMap(facts -> SignWords.sentence(facts.voters().verdict())).ifPresent(sentences::add);
         return String.join(" ", sentences);

@@ -73,7 +73,7 @@ class CheckCommandTest {
         changes-completed   | PASS           | lost-voter-change                | --until 50
         changes-completed   | FAIL           | lost-voter-change                | --until 54
         changes-completed   | FAIL           | lost-addition-healed.xz          | ''
-        changes-completed   | FAIL           | lost-upgrade-unnamed.xz          | ''
+        changes-completed   | PASS           | lost-upgrade-unnamed.xz          | ''
         changes-completed   | INCOMPLETE     | lost-voter-change/node1          | ''
         changes-completed   | INCOMPLETE     | list-hides-gap.xz                | ''
         cluster-id-recorded | PASS           | cluster-id-at-upgrade            | ''
