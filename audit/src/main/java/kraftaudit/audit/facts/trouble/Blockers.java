@@ -35,9 +35,12 @@ final class Blockers {
         List<LogEvent> recent = own.stream().filter(event -> process.last().millis() - event.last().millis() <= RECENT)
             .filter(event -> !hasRegistered || !event.is("DUPLICATE_BROKER")).toList();
         RecentErrors errors = RecentErrors.of(node);
+        // A filter can have removed the start with which the node recovered, and went on to fetch records.
+        long last = process.last().millis();
+        boolean mayBeOver = node.coverage().wentOnAfter(process.last()) && !node.coverage().covers(Lines.LIFE, last, last);
         // A log directory stays offline until the next start, so its error is not repeated.
         List<LogEvent> blockers = own.stream()
-            .filter(event -> event.role() == Role.BLOCKER && recent.contains(event) && !errors.hasStopped(event)
+            .filter(event -> event.role() == Role.BLOCKER && recent.contains(event) && !errors.hasStopped(event) && !mayBeOver
                 || event.is("LOG_DIR_ERROR"))
             .filter(event -> remedies.of(node, event).isEmpty()).toList();
         boolean startHangs = process.startup().isPresent() && process.last().millis() - process.first().millis() > STUCK;

@@ -13,6 +13,7 @@ import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.history.StallOutages;
 import kraftaudit.audit.facts.trouble.LogTrouble.Kind;
 import kraftaudit.reader.batch.Sorted;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.Absences;
 import kraftaudit.replay.account.nodes.Blame;
@@ -61,8 +62,9 @@ public record Troubles(List<LogTrouble> all) {
                 .filter(missing -> cluster.isEmpty() || isBorneOut(missing, node.nodeId().orElseThrow(), cluster.get()))
                 .forEach(missing -> all.add(LogTrouble.of(node, missing)));
         }
-        if (all.stream().noneMatch(LogTrouble::lasts)) {
-            for (NodeLog node : logs.nodes()) {
+        List<LogTrouble> lasting = all.stream().filter(LogTrouble::lasts).toList();
+        for (NodeLog node : logs.nodes()) {
+            if (lasting.isEmpty() || clusterOf(node, clusters).filter(one -> leavesMajority(lasting, one)).isPresent()) {
                 OwnTrouble.byKind(Blockers.failedPreVotes(node))
                     .forEach(same -> all.add(new LogTrouble(Kind.BLOCKED, node, List.of(), same)));
             }
@@ -80,6 +82,15 @@ public record Troubles(List<LogTrouble> all) {
             .map(trouble -> trouble.kind() == Kind.VANISHED ? withSharedCause(trouble, logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::isPast).thenComparing(LogTrouble::kind)
                 .thenComparing(trouble -> trouble.missing().isEmpty())).toList();
+    }
+
+    /** Nodes that are away only explain why nobody is elected if the other voters are too few. */
+    private static boolean leavesMajority(List<LogTrouble> lasting, Analysis cluster) {
+        List<Integer> away = lasting.stream().flatMap(trouble -> trouble.node().nodeId().stream().boxed()).toList();
+        return lasting.stream().allMatch(trouble -> trouble.missing().isPresent())
+            && cluster.cluster().main().flatMap(Branch::lastVoters)
+                .filter(voters -> voters.ids().stream().filter(id -> !away.contains(id)).count() >= voters.majority())
+                .isPresent();
     }
 
     private static Optional<Analysis> clusterOf(NodeLog node, List<Analysis> clusters) {
