@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Less evidence never changes an answer. It only makes it wider, or unknown. Each capture is compared with a {@link Reduction} of
@@ -40,12 +41,23 @@ class LessEvidenceLawTest {
     @ParameterizedTest
     @CsvSource({"old-plan-says-complete, 2, 3", "broker-given-own-id, 2, 3", "long-timeout-early-commit, 2, 3",
         "stall-taken-for-shutdown, 2, 3", "restore-within-one-epoch, 61873, 10", "stale-bootstrap, 61873, 10",
-        "failed-start-and-full-disk, 61873, 10", "directory-gone, 61873, 10", "dead-addresses, 61873, 10"})
+        "failed-start-and-full-disk, 61873, 10", "directory-gone, 61873, 10", "dead-addresses, 61873, 10",
+        "lost-upgrade-unnamed, 80533, 10"})
     void inACaptureThatMisleads(String name, long seed, int reductions) throws Exception {
         ReducedCaptures reduced = new ReducedCaptures(work);
         for (String archive : Captures.archives().filter(path -> path.contains("/" + name + ".")).toList()) {
             LessEvidenceCampaign.ofArchive(reduced, archive, seed, reductions);
         }
+        assertHolds(reduced);
+    }
+
+    /** In these, a missing node hid failed elections, or a rotation within one millisecond turned the order of the lines. */
+    @Slow
+    @ParameterizedTest
+    @ValueSource(longs = {80564, 80566, 80572})
+    void inAHistoryThatMisleads(long seed) throws Exception {
+        ReducedCaptures reduced = new ReducedCaptures(work);
+        LessEvidenceCampaign.ofHistory(reduced, seed, work, 10);
         assertHolds(reduced);
     }
 

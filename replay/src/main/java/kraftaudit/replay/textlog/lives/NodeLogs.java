@@ -117,7 +117,7 @@ public final class NodeLogs {
         Set<String> turned = files.stream().filter(file -> file.newestFirst).map(file -> file.read.name())
             .collect(Collectors.toSet());
         return Comparator.comparing(Mark::time).thenComparing(mark -> mark instanceof Mark.Facts)
-            .thenComparing(mark -> mark.line().file())
+            .thenComparing(mark -> mark.line().file(), Rotation.OLDER_FIRST)
             .thenComparingLong(mark -> turned.contains(mark.line().file()) ? -mark.line().number() : mark.line().number());
     }
 

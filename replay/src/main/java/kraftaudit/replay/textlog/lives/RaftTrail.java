@@ -53,7 +53,8 @@ final class RaftTrail {
         Set<String> families = runs.stream().filter(run -> run.serverEntries > 0 || !run.raft.steps().isEmpty())
             .map(Owners::family).collect(Collectors.toSet());
         runs.stream().filter(run -> families.contains(Owners.family(run)) && run.origin != Entry.Origin.SYSTEM)
-            .sorted(Comparator.comparing(run -> clock.time(run, run.first)))
+            .sorted(Comparator.comparing((Run run) -> clock.time(run, run.first))
+                .thenComparing(run -> run.line.file(), Rotation.OLDER_FIRST))
             .forEach(run -> followers.computeIfAbsent(Owners.family(run), _ -> new Follower()).follow(run));
     }
 

@@ -1,6 +1,7 @@
 package kraftaudit.replay.textlog.lives;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -21,6 +22,10 @@ final class Rotation {
     private static final Duration IDLE = Duration.ofMinutes(61);
     /** No log fills a whole file in less time. */
     private static final Duration AT_ONCE = Duration.ofSeconds(1);
+
+    /** For lines with the same time: by the names of their files, but a rotated file before the current one. */
+    static final Comparator<String> OLDER_FIRST =
+        (one, other) -> one.startsWith(other) || other.startsWith(one) ? other.length() - one.length() : one.compareTo(other);
 
     private final Set<String> all;
 
