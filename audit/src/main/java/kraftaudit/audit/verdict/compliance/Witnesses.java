@@ -64,7 +64,8 @@ final class Witnesses {
         record Found(List<RiskyMoment.Election> all) {
         }
         return analysis.derived(Found.class, whole -> new Found(Elections.of(whole.quorum(),
-            QuorumChanges.of(whole.quorum()).blindSpots())))
+            QuorumChanges.of(whole.quorum()).blindSpots(), QuorumChanges.of(whole.quorum()).all().stream()
+                .flatMap(change -> change.offset().stream().boxed()).collect(Collectors.toSet()))))
             .all();
     }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
@@ -42,11 +43,11 @@ public final class Elections {
     private final Collected collected = new Collected();
     private final long lastRecord;
 
-    private Elections(QuorumEvidence quorum, Branch main, List<BlindSpot> blindSpots) {
+    private Elections(QuorumEvidence quorum, Branch main, List<BlindSpot> blindSpots, Set<Long> judged) {
         this.quorum = quorum;
         this.main = main;
         leaders = Leaders.all(quorum.cluster(), main);
-        logged = new LoggedTerms(quorum.textLogs(), main, blindSpots);
+        logged = new LoggedTerms(quorum.textLogs(), main, blindSpots, judged);
         lastRecord = quorum.cluster().copies().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max()
             .orElse(-1);
     }
@@ -55,9 +56,10 @@ public final class Elections {
      * The oldest first.
      *
      * @param blindSpots the times that the voters' text logs do not cover
+     * @param judged     the offsets of the voter changes that have an outcome. A filtered log can show too little of one for that
      */
-    public static List<RiskyMoment.Election> of(QuorumEvidence quorum, List<BlindSpot> blindSpots) {
-        return quorum.cluster().main().map(main -> new Elections(quorum, main, blindSpots).all()).orElse(List.of());
+    public static List<RiskyMoment.Election> of(QuorumEvidence quorum, List<BlindSpot> blindSpots, Set<Long> judged) {
+        return quorum.cluster().main().map(main -> new Elections(quorum, main, blindSpots, judged).all()).orElse(List.of());
     }
 
     private List<RiskyMoment.Election> all() {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.account.nodes.Interval;
@@ -22,6 +23,7 @@ import kraftaudit.replay.textlog.RaftState.Role;
 final class LoggedTerms {
     private final TextLogs logs;
     private final Branch main;
+    private final Set<Long> judged;
     private final Map<Integer, List<BlindSpot>> blindSpots;
     private final Map<Integer, Integer> leaderByEpoch = new HashMap<>();
     private final Map<Integer, List<End>> endsByEpoch = new HashMap<>();
@@ -30,7 +32,8 @@ final class LoggedTerms {
     private record End(int node, RaftLine line, List<Integer> voters, Optional<RaftLine> lastRead) {
     }
 
-    LoggedTerms(TextLogs logs, Branch main, List<BlindSpot> blindSpots) {
+    LoggedTerms(TextLogs logs, Branch main, List<BlindSpot> blindSpots, Set<Long> judged) {
+        this.judged = judged;
         this.logs = logs;
         this.main = main;
         this.blindSpots = blindSpots.stream().collect(Collectors.groupingBy(BlindSpot::node));
@@ -116,6 +119,7 @@ final class LoggedTerms {
         boolean areKept = main.state().voters().at(handover.offset() - 1).value()
             .filter(kept -> List.copyOf(kept.ids()).equals(end.voters())).isPresent();
         return areKept || end.lastRead().map(RaftLine::message).filter(read -> read instanceof RaftMessage.Voters change
-            && change.offset() >= handover.offset() && List.copyOf(change.voters().ids()).equals(end.voters())).isPresent();
+            && change.offset() >= handover.offset() && judged.contains(change.offset())
+            && List.copyOf(change.voters().ids()).equals(end.voters())).isPresent();
     }
 }
