@@ -28,6 +28,7 @@ final class LoggedBreaks {
     static final long AT_ONCE_MS = 5000;
     /** The nodes of one restore start within this time of each other. */
     private static final long ONE_RESTORE_MS = 600_000;
+    private static final long SHORTEST_RESTORE_MS = 10_000;
 
     private final CaptureHistory history;
     private final Branch main;
@@ -64,7 +65,14 @@ final class LoggedBreaks {
                     distinct.add(one);
                 }
             });
-        return distinct;
+        boolean wasWiped = distinct.stream().anyMatch(one -> one.kind() == Break.Kind.WIPE && one.isCertain());
+        return distinct.stream().filter(one -> !wasWiped || !isTooQuick(one)).toList();
+    }
+
+    /** No backup is restored in so short a pause. The node that logged the commit was still following the log before a wipe. */
+    private static boolean isTooQuick(Break event) {
+        return event.kind() == Break.Kind.RESTORE && event.fork().filter(fork -> fork.keptTime() >= 0)
+            .filter(fork -> event.time() - fork.keptTime() < SHORTEST_RESTORE_MS).isPresent();
     }
 
     private static boolean isRoughlyDated(Break event) {

@@ -75,7 +75,8 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
         boolean followedAtOnce = log.events().stream().filter(event -> event.is("FOUND_LEADER"))
             .flatMap(event -> Stream.of(event.first(), event.last()))
             .anyMatch(found -> Math.abs(found.millis() - resigned) <= AT_ONCE_MS);
-        return followedAtOnce && log.failedCalls().stream().noneMatch(calls -> calls.last().millis() > term.last()
+        boolean mayBeLate = log.release().isEmpty() && resignationAfterPatience(term, log).isPresent();
+        return mayBeLate || followedAtOnce && log.failedCalls().stream().noneMatch(calls -> calls.last().millis() > term.last()
             && calls.first().millis() < resigned + WAKING_MS);
     }
 
@@ -255,11 +256,15 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
      */
     static Optional<LogEvent> lateResignation(Term term, NodeLog log) {
         boolean resigns = log.release().filter(release -> !NEVER_RESIGNS.matcher(release).matches()).isPresent();
+        return resigns ? resignationAfterPatience(term, log) : Optional.empty();
+    }
+
+    private static Optional<LogEvent> resignationAfterPatience(Term term, NodeLog log) {
         Optional<Long> patience = log.events().stream().filter(event -> event.is("LEADER_RESIGNED"))
             .flatMap(event -> event.field(Field.MILLIS).stream()).map(Long::valueOf).max(Long::compare)
             .or(() -> term.successor().stream().mapToObj(next -> next - term.last()).findFirst());
         return resignation(term, log)
-            .filter(event -> resigns && patience.isPresent() && event.first().millis() > term.last() + 2 * patience.get());
+            .filter(event -> patience.isPresent() && event.first().millis() > term.last() + 2 * patience.get());
     }
 
     /** The times when a node got no answer from a leader that wrote on. It can have been frozen or cut off. */

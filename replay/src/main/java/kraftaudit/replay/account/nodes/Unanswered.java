@@ -10,6 +10,7 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.textlog.FailedCalls;
 import kraftaudit.replay.textlog.Field;
 import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogCoverage.Lines;
 import kraftaudit.replay.textlog.LogEvent;
 import kraftaudit.replay.textlog.LogLine;
 import kraftaudit.replay.textlog.LogTime;
@@ -33,7 +34,8 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
     /** Silence alone is no evidence, because idle nodes are silent. */
     static Optional<Unanswered> of(int node, TextLogs logs) {
         Optional<NodeLog> own = logs.ofNode(node).stream().max(Comparator.comparing(NodeLog::last))
-            .filter(log -> log.last().utc().isPresent() && log.current().filter(last -> last.ending().isEmpty()).isPresent());
+            .filter(log -> log.last().utc().isPresent() && log.current().filter(last -> last.ending().isEmpty()).isPresent())
+            .filter(log -> log.coverage().covers(Lines.LIFE, log.last().millis(), log.last().millis()));
         if (own.isEmpty()) {
             return Optional.empty();
         }
