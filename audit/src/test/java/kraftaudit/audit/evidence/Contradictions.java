@@ -13,6 +13,7 @@ final class Contradictions {
     private static final Set<String> WITH_WITNESSES = Set.of("one-history", "changes-completed");
     /** The rules that a node id has one copy, that an epoch has one leader, and that an offset has one committed record. */
     private static final Set<String> OF_SECOND_MACHINE = Set.of("R04", "E02", "R01");
+    private static final String STATIC_LIST = "controller.quorum.voters";
 
     private final TypedAnswers whole;
     private final JsonNode wholeLogs;
@@ -46,8 +47,8 @@ final class Contradictions {
                 .flatMap(other -> other.path("controls").valueStream())
                 .filter(control -> WITH_WITNESSES.contains(control.path("control").asString()))
                 .filter(control -> is(control, "result", "FAIL") || is(control, "result", "INCOMPLETE"))
-                // Only its own settings show that a node has been given another list of static voters.
-                .filter(control -> reduction.keepsCopies() || !control.path("details").asString().contains("has another list"))
+                // Only its own settings show that a node has another list of static voters, or an unreadable one.
+                .filter(control -> reduction.keepsCopies() || !control.path("details").asString().contains(STATIC_LIST))
                 .forEach(control -> found.add("PASS, but " + control.path("result").asString() + " " + control.path("details")));
         }
     }
@@ -122,6 +123,8 @@ final class Contradictions {
     private void losses() {
         diagnoses(part).filter(one -> is(one, "urgency", "LOST") || is(one, "urgency", "DOWN"))
             .filter(claim -> diagnoses(whole).noneMatch(other -> agree(claim, other)))
+            // Without the real node, its twin is taken for it.
+            .filter(claim -> !isSecondMachineGone() || !is(claim, "causeKind", "SETTING"))
             .forEach(claim -> found.add(claim.path("urgency").asString() + " " + claim.path("summary")));
         part.ofIncidents("breaks").filter(event -> event.path("certain").asBoolean())
             .filter(_ -> !whole.hadOtherLog(wholeLogs))

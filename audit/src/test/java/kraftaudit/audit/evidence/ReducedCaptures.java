@@ -16,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 /** Takes evidence out of captures at random, and keeps the {@link Contradictions} that follow. */
 final class ReducedCaptures {
     private static final int TIMES_ASKED = 2;
+    private static final String NO_LEADER = "DOWN .*has no (quorum )?leader.*";
 
     private final Path work;
     private final List<String> violations = new ArrayList<>();
@@ -40,7 +41,8 @@ final class ReducedCaptures {
             Reduction reduction = hasLogs ? Reduction.values()[random.nextInt(Reduction.values().length)] : Reduction.NODE;
             Path part = new TrialCopies(capture, work).linkedWithout(List.of());
             String how = reduction.apply(nodesIn(part), random);
-            List<String> found = Contradictions.of(whole, logs, TypedAnswers.of(part, times), reduction);
+            List<String> found = Contradictions.of(whole, logs, TypedAnswers.of(part, times), reduction).stream()
+                .filter(claim -> !claim.matches(NO_LEADER) || !TypedAnswers.endsWithoutLeader(capture)).toList();
             found.forEach(one -> violations.add(name + ", " + how + ": " + one));
             count++;
             if (found.isEmpty() || !Boolean.getBoolean("keep")) {

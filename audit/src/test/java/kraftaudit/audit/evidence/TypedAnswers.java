@@ -43,6 +43,11 @@ record TypedAnswers(JsonNode check, JsonNode audit, JsonNode incidents, JsonNode
             json(capture, "voters", "--changes"), quorums, committed);
     }
 
+    /** Only the text says so if no diagnosis does. */
+    static boolean endsWithoutLeader(Path capture) {
+        return run(capture, "audit").flat().contains(" Quorum without a leader");
+    }
+
     static JsonNode json(Path capture, String... command) throws Exception {
         Ran ran = run(capture, Stream.concat(Stream.of(command), Stream.of("--format", "json")).toArray(String[]::new));
         return ran.out().isBlank() ? MissingNode.getInstance() : ran.json();
