@@ -324,7 +324,7 @@ class AbsencesTest {
                      | 2 92 fetch; 2 96 fetch; 1 97 resigned
         """)
     void theTextLogsShowThatANodeIsMissing(String expected, String lines) {
-        TextLogs logs = logs("1 1 ready; " + lines + "; 11 105 idle");
+        TextLogs logs = logs("1 1 client; 1 1 release; 1 1 ready; " + lines + "; 11 105 idle");
         assertEquals(Optional.ofNullable(expected),
             Missing.of(logs.ofNode(1).get(0), logs).map(missing -> missing.getClass().getSimpleName()));
     }
