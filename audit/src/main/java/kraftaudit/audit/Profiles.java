@@ -1,5 +1,6 @@
 package kraftaudit.audit;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -7,22 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.reader.text.Jackson;
+import kraftaudit.reader.text.JsonTrees;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.quorum.clusterid.ClusterIdRequirement;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.exc.StreamReadException;
-import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Profiles of KIP-1262: the built-in ones, and those in the user's files. */
@@ -31,8 +28,6 @@ public final class Profiles {
     private static final Set<String> KEYS = Set.of("name", "apiKey", "firstLevel", "schema", "provisional");
     private static final Pattern NUMBERS = Pattern.compile("key=([0-9]{1,4}),level=([1-9][0-9]{0,3})");
     private static final String AS_FOUND = "-as-found";
-    /** Kafka's own message definitions have comments. */
-    private static final ObjectReader JSON = Jackson.MAPPER.reader().with(JsonReadFeature.ALLOW_JAVA_COMMENTS);
     private static final List<Profile> BUILT_IN = List.of(resource("kip-1262"), resource("kip-1262-draft"));
 
     private Profiles() {
@@ -83,7 +78,7 @@ public final class Profiles {
         if (file.toFile().length() > LONGEST) {
             throw new BadProfile(nameOrFile + ": more than " + LONGEST + " bytes, the limit for a profile");
         }
-        try (JsonParser parser = JSON.createParser(Files.readAllBytes(file))) {
+        try (JsonParser parser = JsonTrees.parserWithComments(new ByteArrayInputStream(Files.readAllBytes(file)))) {
             return parse(nameOrFile, document(parser)).byChoice();
         } catch (JacksonException e) {
             throw new BadProfile(nameOrFile + ": invalid JSON, " + e.getOriginalMessage()
@@ -124,7 +119,7 @@ public final class Profiles {
 
     private static Profile resource(String name) {
         try (InputStream in = Profiles.class.getResourceAsStream("profiles/" + name + ".json"); JsonParser parser =
-            JSON.createParser(in)) {
+            JsonTrees.parserWithComments(in)) {
             return parse(name, document(parser));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -135,7 +130,7 @@ public final class Profiles {
 
     /** The only value in a document; a missing node if the document is empty. */
     private static JsonNode document(JsonParser parser) {
-        JsonNode document = Objects.requireNonNullElse(JSON.<JsonNode>readTree(parser), MissingNode.getInstance());
+        JsonNode document = JsonTrees.next(parser);
         if (parser.nextToken() != null) {
             throw new StreamReadException(parser, "more text after the end of the document", parser.currentTokenLocation());
         }

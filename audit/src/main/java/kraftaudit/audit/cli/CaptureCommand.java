@@ -211,7 +211,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         return runChecked();
     }
 
-    /** Made at the first use, so that files can be found while {@link Preloader} is still setting up the JSON reader. */
+    /** Made at the first use, so that files can be found while {@link Preloader} is still reading the record layouts. */
     final Pipe.Settings settings() throws WrongUsage {
         if (settings.isEmpty()) {
             settings = Optional.of(readsTextLogs() ? input.settings() : input.settings().withoutTextLogs());

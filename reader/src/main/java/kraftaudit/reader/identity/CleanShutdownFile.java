@@ -3,6 +3,7 @@ package kraftaudit.reader.identity;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
 import kraftaudit.reader.text.Jackson;
+import kraftaudit.reader.text.JsonTrees;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -33,18 +34,19 @@ final class CleanShutdownFile {
     }
 
     private static OptionalLong brokerEpoch(String text, SmallFile file) {
-        try (JsonParser parser = Jackson.MAPPER.createParser(text)) {
+        try (JsonParser parser = JsonTrees.parser(text)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 return OptionalLong.empty();
             }
             Long epoch = null;
             while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                 String field = parser.currentName();
-                parser.nextToken();
+                boolean isWhole = parser.nextToken() == JsonToken.VALUE_NUMBER_INT;
                 if (field.equals("version")) {
-                    file.says(field, Integer.toString(Jackson.MAPPER.readValue(parser, int.class)));
+                    file.says(field,
+                        Integer.toString(isWhole ? parser.getIntValue() : Jackson.MAPPER.readValue(parser, int.class)));
                 } else if (field.equals("brokerEpoch")) {
-                    epoch = Jackson.MAPPER.readValue(parser, Long.class);
+                    epoch = isWhole ? Long.valueOf(parser.getLongValue()) : Jackson.MAPPER.readValue(parser, Long.class);
                     file.says(field, String.valueOf(epoch));
                 } else {
                     parser.skipChildren();

@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.reader.identity.FileReading.Kind;
 import kraftaudit.reader.identity.SmallFile.Refused;
-import kraftaudit.reader.text.Jackson;
+import kraftaudit.reader.text.JsonTrees;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -59,8 +59,8 @@ final class QuorumStateFile {
             throw new Refused("", "a JSON object in the first line", file.content());
         }
         JsonNode tree;
-        try {
-            tree = Jackson.MAPPER.readTree(line);
+        try (JsonParser parser = JsonTrees.parser(line)) {
+            tree = JsonTrees.next(parser);
         } catch (JacksonException malformed) {
             throw new Refused(OptionalInt.of(1), "", "a JSON object in the first line", notJson(file, line));
         }
@@ -185,12 +185,12 @@ final class QuorumStateFile {
     }
 
     private static String text(JsonNode node) {
-        return SmallFile.shorten(node.toString());
+        return SmallFile.shorten(JsonTrees.text(node));
     }
 
     /** Finds what a parsed tree does not show: repeated fields, and anything after the object. */
     private static void repetitionAndRest(SmallFile file, String line, BufferedReader reader) {
-        try (JsonParser parser = Jackson.MAPPER.createParser(line)) {
+        try (JsonParser parser = JsonTrees.parser(line)) {
             Set<String> seen = new HashSet<>();
             int depth = 0;
             do {
@@ -237,6 +237,6 @@ final class QuorumStateFile {
         } else {
             node.put(VOTED_DIRECTORY, state.votedDirectoryId().orElse(DirectoryId.ZERO).toString());
         }
-        return node.put(VERSION, state.dataVersion()).toString();
+        return JsonTrees.text(node.put(VERSION, state.dataVersion()));
     }
 }

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.reader.text.Jackson;
+import java.util.regex.Pattern;
+import kraftaudit.reader.text.JsonTrees;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.exc.JacksonIOException;
-import tools.jackson.core.json.JsonReadFeature;
-import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A record type from Kafka's message definitions: JSON with comments, the input of Kafka's own message generator. Only what
@@ -29,7 +29,7 @@ import tools.jackson.databind.ObjectReader;
  */
 record MessageDefinition(String name, String type, OptionalInt apiKey, Versions versions, Versions flexible,
                          List<FieldDefinition> fields, Map<String, List<FieldDefinition>> structs) {
-    private static final ObjectReader JSON = Jackson.MAPPER.reader().with(JsonReadFeature.ALLOW_JAVA_COMMENTS);
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9]*");
 
     MessageDefinition {
         fields = List.copyOf(fields);
@@ -99,8 +99,8 @@ record MessageDefinition(String name, String type, OptionalInt apiKey, Versions 
      * @throws IOException              if the stream cannot be read
      */
     static MessageDefinition read(InputStream in) throws IOException {
-        try (JsonParser parser = JSON.createParser(in)) {
-            return read(parser);
+        try (JsonParser parser = JsonTrees.parserWithComments(in)) {
+            return of(JsonTrees.next(parser));
         } catch (JacksonIOException unreadable) {
             throw unreadable.getCause();
         } catch (JacksonException notJson) {
@@ -115,32 +115,31 @@ record MessageDefinition(String name, String type, OptionalInt apiKey, Versions 
             + (notJson.getLocation() == null ? "" : " in line " + notJson.getLocation().getLineNr());
     }
 
-    /** Reads one definition from a parser that is just before it. */
-    static MessageDefinition read(JsonParser parser) {
-        if (parser.nextToken() == null) {
+    /** @throws IllegalArgumentException with the reason, if this is not a definition */
+    static MessageDefinition of(JsonNode top) {
+        if (top.isMissingNode()) {
             throw new IllegalArgumentException("empty");
         }
-        if (!(Jackson.MAPPER.readValue(parser, Object.class) instanceof Map<?, ?> top)) {
+        if (!top.isObject()) {
             throw new IllegalArgumentException("not a JSON object");
         }
         Map<String, List<FieldDefinition>> structs = new LinkedHashMap<>();
-        for (Object struct : list(top, "commonStructs")) {
+        for (JsonNode struct : list(top, "commonStructs")) {
             structs.put(name(struct), fields(struct));
         }
         Versions versions = Versions.parse(text(top, "validVersions"));
         return new MessageDefinition(name(top), text(top, "type"),
-            top.containsKey("apiKey") ? OptionalInt.of(number(top, "apiKey")) : OptionalInt.empty(), versions,
-            top.containsKey("flexibleVersions") ? Versions.parse(text(top, "flexibleVersions")) : Versions.NONE, fields(top),
+            top.has("apiKey") ? OptionalInt.of(number(top, "apiKey")) : OptionalInt.empty(), versions,
+            top.has("flexibleVersions") ? Versions.parse(text(top, "flexibleVersions")) : Versions.NONE, fields(top),
             structs);
     }
 
-    private static List<FieldDefinition> fields(Object owner) {
+    private static List<FieldDefinition> fields(JsonNode owner) {
         List<FieldDefinition> fields = new ArrayList<>();
-        for (Object field : list(owner, "fields")) {
+        for (JsonNode field : list(owner, "fields")) {
             Versions versions = Versions.parse(text(field, "versions"));
             Versions tagged = versions(field, "taggedVersions");
-            Optional<String> byDefault = Optional.of(map(field)).filter(own -> own.containsKey("default"))
-                .map(own -> String.valueOf(own.get("default")));
+            Optional<String> byDefault = Optional.ofNullable(field.get("default")).map(MessageDefinition::text);
             fields.add(new FieldDefinition(name(field), text(field, "type"), versions, versions(field, "nullableVersions"),
                 tagged, tagged.isNone() ? -1 : number(field, "tag"),
                 byDefault, fields(field)));
@@ -148,47 +147,49 @@ record MessageDefinition(String name, String type, OptionalInt apiKey, Versions 
         return fields;
     }
 
-    private static Versions versions(Object owner, String key) {
-        return map(owner).containsKey(key) ? Versions.parse(text(owner, key)) : Versions.NONE;
+    private static Versions versions(JsonNode owner, String key) {
+        return object(owner).has(key) ? Versions.parse(text(owner, key)) : Versions.NONE;
     }
 
-    private static Map<?, ?> map(Object value) {
-        if (value instanceof Map<?, ?> map) {
-            return map;
+    private static JsonNode object(JsonNode value) {
+        if (value.isObject()) {
+            return value;
         }
-        throw new IllegalArgumentException("expected an object, got " + value);
+        throw new IllegalArgumentException("expected an object, got " + text(value));
     }
 
-    private static List<?> list(Object owner, String key) {
-        Object value = map(owner).get(key);
-        if (value == null) {
+    private static Iterable<JsonNode> list(JsonNode owner, String key) {
+        if (!object(owner).hasNonNull(key)) {
             return List.of();
         }
-        if (value instanceof List<?> list) {
-            return list;
+        if (owner.get(key).isArray()) {
+            return owner.get(key);
         }
         throw new IllegalArgumentException("\"" + key + "\" is not a list");
     }
 
-    private static String text(Object owner, String key) {
-        Object value = map(owner).get(key);
-        if (value == null) {
-            Object name = map(owner).get("name");
-            throw new IllegalArgumentException("\"" + key + "\" is missing" + (name == null ? "" : " in " + name));
+    private static String text(JsonNode owner, String key) {
+        if (!object(owner).hasNonNull(key)) {
+            throw new IllegalArgumentException("\"" + key + "\" is missing"
+                + (owner.hasNonNull("name") ? " in " + text(owner.get("name")) : ""));
         }
-        return value.toString();
+        return text(owner.get(key));
+    }
+
+    private static String text(JsonNode value) {
+        return value.isString() ? value.stringValue() : JsonTrees.text(value);
     }
 
     /** Only letters and digits, which Kafka's generator demands too: names are printed without escaping. */
-    private static String name(Object owner) {
+    private static String name(JsonNode owner) {
         String name = text(owner, "name");
-        if (!name.matches("[a-zA-Z][a-zA-Z0-9]*")) {
+        if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(name.isEmpty() ? "a name is empty" : "\"" + name + "\" is not a valid name");
         }
         return name;
     }
 
-    private static int number(Object owner, String key) {
+    private static int number(JsonNode owner, String key) {
         String text = text(owner, key);
         try {
             int number = Integer.parseInt(text);

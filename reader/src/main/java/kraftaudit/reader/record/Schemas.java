@@ -19,9 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kraftaudit.reader.record.MessageDefinition.Versions;
-import kraftaudit.reader.text.Jackson;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
 
 /**
  * The record types that can be decoded. They are data: Kafka's own JSON message definitions, which the build takes from the
@@ -155,14 +152,14 @@ public final class Schemas {
      * @throws IllegalArgumentException naming the profile, if its schema is not a message definition
      */
     public Schemas with(Profile profile) {
-        try (JsonParser parser = Jackson.MAPPER.treeAsTokens(profile.schema())) {
-            MessageDefinition definition = MessageDefinition.read(parser);
+        try {
+            MessageDefinition definition = MessageDefinition.of(profile.schema());
             Source source = new Source("profile " + profile.name(), snakeCase(definition.name()), definition);
             Map<Integer, List<Source>> all = new TreeMap<>(sources);
             all.put(profile.apiKey(), List.of(source));
             boolean isGuess = profile.tentative() && !BUILT_IN.sources.containsKey(profile.apiKey());
             return new Schemas(all, Optional.of(source), isGuess ? OptionalInt.of(profile.apiKey()) : OptionalInt.empty());
-        } catch (JacksonException | IllegalArgumentException bad) {
+        } catch (IllegalArgumentException bad) {
             throw new IllegalArgumentException("profile " + profile.name() + ": " + bad.getMessage(), bad);
         }
     }

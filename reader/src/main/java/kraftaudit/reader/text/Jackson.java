@@ -7,7 +7,7 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The mapper that reads JSON. Making one takes as long as reading a small log, so all readers share it. */
+/** The mapper that reads JSON. Making one takes as long as reading a small log, so the usual runs use {@link JsonTrees}. */
 public final class Jackson {
     /**
      * It accepts what Kafka accepts, which reads its files with Jackson 2. It reads only trees and numbers, and looking for

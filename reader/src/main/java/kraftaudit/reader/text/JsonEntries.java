@@ -20,13 +20,13 @@ final class JsonEntries implements Line.Source {
     /** @param depth how deep the entries are nested; 1 if nothing surrounds them */
     JsonEntries(Reader text, int depth) {
         this.in = new RecordReader(text);
-        this.parser = Jackson.MAPPER.createParser(in);
+        this.parser = JsonTrees.parser(in);
         this.depth = depth;
     }
 
     /** The depth of the innermost list element or document that has the first message. */
     static OptionalInt depth(String sample) {
-        try (JsonParser parser = Jackson.MAPPER.createParser(new StringReader(sample))) {
+        try (JsonParser parser = JsonTrees.parser(new StringReader(sample))) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token == JsonToken.PROPERTY_NAME && JsonLayout.MESSAGE.contains(parser.currentName())) {
                     TokenStreamContext entry = parser.streamReadContext();
@@ -59,7 +59,7 @@ final class JsonEntries implements Line.Source {
                 in.beginRecord();
                 if (token == JsonToken.START_OBJECT && parser.streamReadContext().getNestingDepth() == depth) {
                     long number = parser.currentTokenLocation().getLineNr();
-                    JsonNode entry = Jackson.MAPPER.readTree(parser);
+                    JsonNode entry = JsonTrees.current(parser);
                     return new Line(number, wrapped(entry, entry.toString()));
                 }
             }

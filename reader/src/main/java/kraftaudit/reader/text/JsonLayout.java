@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.node.MissingNode;
 
 /**
@@ -34,7 +33,6 @@ final class JsonLayout {
     private static final Pattern NOT_MESSAGE = Pattern.compile("(?i).*(thread|exception|throw|error|stack).*");
     private static final Pattern SECONDS = Pattern.compile("(.*)(?:[sS]econds|epochSecond)");
     private static final int DEEPEST_CAUSE = 32;
-    private static final ObjectReader WHOLE_LINE = Jackson.MAPPER.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private JsonLayout() {
     }
@@ -44,9 +42,9 @@ final class JsonLayout {
         if (line.indexOf('}') < 0) {
             return null;
         }
-        try {
-            JsonNode node = WHOLE_LINE.readTree(line);
-            return node.isObject() ? node : null;
+        try (JsonParser parser = JsonTrees.parser(line)) {
+            JsonNode node = JsonTrees.next(parser);
+            return node.isObject() && parser.nextToken() == null ? node : null;
         } catch (JacksonException malformed) {
             return null;
         }
@@ -54,7 +52,7 @@ final class JsonLayout {
 
     /** Null if the line is not an entry. */
     static Head parse(String line) {
-        boolean mayBeEntry = MESSAGE.stream().anyMatch(line::contains) || line.contains("\\u") || ANY_LEVEL.matcher(line).find();
+        boolean mayBeEntry = Phrases.hasAny(line, MESSAGE) || line.contains("\\u") || ANY_LEVEL.matcher(line).find();
         // In a list, each entry but the last ends with a comma.
         JsonNode object = mayBeEntry ? object(line.endsWith(",") ? line.substring(0, line.length() - 1) : line) : null;
         if (object == null) {

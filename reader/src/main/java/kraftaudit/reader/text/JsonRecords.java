@@ -26,13 +26,13 @@ final class JsonRecords extends Records {
     }
 
     JsonRecords(Reader in, String field) {
-        this.parser = Jackson.MAPPER.createParser(in);
+        this.parser = JsonTrees.parser(in);
         this.field = field;
     }
 
     /** The first place whose text begins an entry. */
     static Optional<String> field(Reader sample, Predicate<String> beginsEntry) {
-        try (JsonParser parser = Jackson.MAPPER.createParser(sample)) {
+        try (JsonParser parser = JsonTrees.parser(sample)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 boolean isText = token == JsonToken.VALUE_STRING && !parser.streamReadContext().inRoot();
                 if (isText && beginsEntry.test(parser.getString())) {

@@ -1,5 +1,6 @@
 package kraftaudit.reader.text;
 
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +17,16 @@ public final class Phrases {
     public Phrases(Map<String, String> restByBeginning) {
         this.restByBeginning = restByBeginning.entrySet().stream()
             .collect(Collectors.toMap(Map.Entry::getKey, phrase -> Pattern.compile(phrase.getValue())));
+    }
+
+    /** Whether a text has one of some fixed phrases. This is asked about many lines, where a stream would take longer. */
+    static boolean hasAny(String text, List<String> phrases) {
+        for (String phrase : phrases) {
+            if (text.contains(phrase)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean areIn(String text) {
