@@ -104,7 +104,10 @@ enum Packing {
 
     /** Whether these bytes were an archive before something saved them as text. */
     static boolean isRecoded(byte[] head) {
-        String text = ByteOrderMarks.of(head).isPresent() ? ByteOrderMarks.decode(head) : "";
+        if (ByteOrderMarks.of(head).isEmpty()) {
+            return false;
+        }
+        String text = ByteOrderMarks.decode(head);
         return text.contains("\0ustar") || text.matches("(?s)(PK\3\4|\037.\b|.7zXZ|\\(./.*\0|7z..'\034|BZh.1AY).*");
     }
 

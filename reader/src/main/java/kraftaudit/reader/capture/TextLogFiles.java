@@ -11,6 +11,7 @@ final class TextLogFiles {
     private static final Pattern NO_TEXT = Pattern.compile("(?is)\\._.*|.*\\.(jar|class)");
     /** Documents and programs quote logs, so one line or a stack trace is not enough. */
     private static final Pattern DOCUMENT = Pattern.compile("(?is).*\\.(md|rst|adoc|html?|java|scala|py|sh|ya?ml)");
+    private static final Pattern OF_NODE = Pattern.compile("(server|controller)\\.log.*");
     /** In the name of the folder and the archive in which Kafka ships its documentation. */
     private static final String MANUAL = "site-docs";
 
@@ -41,7 +42,7 @@ final class TextLogFiles {
                 + "give the server.log of a broker or controller");
         }
         // If only its name can tell, reading it reports what is wrong with it.
-        boolean byName = verdict == Sniffer.Verdict.UNKNOWN && file.ownName().matches("(server|controller)\\.log.*");
+        boolean byName = verdict == Sniffer.Verdict.UNKNOWN && OF_NODE.matcher(file.ownName()).matches();
         return verdict == Sniffer.Verdict.TEXT_LOG || byName ? file.as(FileKind.TEXT_LOG, "") : file;
     }
 }

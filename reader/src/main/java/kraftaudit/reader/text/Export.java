@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The form in which a log system, a terminal or a mail program has passed a log on. Its beginning shows that. */
@@ -23,14 +24,29 @@ final class Export {
         Line.Source open(InputStream in) throws IOException;
     }
 
+    /** A way to get lines, with those that it gets out of the sample. */
+    private record Tried(Unpacking unpacking, List<Line> lines) {
+        static Tried on(byte[] sample, Unpacking unpacking) {
+            return new Tried(unpacking, Export.lines(unpacking, sample));
+        }
+
+        Tried unwrapped(Function<String, Wrapped> unwrap) {
+            List<Line> unwrapped = new ArrayList<>(lines.size());
+            for (Line line : lines) {
+                unwrapped.add(line.unwrapped(unwrap));
+            }
+            return new Tried(in -> unpacking.open(in).unwrapped(unwrap), unwrapped);
+        }
+    }
+
     private final Unpacking unpacking;
     private final boolean newestFirst;
     private final Optional<Layout> layout;
 
-    private Export(Unpacking unpacking, List<Line> sample, Optional<Layout> layout) {
-        this.unpacking = unpacking;
+    private Export(Tried tried, Optional<Layout> layout) {
+        unpacking = tried.unpacking();
         this.layout = layout;
-        newestFirst = NewestFirst.isOrderOf(sample, this::stamp);
+        newestFirst = NewestFirst.isOrderOf(tried.lines(), this::stamp);
     }
 
     private Stamp stamp(Line line) {
@@ -39,37 +55,37 @@ final class Export {
 
     /** Empty for a log that can be read line by line, in a usual layout and at most with a container runtime's wrapper. */
     static Optional<Export> of(byte[] sample) throws IOException {
-        if (Base64Log.isIn(Sniffer.text(sample))) {
+        String text = Sniffer.text(sample);
+        if (Base64Log.isIn(text)) {
             throw new IOException(Base64Log.ADVICE);
         }
-        List<Line> raw = lines(Export::raw, sample);
+        Tried asItIs = Tried.on(sample, Export::raw);
+        List<Line> raw = asItIs.lines();
         boolean hasEntriesInside = hasEntriesInside(raw);
         // A JSON document can be a single line.
         boolean mayHaveRecords = raw.size() == 1 || hasEntriesInside || raw.stream().limit(2).anyMatch(Export::hasTag);
-        Optional<Unpacking> special = mayHaveRecords ? ofRecords(raw, sample) : Optional.empty();
-        boolean hasRecords = special.isPresent();
-        if (!hasRecords) {
-            special = ofLines(raw, hasEntriesInside, sample);
+        Optional<Tried> records = mayHaveRecords ? ofRecords(raw, sample).map(one -> Tried.on(sample, one)) : Optional.empty();
+        if (records.isPresent()) {
+            return Optional.of(new Export(records.get(), Layout.learn(records.get().lines())));
         }
-        Unpacking unpacking = special.orElse(in -> raw(in).unwrapped(Wrapped::of));
-        List<Line> unpacked = lines(unpacking, sample);
-        if (!hasRecords && Layout.isCutBy(raw.stream().map(Export::withoutColours).toList(), unpacked)) {
-            Unpacking whole = in -> raw(in).unwrapped(line -> withoutColours(Line.raw(0, line)).wrapped());
-            List<Line> lines = lines(whole, sample);
-            Optional<Layout> layout = Layout.learn(lines);
+        Optional<Tried> special = ofLines(asItIs, hasEntriesInside, sample);
+        Tried unpacked = special.orElseGet(() -> asItIs.unwrapped(Wrapped::of));
+        Tried whole = asItIs.unwrapped(line -> new Wrapped(Writer.PLAIN, Stamp.NONE, Wrapped.withoutColours(line), false));
+        if (Layout.isCutBy(whole.lines(), unpacked.lines())) {
+            Optional<Layout> layout = Layout.learn(whole.lines());
             if (layout.isPresent()) {
-                return Optional.of(new Export(whole, lines, layout));
+                return Optional.of(new Export(whole, layout));
             }
         }
-        Optional<Export> inField = hasRecords || !isJson(unpacked) ? Optional.empty() : withLayoutInField(sample);
+        Optional<Export> inField = isJson(unpacked.lines()) ? withLayoutInField(sample) : Optional.empty();
         if (inField.isPresent()) {
             return inField;
         }
-        Optional<Unpacking> entries = hasRecords ? Optional.empty() : ofJsonEntries(raw, sample);
+        Optional<Unpacking> entries = text.indexOf('{') < 0 ? Optional.empty() : ofJsonEntries(raw, sample);
         if (entries.isPresent()) {
-            return Optional.of(new Export(entries.get(), lines(entries.get(), sample), Optional.empty()));
+            return Optional.of(new Export(Tried.on(sample, entries.get()), Optional.empty()));
         }
-        Export export = new Export(unpacking, unpacked, Layout.learn(unpacked));
+        Export export = new Export(unpacked, Layout.learn(unpacked.lines()));
         boolean isPlain = special.isEmpty() && !export.newestFirst && export.layout.isEmpty();
         return isPlain ? Optional.empty() : Optional.of(export);
     }
@@ -85,9 +101,8 @@ final class Export {
         if (field.isEmpty()) {
             return Optional.empty();
         }
-        Unpacking records = in -> new JsonRecords(Lines.reader(in), field.get());
-        List<Line> lines = lines(records, sample);
-        return Layout.learn(lines).map(layout -> new Export(records, lines, Optional.of(layout)));
+        Tried records = Tried.on(sample, in -> new JsonRecords(Lines.reader(in), field.get()));
+        return Layout.learn(records.lines()).map(layout -> new Export(records, Optional.of(layout)));
     }
 
     /** Empty for a JSON layout with one entry on each line and a single writer, which is read like any other layout. */
@@ -110,10 +125,6 @@ final class Export {
         StringWriter text = new StringWriter();
         Lines.reader(new ByteArrayInputStream(sample)).transferTo(text);
         return text.toString();
-    }
-
-    private static Line withoutColours(Line line) {
-        return Line.raw(line.number(), Wrapped.withoutColours(line.text()));
     }
 
     private static boolean hasTag(Line line) {
@@ -140,20 +151,19 @@ final class Export {
         return YamlRecords.field(text).map(name -> in -> new YamlRecords(Lines.reader(in), name));
     }
 
-    private static Optional<Unpacking> ofLines(List<Line> raw, boolean rawHasEntriesInside, byte[] sample) {
-        Optional<LineWidth> width = LineWidth.of(raw);
-        Unpacking whole = in -> width.isPresent() ? width.get().rejoined(raw(in)) : raw(in);
-        List<Line> lines = width.isPresent() ? lines(whole, sample) : raw;
-        boolean mayHavePrefix = width.isPresent() ? hasEntriesInside(lines) : rawHasEntriesInside;
-        Optional<Prefix> prefix = mayHavePrefix ? Prefix.learn(lines) : Optional.empty();
+    private static Optional<Tried> ofLines(Tried raw, boolean rawHasEntriesInside, byte[] sample) {
+        Optional<LineWidth> width = LineWidth.of(raw.lines());
+        Tried whole = width.isPresent() ? Tried.on(sample, in -> width.get().rejoined(raw(in))) : raw;
+        boolean mayHavePrefix = width.isPresent() ? hasEntriesInside(whole.lines()) : rawHasEntriesInside;
+        Optional<Prefix> prefix = mayHavePrefix ? Prefix.learn(whole.lines()) : Optional.empty();
         if (prefix.isPresent()) {
-            return Optional.of(in -> whole.open(in).unwrapped(prefix.get()::remove));
+            return Optional.of(whole.unwrapped(prefix.get()::remove));
         }
-        boolean hasColours = raw.stream().anyMatch(line -> line.text().indexOf('\u001b') >= 0);
+        boolean hasColours = raw.lines().stream().anyMatch(line -> line.text().indexOf('\u001b') >= 0);
         if (width.isEmpty() && !hasColours) {
             return Optional.empty();
         }
-        return Optional.of(in -> whole.open(in).unwrapped(line -> Wrapped.of(Wrapped.withoutColours(line))));
+        return Optional.of(whole.unwrapped(line -> Wrapped.of(Wrapped.withoutColours(line))));
     }
 
     /** Whether most entries are still inside other text once the known wrappers are gone. */

@@ -20,7 +20,7 @@ public enum Level {
 
     /** Whether a text has one of the {@link #NAMES} in any case, perhaps only as a part of a word. */
     static boolean mayBeIn(String text) {
-        return SPELLINGS.stream().anyMatch(text.toUpperCase(Locale.ROOT)::contains);
+        return Phrases.hasAny(text.toUpperCase(Locale.ROOT), SPELLINGS);
     }
 
     /** The level with one of the {@link #NAMES} in any case, or null. */

@@ -19,7 +19,7 @@ record Line(long number, Wrapped wrapped) {
         default Source unwrapped(Function<String, Wrapped> unwrap) {
             return () -> {
                 Line line = next();
-                return line == null ? null : new Line(line.number(), unwrap.apply(line.text()));
+                return line == null ? null : line.unwrapped(unwrap);
             };
         }
     }
@@ -27,6 +27,10 @@ record Line(long number, Wrapped wrapped) {
     /** A line from which nothing was removed yet. */
     static Line raw(long number, String text) {
         return new Line(number, new Wrapped(Writer.PLAIN, Stamp.NONE, text, false));
+    }
+
+    Line unwrapped(Function<String, Wrapped> unwrap) {
+        return new Line(number, unwrap.apply(text()));
     }
 
     String text() {

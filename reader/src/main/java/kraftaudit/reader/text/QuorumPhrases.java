@@ -33,7 +33,7 @@ public final class QuorumPhrases {
 
     /** Whether a text has the message, the context or the logger of such an entry. */
     public static boolean areIn(String text) {
-        return hasContextInside(" " + text) || text.contains(RAFT_CLIENT) || hasMessage(text, 0)
-            || FIELDS.stream().anyMatch(text::contains);
+        return Phrases.hasAny(text, CONTEXTS) || text.contains(RAFT_CLIENT) || hasMessage(text, 0)
+            || Phrases.hasAny(text, FIELDS);
     }
 }

@@ -44,6 +44,11 @@ final class ScriptLines {
 
     /** Whether it only reports a script's progress. */
     static boolean isRoutine(String line) {
-        return ROUTINE.stream().anyMatch(line::startsWith) || line.endsWith("] FAILED !") || OF_BITNAMI.matcher(line).lookingAt();
+        for (String start : ROUTINE) {
+            if (line.startsWith(start)) {
+                return true;
+            }
+        }
+        return line.endsWith("] FAILED !") || OF_BITNAMI.matcher(line).lookingAt();
     }
 }
