@@ -47,8 +47,8 @@ public final class Batches {
     /** Bytes copied at a time. Java reads arrays fast from the start, but mapped files only after a while. */
     private static final int WINDOW = 64 << 10;
     private static final int LEAST_WINDOW = 2 << 10;
-    /** Longer batches are read in several pieces. */
-    private static final int LONGEST_WINDOW = 1 << 20;
+    /** Longer batches are read in several pieces, which stay in the processor's cache. */
+    private static final int LONGEST_WINDOW = 2 * WINDOW;
 
     /** Where a batch of {@link IdleBatches#LENGTH} bytes has these 8 bytes if its record is a NoOp. */
     private static final int NO_OP_AT = 64;
@@ -374,7 +374,8 @@ public final class Batches {
         int ahead = position > windowTo ? LEAST_WINDOW : Math.min(WINDOW, LEAST_WINDOW + 2 * (windowTo - windowFrom));
         int copied = Math.min(Math.max(ahead, least), length - position);
         if (window.length < copied) {
-            window = new byte[copied];
+            // Reading that goes straight on soon needs all of it.
+            window = new byte[copied <= 4 * LEAST_WINDOW ? copied : copied <= WINDOW ? WINDOW : LONGEST_WINDOW];
         }
         windowTo = 0;
         bytes.get(position, window, 0, copied);

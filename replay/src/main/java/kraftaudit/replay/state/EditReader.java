@@ -112,7 +112,7 @@ final class EditReader {
             forget();
             matches.forget();
         }
-        known.makeRoom(length + length / 16);
+        known.makeRoom(length);
         Source unused = new Source(null);
         try {
             Batches in = Batches.open(checkpoint, from, to);

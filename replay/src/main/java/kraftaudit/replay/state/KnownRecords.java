@@ -42,11 +42,13 @@ final class KnownRecords {
         this.room = room;
     }
 
-    /** Makes room for a checkpoint at once. Growing step by step would take twice the memory. */
+    /**
+     * Makes room for a checkpoint at once, and for the next ones if they are a little longer. Growing step by step would take
+     * twice the memory.
+     */
     void makeRoom(long length) {
-        int wanted = (int) Math.min(length, room) + LONGEST;
-        if (bytes.length < wanted) {
-            bytes = Arrays.copyOf(bytes, wanted);
+        if (bytes.length < Math.min(length, room) + LONGEST) {
+            bytes = Arrays.copyOf(bytes, (int) Math.min(length + length / 8, room) + LONGEST);
         }
     }
 
