@@ -2,11 +2,11 @@ package kraftaudit.replay.account;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.Span;
 import kraftaudit.replay.account.facts.TopicImpact;
@@ -19,26 +19,61 @@ final class Impacts {
     /** One spell follows another this soon if the same record ends the one and begins the other. */
     private static final long NO_BREAK_MS = 1_000;
 
-    private final List<PartitionSpell> spells;
     private final long filesEnd;
-    /** Most partitions have the same few spells, which are given by their places in the list. */
-    private final Map<List<Integer>, Span> longest = new HashMap<>();
+    private final Map<Sequence, Span> longest = new IdentityHashMap<>();
 
-    private Impacts(List<PartitionSpell> spells, long filesEnd) {
-        this.spells = spells;
+    /** The spells of a partition so far. Most partitions have the same few, and share one object. */
+    private static final class Sequence {
+        private final Sequence before;
+        private final PartitionSpell last;
+        private final boolean isCertain;
+        /** Only the certain spells count, if there are any. */
+        private final boolean stoppedAll;
+        private Sequence next;
+
+        /** The sequence without spells. */
+        Sequence() {
+            before = null;
+            last = null;
+            isCertain = false;
+            stoppedAll = true;
+        }
+
+        Sequence(Sequence before, PartitionSpell last) {
+            this.before = before;
+            this.last = last;
+            isCertain = before.isCertain || last.isCertain();
+            stoppedAll = (before.stoppedAll || before.isCertain != isCertain)
+                && (last.state().stopsAllClients() || last.isCertain() != isCertain);
+        }
+
+        Sequence then(PartitionSpell spell) {
+            if (next == null || next.last != spell) {
+                next = new Sequence(this, spell);
+            }
+            return next;
+        }
+
+        List<PartitionSpell> spells() {
+            return Stream.iterate(this, one -> one.before != null, one -> one.before).map(one -> one.last).toList().reversed();
+        }
+    }
+
+    private Impacts(long filesEnd) {
         this.filesEnd = filesEnd;
     }
 
     /** @param spells in the order of time */
     static List<TopicImpact> of(List<PartitionSpell> spells, long filesEnd) {
-        Map<Entity, Map<Entity, List<Integer>>> byTopic = new LinkedHashMap<>();
-        for (int i = 0; i < spells.size(); i++) {
-            for (Entity partition : spells.get(i).partitions()) {
+        Map<Entity, Map<Entity, Sequence>> byTopic = new LinkedHashMap<>();
+        Sequence none = new Sequence();
+        for (PartitionSpell spell : spells) {
+            for (Entity partition : spell.partitions()) {
                 byTopic.computeIfAbsent(partition.topic(), _ -> new LinkedHashMap<>())
-                    .computeIfAbsent(partition, _ -> new ArrayList<>(2)).add(i);
+                    .compute(partition, (_, sequence) -> (sequence == null ? none : sequence).then(spell));
             }
         }
-        Impacts impacts = new Impacts(spells, filesEnd);
+        Impacts impacts = new Impacts(filesEnd);
         return byTopic.entrySet().stream().map(topic -> impacts.of(topic.getKey(), topic.getValue()))
             .sorted(Comparator.comparing((TopicImpact topic) -> !topic.isCertain())
                 .thenComparingLong(topic -> -impacts.length(topic.longest()) / 1000)
@@ -46,27 +81,34 @@ final class Impacts {
             .toList();
     }
 
-    private TopicImpact of(Entity topic, Map<Entity, List<Integer>> partitions) {
-        boolean isCertain = partitions.values().stream().flatMap(List::stream).anyMatch(place -> spells.get(place).isCertain());
-        Predicate<Integer> counts = place -> spells.get(place).isCertain() == isCertain;
-        List<Map.Entry<Entity, List<Integer>>> own =
-            partitions.entrySet().stream().filter(partition -> partition.getValue().stream().anyMatch(counts)).toList();
-        boolean stoppedAll = own.stream().flatMap(partition -> partition.getValue().stream()).filter(counts)
-            .allMatch(place -> spells.get(place).state().stopsAllClients());
-        Span span = own.stream().map(partition -> longest.computeIfAbsent(partition.getValue(), this::longestOf))
-            .max(Comparator.comparingLong(this::length)).orElseThrow();
-        return new TopicImpact(topic, own.stream().map(Map.Entry::getKey).toList(), stoppedAll, isCertain, span);
+    private TopicImpact of(Entity topic, Map<Entity, Sequence> partitions) {
+        boolean isCertain = false;
+        for (Sequence sequence : partitions.values()) {
+            isCertain |= sequence.isCertain;
+        }
+        List<Entity> own = new ArrayList<>();
+        boolean stoppedAll = true;
+        Span span = null;
+        for (Map.Entry<Entity, Sequence> partition : partitions.entrySet()) {
+            Sequence sequence = partition.getValue();
+            if (sequence.isCertain == isCertain) {
+                own.add(partition.getKey());
+                stoppedAll &= sequence.stoppedAll;
+                Span next = longest.computeIfAbsent(sequence, this::longestOf);
+                span = span == null || next != span && length(next) > length(span) ? next : span;
+            }
+        }
+        return new TopicImpact(topic, own, stoppedAll, isCertain, span);
     }
 
     private long length(Span span) {
         return Math.min(filesEnd, span.core().last()) - span.core().first();
     }
 
-    private Span longestOf(List<Integer> places) {
-        List<PartitionSpell> own = places.stream().map(spells::get).toList();
-        boolean isCertain = own.stream().anyMatch(PartitionSpell::isCertain);
+    private Span longestOf(Sequence spells) {
+        List<PartitionSpell> own = spells.spells();
         List<Span> rows = new ArrayList<>();
-        for (PartitionSpell next : own.stream().filter(spell -> spell.isCertain() == isCertain).toList()) {
+        for (PartitionSpell next : own.stream().filter(spell -> spell.isCertain() == spells.isCertain).toList()) {
             boolean goesOn = !rows.isEmpty() && next.span().from().latest() <= rows.getLast().end().latest() + NO_BREAK_MS;
             rows.add(goesOn ? rows.removeLast().with(next.span()) : next.span());
         }

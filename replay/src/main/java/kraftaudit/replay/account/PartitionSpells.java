@@ -2,11 +2,13 @@ package kraftaudit.replay.account;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.replay.account.facts.Evidence;
 import kraftaudit.replay.account.facts.Fault;
@@ -73,13 +75,32 @@ final class PartitionSpells {
     private record Kind(PartitionSpell.State state, boolean isCertain, Span span) {
     }
 
+    /**
+     * All that decides the spells of a partition in a fault. Thousands of partitions have the same few roles.
+     *
+     * @param relief     the time of the record that took it from the broker
+     * @param hasPartner whether the broker replicates it with one of those with which replication failed
+     * @param tookOver   when another broker handed its lead over
+     */
+    private record Role(Optional<Long> relief, boolean isDrop, boolean led, boolean hasPartner, Optional<Long> tookOver) {
+        Optional<When> relieved() {
+            return relief.map(PartitionSpells::effect);
+        }
+    }
+
     private void addBeforeNotice(Fault fault) {
         Map<Kind, List<Dependencies.Share>> byKind = new LinkedHashMap<>();
+        Map<Role, List<List<Dependencies.Share>>> listsOf = new HashMap<>();
+        Function<Role, List<List<Dependencies.Share>>> lists = role -> kind(fault, role).stream()
+            .flatMap(kind -> split(kind, role.tookOver())).filter(kind -> isFelt(kind.span()))
+            .map(kind -> byKind.computeIfAbsent(kind, _ -> new ArrayList<>())).toList();
         Map<Entity, Long> tookOver = shares.handedOverDuring(fault);
         for (Dependencies.Share share : shares.of(fault)) {
-            kind(fault, share).stream().flatMap(kind -> split(kind, Optional.ofNullable(tookOver.get(share.partition()))))
-                .filter(kind -> isFelt(kind.span()))
-                .forEach(kind -> byKind.computeIfAbsent(kind, _ -> new ArrayList<>()).add(share));
+            Role role = new Role(share.relief().map(Origin::timestamp), share.isDrop(), share.led(),
+                hasPartnerIn(share, fault.reach().brokers()), Optional.ofNullable(tookOver.get(share.partition())));
+            for (List<Dependencies.Share> own : listsOf.computeIfAbsent(role, lists)) {
+                own.add(share);
+            }
         }
         boolean isRoutine = fault.mayBeOrderly() && !byKind.isEmpty() && recorded.isCalm(fault.span().core());
         byKind.forEach((kind, own) -> found.add(spell(fault, kind, own, isRoutine)));
@@ -106,15 +127,15 @@ final class PartitionSpells {
     }
 
     /** The record that took a partition from a failed broker, unless that served it again before. */
-    private static Optional<When> until(Fault fault, Dependencies.Share share, boolean hasEnded) {
-        Optional<When> relieved = share.relief().map(at -> effect(at.timestamp()));
+    private static Optional<When> until(Fault fault, Role role, boolean hasEnded) {
+        Optional<When> relieved = role.relieved();
         // Followers and clients need a moment to connect again.
         Optional<When> back = fault.span().until().map(end -> new When(end.earliest(), end.latest() + 2 * EFFECT_MS));
         if (!hasEnded) {
             return Stream.concat(relieved.stream(), back.stream()).reduce(When::orSooner);
         }
         // A new process leads nothing before it has registered, but it can fetch as a follower.
-        return relieved.map(end -> share.led() ? end : end.orSooner(When.after(fault.span().end().earliest())))
+        return relieved.map(end -> role.led() ? end : end.orSooner(When.after(fault.span().end().earliest())))
             .or(() -> back.filter(end -> When.isKnown(end.latest())));
     }
 
@@ -123,15 +144,15 @@ final class PartitionSpells {
             : span.end().latest() - span.from().earliest() > 2 * EFFECT_MS;
     }
 
-    private Optional<Kind> kind(Fault fault, Dependencies.Share share) {
+    private Optional<Kind> kind(Fault fault, Role role) {
         Span span = fault.span();
-        Optional<When> relieved = share.relief().map(at -> effect(at.timestamp()));
-        if (share.isDrop()) {
+        Optional<When> relieved = role.relieved();
+        if (role.isDrop()) {
             return Optional.of(new Kind(PartitionSpell.State.WAITS, true, untilDrop(fault, relieved.orElseThrow())));
         }
-        PartitionSpell.State state = share.led() ? PartitionSpell.State.LEADER_DOWN : PartitionSpell.State.WAITS;
+        PartitionSpell.State state = role.led() ? PartitionSpell.State.LEADER_DOWN : PartitionSpell.State.WAITS;
         boolean cameBackNew = fault.states().contains(NodeState.DEAD) && !span.lasts() && !fault.mayBeOrderly();
-        Optional<When> until = until(fault, share, fault.hasEnded() || cameBackNew);
+        Optional<When> until = until(fault, role, fault.hasEnded() || cameBackNew);
         if (fault.states().equals(Set.of(NodeState.STOPPED))) {
             return Optional.of(new Kind(state, true, new Span(span.from(), until)))
                 .filter(kind -> relieved.isPresent() && kind.span().atLeast(filesEnd) > EFFECT_MS);
@@ -139,19 +160,19 @@ final class PartitionSpells {
         if (fault.isDown() && !fault.mayBeOrderly() || cameBackNew) {
             return Optional.of(new Kind(state, true, new Span(span.from(), until)));
         }
-        return whileRunning(fault, share, state, until);
+        return whileRunning(fault, role, state, until);
     }
 
     /** A broker that may have run only held up writes for certain if replication is seen to have failed. */
-    private Optional<Kind> whileRunning(Fault fault, Dependencies.Share share, PartitionSpell.State state, Optional<When> until) {
+    private Optional<Kind> whileRunning(Fault fault, Role role, PartitionSpell.State state, Optional<When> until) {
         Span span = fault.span();
-        Optional<Span> unreplicated = fault.reach().replication().filter(_ -> hasPartnerIn(share, fault.reach().brokers()))
+        Optional<Span> unreplicated = fault.reach().replication().filter(_ -> role.hasPartner())
             .map(replication -> new Span(replication.from(), until)).filter(time -> time.atLeast(filesEnd) > EFFECT_MS);
         if (unreplicated.isPresent()) {
             return Optional.of(new Kind(PartitionSpell.State.WAITS, true, unreplicated.get()));
         }
         boolean mayBeUnreachable =
-            !fault.isOfLink() && (share.relief().isPresent() || fault.isDown() || !fault.reach().controllers().isEmpty());
+            !fault.isOfLink() && (role.relief().isPresent() || fault.isDown() || !fault.reach().controllers().isEmpty());
         return Optional.of(new Kind(state, false, new Span(span.from(), until)))
             .filter(_ -> mayBeUnreachable && (!fault.mayBeOrderly() || !recorded.isCalm(span.core())));
     }
@@ -166,6 +187,9 @@ final class PartitionSpells {
 
     /** Whether the broker replicates the partition from one of these, or one of these from it. */
     private static boolean hasPartnerIn(Dependencies.Share share, List<Integer> brokers) {
+        if (brokers.isEmpty()) {
+            return false;
+        }
         return share.led() ? brokers.stream().anyMatch(other -> other != share.broker() && share.before().isInSync(other))
             : brokers.contains(share.before().leader());
     }

@@ -122,8 +122,9 @@ public final class ClientOutages {
         Cause left = new Cause(Cause.Type.FENCED, absence.node(),
             new Origin(Math.max(0, offset - 1), absence.notice().at().epoch(), began.last(), false));
         List<Episode> episodes = new ArrayList<>();
+        Optional<Cause> back = back(absence, left);
         for (Departures.Share share : sharesOf(absence)) {
-            Optional<Cause> ended = end(absence, share, left);
+            Optional<Cause> ended = end(share, absence.node(), back);
             if (ended.map(Cause::time).orElse(Long.MAX_VALUE) > began.last()) {
                 episodes.add(new Episode(share.led() ? Episode.Type.LEADER_DOWN : Episode.Type.REPLICA_DOWN, absence.node(),
                     Optional.of(share.partition()), began.last() - began.first(), left, left, ended));
@@ -167,14 +168,17 @@ public final class ClientOutages {
         return (values.isEmpty() ? List.of(byDefault) : values).stream().mapToLong(Long::longValue).summaryStatistics();
     }
 
-    /** The record that relieved a partition, unless the broker was back before. */
-    private Optional<Cause> end(Absence absence, Departures.Share share, Cause left) {
+    private static Optional<Cause> back(Absence absence, Cause left) {
         OptionalLong back = absence.frozenFor().isPresent() ? OptionalLong.of(absence.from() + absence.frozenFor().getAsLong())
             : absence.notice().back();
-        Optional<Origin> relieved = share.relieved().filter(at -> at.timestamp() <= back.orElse(Long.MAX_VALUE));
-        return relieved.map(at -> new Cause(share.led() ? Cause.Type.STOPPED : Cause.Type.ISR_SHRANK, absence.node(), at))
-            .or(() -> back.stream().mapToObj(time -> new Cause(Cause.Type.CAME_BACK, absence.node(),
-                new Origin(left.at().offset(), left.at().epoch(), time, false))).findFirst());
+        return back.stream().mapToObj(time -> new Cause(Cause.Type.CAME_BACK, absence.node(),
+            new Origin(left.at().offset(), left.at().epoch(), time, false))).findFirst();
+    }
+
+    /** The record that relieved a partition, unless the broker was back before. */
+    private static Optional<Cause> end(Departures.Share share, int broker, Optional<Cause> back) {
+        return share.relieved().filter(at -> back.isEmpty() || at.timestamp() <= back.get().time())
+            .map(at -> new Cause(share.led() ? Cause.Type.STOPPED : Cause.Type.ISR_SHRANK, broker, at)).or(() -> back);
     }
 
     /** The episodes that overlap a period. */

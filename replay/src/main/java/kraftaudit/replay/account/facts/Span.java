@@ -11,6 +11,7 @@ import kraftaudit.replay.account.nodes.Interval;
 public record Span(When from, Optional<When> until) {
     /** So far a vague end counts when facts are put together. Otherwise it would join all that came after it. */
     private static final long REACH_MS = 20_000;
+    private static final When NO_END = When.at(When.NEVER);
 
     public Span {
         long earliest = from.earliest();
@@ -31,7 +32,7 @@ public record Span(When from, Optional<When> until) {
 
     /** Its end, which is {@link When#NEVER} if it lasts. */
     public When end() {
-        return until.orElse(When.at(When.NEVER));
+        return until.orElse(NO_END);
     }
 
     /** The time in which it can have held. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -165,8 +166,11 @@ final class Blaming {
             .distinct().sorted().flatMap(node -> rows(open.stream().filter(silence -> isPartOf(node, silence)).toList()).stream()
                 .map(row -> new Suspect(List.of(node), row, Inference.SHARED_NODE)))
             .toList();
-        return all.stream().filter(suspect -> links(suspect) > 1).sorted(Comparator.comparingLong(Blaming::links).reversed())
-            .filter(suspect -> all.stream().noneMatch(other -> other != suspect && links(other) >= links(suspect)
+        Map<Suspect, Long> links = new IdentityHashMap<>();
+        all.forEach(suspect -> links.put(suspect, links(suspect)));
+        return all.stream().filter(suspect -> links.get(suspect) > 1)
+            .sorted(Comparator.<Suspect>comparingLong(links::get).reversed())
+            .filter(suspect -> all.stream().noneMatch(other -> other != suspect && links.get(other) >= links.get(suspect)
                 && !Collections.disjoint(other.silences, suspect.silences)))
             .findFirst();
     }
