@@ -17,8 +17,10 @@ final class Rehearsal {
         "voters --format csv short-retention", "voters voter-changes.tar.xz", "describe reconfiguration");
     private static final List<String> OTHERS = List.of("audit reconfiguration", "audit lost-voter-change",
         "audit --color never short-retention", "check short-retention", "check --format csv lost-voter-change",
-        "check --output FOLDER short-retention", "compare reconfiguration", "timeline reconfiguration", "dump reconfiguration",
-        "logs emergencies/full-disk.tar.xz", "plan emergencies/power-loss.tar.xz");
+        "check --output FOLDER short-retention", "check night-of-trouble", "incidents night-of-trouble",
+        "incidents --details night-of-trouble", "audit night-of-trouble", "compare reconfiguration",
+        "timeline reconfiguration", "dump reconfiguration", "logs emergencies/full-disk.tar.xz",
+        "plan emergencies/power-loss.tar.xz");
 
     private Rehearsal() {
     }

@@ -15,6 +15,8 @@ import kraftaudit.reader.capture.TransitDamage;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.directory.Reader;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.reader.text.KnownWords;
+import kraftaudit.reader.threads.SecondThread;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lineage.Lineage;
@@ -24,6 +26,9 @@ import kraftaudit.replay.textlog.lives.RecordedTimes;
 
 /** Loads a capture: finds its files, reads them and replays them. Every command and the window use this. */
 public final class CaptureLoader {
+    /** In bytes. A smaller capture often has neither settings nor credentials. */
+    private static final long LARGE = 64 << 20;
+
     private CaptureLoader() {
     }
 
@@ -84,6 +89,9 @@ public final class CaptureLoader {
         CaptureScanner.Scanned read = new CaptureScanner(capture, settings, progress, taking).scan(jars);
         List<DirectoryScan> scans = read.scans();
         Profile reading = read.profile();
+        if (scanned >= LARGE) {
+            SecondThread.daemons("preload").newThread(CaptureLoader::prepareWalk).start();
+        }
         RecordedTimes records = new RecordedTimes(textFiles.isEmpty() ? List.of() : scans);
         SortedCopies sorted = new SortedCopies(scans, reading, settings.options());
         List<CaptureHistory> replayed = CapturedNodes.withWholeNodes(sorted.present(), capture.others());
@@ -102,6 +110,12 @@ public final class CaptureLoader {
         List<CaptureHistory> clusters = analyses.stream().map(Analysis::cluster).toList();
         Profile profile = analyses.size() == 1 ? analyses.get(0).profile() : reading;
         return new CaptureInput(capture, clusters, profile, read.schemas(), files, analyses, textLogs, jars);
+    }
+
+    /** The replay leaves a processor idle, and the walk along the log would have to wait for these. It changes no result. */
+    private static void prepareWalk() {
+        KnownWords.ofKafka();
+        Hashes.sha256(new byte[0]);
     }
 
     /** The settings with the definitions of the capture's jars, for commands that read the records themselves. */
