@@ -44,7 +44,7 @@ final class RecoveryText {
         recovery.ranking().stream().filter(Recovery.Ranked::longerButOlder)
             .forEach(copy -> longerButOlder(page, comparison, copy, best));
         page.blank();
-        ranking(page, recovery, comparison.cluster());
+        ranking(page, comparison);
     }
 
     /** After a split, the operator may keep either side that has committed records. */
@@ -158,13 +158,15 @@ final class RecoveryText {
 
     // ---- the ranking ----
 
-    private static void ranking(Page page, Recovery recovery, CaptureHistory cluster) {
+    private static void ranking(Page page, Comparison comparison) {
+        Recovery recovery = comparison.recovery();
+        CaptureHistory cluster = comparison.cluster();
         boolean all = cluster.conflict() || !cluster.series().isCurrent(recovery.recommended().orElseThrow());
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("copy", "role", "last epoch", "log end", "recovering from it would lose"));
         recovery.ranking().stream().filter(copy -> all || cluster.series().isCurrent(copy.copy())).forEach(copy -> rows.add(
             List.of(copy.copy(), role(copy.role()), copy.lastEpoch() < 0 ? "none" : Integer.toString(copy.lastEpoch()),
-            Long.toString(copy.endOffset()), loss(copy, recovery, cluster))));
+            Long.toString(copy.endOffset()), loss(copy, comparison))));
         page.table(2, rows);
         Words.earlierCopies(cluster).filter(earlier -> !all)
             .ifPresent(earlier -> page.line(2, 4, "Not listed: " + earlier + ". --format csv ranks all."));
@@ -179,7 +181,9 @@ final class RecoveryText {
         };
     }
 
-    private static String loss(Recovery.Ranked copy, Recovery recovery, CaptureHistory cluster) {
+    private static String loss(Recovery.Ranked copy, Comparison comparison) {
+        Recovery recovery = comparison.recovery();
+        CaptureHistory cluster = comparison.cluster();
         List<String> parts = new ArrayList<>();
         if (!copy.holdsProven()) {
             parts.add(lacks(copy, cluster));
@@ -192,6 +196,9 @@ final class RecoveryText {
         }
         if (!recovery.holdersOfUndone(copy.copy()).isEmpty()) {
             parts.add("the committed records that the restore undid");
+        }
+        if (comparison.hasNoDefault()) {
+            parts.add("the messages that only the other side has");
         }
         if (parts.isEmpty()) {
             parts.add("nothing that another copy holds");
