@@ -9,6 +9,7 @@ import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.verdict.diagnosis.Audits;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,10 +27,20 @@ class FailedStartsTest {
         compose-id-differs | AT RISK > another cluster id than n9ItYc5q6tAUW938s8Orow > CLUSTER_ID | No problem
         """)
     void theFirstScreenHasTheCauseAndItsStep(String name, String inOrder, String never) throws Exception {
-        Path capture = Captures.unpacked(Path.of("src/test/resources/failed-starts.tar.xz")).resolve(name);
+        Path capture = capture(name);
 
         Audits.assertInOrder(Ran.run("audit", capture.toString()).flat(), inOrder, never);
         assertEquals(List.of(), ScreenRules.check(AuditedFixtures.of(capture).orElseThrow()));
+    }
+
+    @Test
+    void anotherClusterIdInTheContainerBlocksAnUpgrade() {
+        Audits.assertInOrder(Ran.run("audit", "--upgrade-to", "4.4", capture("compose-id-differs").toString()).flat(),
+            "another cluster id > CLUSTER_ID > Upgrade to 4.4 BLOCKED", "no obstacle");
+    }
+
+    static Path capture(String name) {
+        return Captures.unpacked(Path.of("src/test/resources/failed-starts.tar.xz")).resolve(name);
     }
 
     @ParameterizedTest

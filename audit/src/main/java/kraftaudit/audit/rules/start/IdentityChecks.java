@@ -349,8 +349,15 @@ final class IdentityChecks {
             Action fix = Action.of(Type.CHANGE_SETTING, "Set the cluster id in the container's environment to " + id
                 + ". In Apache's and Confluent's images, that is CLUSTER_ID.");
             boolean formats = launch.whole() && launch.image() == Launch.Image.APACHE;
-            found.add(!formats ? Problem.of(RuleId.N01, Effect.AT_RISK, node, what, fix)
-                : SettingsChecks.atItsNextStart(analysis, node, Problem.of(RuleId.N01, Effect.REFUSES, node, what, fix)));
+            if (formats) {
+                found.add(SettingsChecks.atItsNextStart(analysis, node, Problem.of(RuleId.N01, Effect.REFUSES, node, what, fix)));
+            }
+            if (analysis.upgrade().isPresent()) {
+                found.add(Problem.of(UpgradeChecks.RULE, Effect.AT_RISK, node, what + ", so a new image can fail when it runs "
+                    + "the format at its start", fix));
+            } else if (!formats) {
+                found.add(Problem.of(RuleId.N01, Effect.AT_RISK, node, what, fix));
+            }
         }
     }
 
