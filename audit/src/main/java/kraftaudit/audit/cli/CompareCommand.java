@@ -34,7 +34,7 @@ final class CompareCommand extends CaptureCommand {
 
     @Override
     int answer(CaptureInput capture) throws WrongUsage {
-        tellOfMissing(BreakWords.leftOut(capture, Optional.empty()));
+        tellOfMissing(BreakWords.leftOut(capture, _ -> Optional.empty()));
         Schemas schemas = capture.schemas().with(capture.profile());
         List<Comparison> clusters = Rules.checkCheckpoints(capture).stream()
             .map(report -> Compare.compare(report, schemas)).toList();

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kraftaudit.audit.cli.shell.CopyName;
 import kraftaudit.audit.cli.shell.Formats;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.output.OutputFolder;
@@ -98,7 +99,8 @@ final class PlanCommand extends CaptureCommand {
         if (from.isEmpty()) {
             return plan(capture);
         }
-        return plan(capture.keeping(RecoverCommand.copyNamed(from.get(), capture).orElseThrow(() -> new WrongUsage("--from: no "
+        tellOfMissing(CopyName.clashes(from.get(), capture.clusters()));
+        return plan(capture.keeping(CopyName.of(from.get(), capture.clusters()).orElseThrow(() -> new WrongUsage("--from: no "
             + "copy is named " + from.get() + "; there are " + capture.clusters().stream().flatMap(one -> one.copies().stream())
                 .map(copy -> copy.id().name()).sorted().collect(Collectors.joining(", "))))));
     }

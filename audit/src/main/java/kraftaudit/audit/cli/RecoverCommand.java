@@ -7,9 +7,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import kraftaudit.audit.cli.shell.CopyName;
 import kraftaudit.audit.cli.shell.Formats;
 import kraftaudit.audit.facts.CaptureInput;
+import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.output.OutputFolder;
@@ -138,8 +140,9 @@ final class RecoverCommand extends CaptureCommand {
         boolean goesBack = from.filter(name -> present.analyses().stream().flatMap(one -> one.lineage().earlier().stream())
             .anyMatch(earlier -> earlier.history().copy(name).isPresent())).isPresent();
         CaptureInput capture = goesBack ? Generations.together(present) : present;
-        Optional<String> copy = from.map(text -> copyNamed(text, capture).orElse(text));
-        tellOfMissing(BreakWords.leftOut(capture, copy));
+        Optional<String> copy = from.map(text -> CopyName.of(text, capture.clusters()).orElse(text));
+        from.ifPresent(text -> tellOfMissing(CopyName.clashes(text, capture.clusters())));
+        tellOfMissing(BreakWords.leftOut(capture, one -> copy.or(() -> Recovering.recovery(one, Set.of()).recommended())));
         AcceptedLoss accepted = AcceptedLoss.of(acceptLoss);
         CaptureInput chosen = capture.acceptingLossIn(accepted.partitions());
         RecoveryPlan made = Planner.plan(chosen, new Request(wanted, copy, dynamic, margin,
@@ -160,13 +163,6 @@ final class RecoverCommand extends CaptureCommand {
             print(plan ? PlanText.markdown(made) : page + summary(output().style(), made, write ? folder : Optional.empty()));
         }
         return writing.isPresent() && !write ? ExitCode.FINDINGS : ExitCode.NOTHING;
-    }
-
-    /** The copy that the value of {@code --from} means; empty unless there is exactly one. */
-    static Optional<String> copyNamed(String text, CaptureInput capture) {
-        List<String> names = capture.clusters().stream().flatMap(cluster -> cluster.copy(CopyName.of(text, cluster)).stream())
-            .map(one -> one.id().name()).toList();
-        return names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty();
     }
 
     /** @param folder empty if nothing was written, because the loss was not accepted */

@@ -170,14 +170,14 @@ public final class BreakWords {
             .map(fork -> ", which undid everything from offset " + Names.number(fork.offset()) + " on.").orElse(".");
     }
 
-    /** @param chosen the name of the copy that the operator wants to recover from */
-    public static List<String> leftOut(CaptureInput capture, Optional<String> chosen) {
+    /** @param chosen for a cluster, the name of the copy that its recovery begins with */
+    public static List<String> leftOut(CaptureInput capture, Function<Analysis, Optional<String>> chosen) {
         Stream<String> generations = capture.analyses().stream().flatMap(present -> present.lineage().earlier().stream())
             .flatMap(earlier -> earlier.endedBy().stream()).map(end -> "This leaves out the log that "
                 + (end.kind() == Break.Kind.INTERLUDE ? "began" : "ended") + " with " + name(end)
                 + ". To go back to it, use `recover --from=" + Quote.shell(end.sources().get(0)) + "`.");
-        Stream<String> tails = capture.analyses().stream().flatMap(present -> Generations.lostTails(present).entrySet().stream())
-            .filter(tail -> chosen.filter(tail.getKey().copies()::contains).isEmpty())
+        Stream<String> tails = capture.analyses().stream().flatMap(present -> Generations.lostTails(present).entrySet().stream()
+                .filter(tail -> chosen.apply(present).filter(tail.getKey().copies()::contains).isEmpty()))
             .map(tail -> "The records of " + English.and(tail.getKey().copies()) + " count as lost here, but they had been "
                 + "committed before " + name(tail.getValue()) + ". To go back to them, use `recover --from="
                 + Quote.shell(tail.getKey().copies().get(0)) + "`.");

@@ -114,7 +114,7 @@ public final class BreakFindings {
                 assessment = assessment.needs(Action.of(Action.Type.CHECK, "Copy the log directories of all nodes, and repeat "
                     + "the audit with them. A collected folder does not show what is on a disk now."));
             }
-            return assessment.needs(Action.HOLD_ALL).needs(Action.COMPARE_SIDES);
+            return assessment.needs(Action.HOLD_ALL).needs(Action.COMPARE_SIDES).needs(LostBranches.chosen(analysis, event));
         }
         if (event.basis() == Break.Basis.TEXT_LOG && Generations.lostTail(event, analysis.cluster()).isEmpty()) {
             Nodes nodes = Nodes.of(analysis);

@@ -14,6 +14,7 @@ import kraftaudit.audit.facts.copies.PreferredSide;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.facts.copies.SplitSides;
 import kraftaudit.audit.facts.history.QuorumSigns;
+import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.facts.voters.VoterChangeWords;
@@ -131,6 +132,14 @@ final class LostBranches {
             + Names.theTopics(orphans) + ", including those named *-stray. Look for a backup of __cluster_metadata-0 from before "
             + "the restore or the split, and repeat the audit with it. Without one, `kafka-dump-log.sh` can still read the "
             + "messages.")).needs(recover);
+    }
+
+    /** The recovery from the side that {@code --from} names, if some nodes still have the records that a restore undid. */
+    static Optional<Action> chosen(Analysis analysis, Break restore) {
+        return analysis.keptCopy().flatMap(_ -> Generations.lostTail(restore, analysis.cluster())).flatMap(tail -> {
+            Branch main = analysis.cluster().main().orElseThrow();
+            return SplitSides.of(analysis).kept(main, tail).map(kept -> recovery(analysis, kept, kept.isMain() ? tail : main));
+        });
     }
 
     private static Action recovery(Analysis analysis, Branch kept, Branch opposite) {

@@ -126,6 +126,10 @@ final class MetadataChecks {
 
     /** Nobody has to look for the old log if a copy has it. */
     private static Action[] keep(Analysis analysis, List<Replica> unknown) {
+        if (analysis.keptCopy().isPresent() && !Generations.lostTails(analysis).isEmpty()) {
+            // The plan has the recovery from the chosen side.
+            return new Action[] {KEEP[0]};
+        }
         List<DirectoryId> topics = unknown.stream().map(one -> one.folder().orElseThrow().topicId().orElseThrow()).toList();
         Stream<String> earlier = analysis.generations().stream()
             .filter(lost -> topics.stream().allMatch(topic -> lost.end().flatMap(end -> end.topicWithId(topic)).isPresent()))

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.verdict.diagnosis.Audits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,22 @@ class UndoneTopicTest {
 
         assertEquals(0, ran.code(), ran.err());
         assertFalse(ran.err().contains("count as lost"), ran.err());
+    }
+
+    @Test
+    void neitherDoesTheDefaultWhichIsThatLog() {
+        Ran ran = Ran.onLoaded("recover", "--voters", "1,2,3", "--plan", CAPTURE);
+
+        assertTrue(ran.flat().contains("from the log of node3"), ran.out());
+        assertEquals("", ran.err());
+    }
+
+    @Test
+    void aPlanKeepsTheChosenSide() {
+        Audits.assertInOrder(Ran.onLoaded("plan", "--from=node1", CAPTURE).flat(),
+            "--from=node1 --voters 1,2,3 > from the log of node1 > topic payments created", "bring the topics back");
+        Audits.assertInOrder(Ran.onLoaded("plan", "--from=node4", CAPTURE).flat(),
+            "the history with the topic payments > from the log of node3", "from the log of node1");
     }
 
     @Test
