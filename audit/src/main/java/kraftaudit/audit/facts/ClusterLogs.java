@@ -38,7 +38,7 @@ final class ClusterLogs {
             if (owner.isPresent()) {
                 ofOthers.addAll(log.files());
                 if (owner.get() == cluster && !second.isOfClone(log) && !hasMovedOn(log, logs, cluster, folders)) {
-                    nodes.add(second.isOfBroker(log) ? ofUnknownNode(log) : log);
+                    nodes.add(second.hasBorrowedId(log) ? ofUnknownNode(log) : log);
                 }
             } else if (log.clusterId().isEmpty() && endsWithFailure(log) && cluster == all.get(0)) {
                 nodes.add(ofUnknownNode(log));

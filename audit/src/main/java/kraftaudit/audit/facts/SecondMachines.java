@@ -24,13 +24,14 @@ import kraftaudit.replay.textlog.NodeLog;
  * The machines that ran with the node id of another one: a node that was given that id, or the nodes of a clone. Their text
  * logs must not be joined with those of the id's owner, where each of their starts would look like the restart after a kill.
  *
- * @param disks  the machines whose disks have the id of another copy, and whose settings have an id of their own
- * @param clones the copies on the other side of a clone
- * @param rest   all other copies of those clusters
+ * @param seconds the machines that only their disks show to be second ones
+ * @param disks   the machines whose disks have the id of another copy, and whose settings have an id of their own
+ * @param clones  the copies on the other side of a clone
+ * @param rest    all other copies of those clusters
  */
-record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<OwnFolder> disks, List<CopyId> clones,
-    List<CopyId> rest) {
-    static final SecondMachines NONE = new SecondMachines(List.of(), List.of(), List.of(), List.of(), List.of());
+record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<OwnFolder> seconds, List<OwnFolder> disks,
+    List<CopyId> clones, List<CopyId> rest) {
+    static final SecondMachines NONE = new SecondMachines(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     /** @param lineage that of a cluster. Only what its copies show is used */
     static SecondMachines of(List<CaptureHistory> all, List<CapturedFile> others, Function<CaptureHistory, Lineage> lineage) {
@@ -41,8 +42,9 @@ record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<
                 cluster.copies().forEach(copy -> (isClone(copy.id(), cluster) ? clones : rest).add(copy.id()));
             }
         }
-        List<NodeCopy> nodes = ifIdsRepeat(ClusterLogs.scansOf(all), others);
-        return new SecondMachines(BorrowedId.among(nodes), TakenId.among(nodes), withClonedDisks(nodes), clones, rest);
+        List<NodeCopy> nodes = ifInDoubt(ClusterLogs.scansOf(all), others);
+        return new SecondMachines(BorrowedId.among(nodes), TakenId.among(nodes), OwnFolder.ofSecondDisks(nodes),
+            withClonedDisks(nodes), clones, rest);
     }
 
     private static List<OwnFolder> withClonedDisks(List<NodeCopy> nodes) {
@@ -62,17 +64,19 @@ record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<
             .anyMatch(twin -> onMain.contains(twin.id().name()));
     }
 
-    /** The settings are only read if two disks have one node id. */
-    private static List<NodeCopy> ifIdsRepeat(List<DirectoryScan> scans, List<CapturedFile> others) {
+    /** The settings are only read if two disks have one node id, or if a metadata log is empty. */
+    private static List<NodeCopy> ifInDoubt(List<DirectoryScan> scans, List<CapturedFile> others) {
         List<MetaProperties> ids = scans.stream().flatMap(scan -> scan.metaProperties().flatMap(FileReading::value).stream())
             .toList();
-        boolean isPossible = ids.stream().map(MetaProperties::nodeId).distinct().count() < ids.size();
+        boolean isPossible = ids.stream().map(MetaProperties::nodeId).distinct().count() < ids.size()
+            || scans.stream().anyMatch(scan -> !scan.segments().isEmpty() && OwnFolder.isEmpty(scan));
         return isPossible ? NodeCopies.of(scans, others).nodes() : List.of();
     }
 
     /** Whether a file lies nearer to the directory of such a machine than to the owner's. */
     boolean hold(String file) {
-        return brokers.stream().anyMatch(broker -> broker.holds(file)) || isOfClone(file);
+        return brokers.stream().anyMatch(broker -> broker.holds(file)) || isOfClone(file)
+            || seconds.stream().anyMatch(folder -> folder.holds(file));
     }
 
     /** The node id in the settings, for a file of a machine with a cloned disk. */
@@ -81,8 +85,10 @@ record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<
             .map(folder -> folder.machine().settings().orElseThrow().nodeId().orElseThrow());
     }
 
-    boolean isOfBroker(NodeLog log) {
-        return brokers.stream().anyMatch(broker -> broker.wrote(log));
+    /** Whether the id in a log is that of another node, and the right one is unknown. */
+    boolean hasBorrowedId(NodeLog log) {
+        return brokers.stream().anyMatch(broker -> broker.wrote(log)) || seconds.stream().anyMatch(folder ->
+            log.nodeId().orElse(-1) == folder.machine().id() && log.files().stream().allMatch(folder::holds));
     }
 
     boolean isOfClone(NodeLog log) {
@@ -90,7 +96,8 @@ record SecondMachines(List<BorrowedId> brokers, List<TakenId> controllers, List<
     }
 
     private boolean isOfClone(String file) {
-        return nearness(file, clones) > nearness(file, rest) || controllers.stream().anyMatch(taken -> taken.holds(file));
+        return nearness(file, clones) > nearness(file, rest)
+            || controllers.stream().anyMatch(taken -> taken.folder().holds(file));
     }
 
     /** How many folders the path of a file shares with the nearest of some copies. */

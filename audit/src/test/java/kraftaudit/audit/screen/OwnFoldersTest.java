@@ -1,5 +1,6 @@
 package kraftaudit.audit.screen;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.verdict.diagnosis.Audits;
@@ -24,6 +25,25 @@ class OwnFoldersTest {
 
         Audits.assertInOrder(screen, "OVER > failed to start > No action is needed", "DOWN");
         Audits.assertInOrder(screen, "Node " + node + " unknown whether it follows the leader", "down since");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ctl102/.*, no leader", "ctl102/.*, 102@ctl103", ".*/server.properties, killed"})
+    void aMachineWithTheIdOfAnotherGetsItsOwnBack(String missing, String never) throws Exception {
+        Reduced part = Reduced.of(FailedStartsTest.capture("controller-takes-anothers-id"), folder).without(missing);
+
+        Audits.assertInOrder(part.run("audit").flat(), "103 has the node.id of controller 102 > node.id=103 > Format > "
+            + "Start controller 103 > Controller 102 leading", never);
+    }
+
+    /** With a metadata log, the machine can as well be that voter at a new address. */
+    @Test
+    void noPlanGivesTwoVotersOneAddress() throws Exception {
+        Reduced part = Reduced.of(FailedStartsTest.capture("controller-takes-anothers-id"), folder).without("ctl103/.*");
+        Path settings = folder.resolve("ctl102/server.properties");
+        Files.writeString(settings, Files.readString(settings).replace("://ctl102", "://ctl103"));
+
+        Audits.assertInOrder(part.run("audit").flat(), "no safe plan > 102 and 103 would have the same address", "102@ctl103");
     }
 
     @Test

@@ -274,7 +274,9 @@ public final class CapturedNodes {
 
     private List<NodeCopy> findNewest(CaptureHistory cluster) {
         List<BorrowedId> borrowed = BorrowedId.among(all(cluster));
+        List<TakenId> taken = TakenId.among(all(cluster));
         Map<Integer, List<NodeCopy>> byId = all(cluster).stream()
+            .filter(node -> taken.stream().noneMatch(one -> one.machine() == node))
             .filter(node -> borrowed.stream().noneMatch(one -> one.broker() == node))
             .collect(Collectors.groupingBy(NodeCopy::id, TreeMap::new, Collectors.toList()));
         if (earlier.stream().noneMatch(ended -> ended == cluster)) {

@@ -1,34 +1,55 @@
 package kraftaudit.audit.facts.replicas;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.cluster.TextLogs;
 
 /**
  * A controller of a static quorum that has the node id of another one, on its disk and in its settings. Its address shows which
- * voter it is meant to be.
- *
- * @param owner the machine at the address of that id
+ * voter it is meant to be, or else the id in the earlier lines of its text log.
  */
-public record TakenId(NodeCopy machine, NodeCopy owner, int voter) {
+public record TakenId(OwnFolder folder, int voter) {
+    /** With those that only their text logs show. */
+    public static List<TakenId> among(List<NodeCopy> copies, TextLogs logs) {
+        Stream<TakenId> byLogs = OwnFolder.ofSecondDisks(copies).stream().flatMap(folder -> logs.nodes().stream()
+            .filter(log -> log.files().stream().allMatch(folder::holds)).flatMap(log -> log.nodeId().stream().boxed())
+            .filter(id -> storedVoters(folder.machine()).contains(id) && hasNoCopy(id, copies)).limit(1)
+            .map(id -> new TakenId(folder, id)));
+        return Stream.concat(among(copies).stream(), byLogs).toList();
+    }
+
+    /** Those that their settings show. */
     public static List<TakenId> among(List<NodeCopy> copies) {
-        Map<Integer, List<NodeCopy>> byId = copies.stream().collect(Collectors.groupingBy(NodeCopy::id));
-        List<TakenId> found = new ArrayList<>();
-        for (NodeCopy machine : copies.stream().filter(copy -> byId.get(copy.id()).size() > 1).toList()) {
-            List<Integer> voters = votersAt(machine);
-            if (voters.size() == 1 && !byId.containsKey(voters.getFirst())) {
-                byId.get(machine.id()).stream().filter(other -> votersAt(other).contains(machine.id())).findFirst()
-                    .ifPresent(owner -> found.add(new TakenId(machine, owner, voters.getFirst())));
-            }
-        }
-        return found;
+        return copies.stream().flatMap(machine -> Optional.of(votersAt(machine))
+            .filter(voters -> voters.size() == 1 && voters.getFirst() != machine.id() && hasNoCopy(voters.getFirst(), copies))
+            .filter(_ -> hasOwner(machine, copies) || wasNeverAdmitted(machine, copies))
+            .map(voters -> new TakenId(new OwnFolder(machine, copies), voters.getFirst())).stream()).toList();
+    }
+
+    private static boolean hasNoCopy(int id, List<NodeCopy> copies) {
+        return copies.stream().noneMatch(copy -> copy.id() == id);
+    }
+
+    /** Whether the machine at the address of that id was copied too. */
+    private static boolean hasOwner(NodeCopy machine, List<NodeCopy> copies) {
+        return copies.stream().anyMatch(other -> other.id() == machine.id() && votersAt(other).contains(machine.id()));
+    }
+
+    /** A voter that has only moved to the address of another still has its metadata log. */
+    private static boolean wasNeverAdmitted(NodeCopy machine, List<NodeCopy> copies) {
+        return OwnFolder.hasEmptyLog(machine) && machine.settings().orElseThrow().voterIds().contains(machine.id())
+            && copies.stream().anyMatch(other -> other.lastTime() >= 0);
+    }
+
+    private static List<Integer> storedVoters(NodeCopy copy) {
+        return copy.disks().getFirst().scan().flatMap(DirectoryScan::quorumState).flatMap(FileReading::value).stream()
+            .flatMap(state -> state.currentVoters().stream()).toList();
     }
 
     /** The voters that a controller's own list has at the address of one of its listeners. */
@@ -42,8 +63,12 @@ public record TakenId(NodeCopy machine, NodeCopy owner, int voter) {
             .anyMatch(address -> own.list("controller.quorum.voters").contains(id + "@" + address)))).toList();
     }
 
-    /** Whether a file lies nearer to the directory of this machine than to the owner's. */
-    public boolean holds(String file) {
-        return BorrowedId.nearness(file, machine) > BorrowedId.nearness(file, owner);
+    public NodeCopy machine() {
+        return folder.machine();
+    }
+
+    /** This machine, and the owner of the id if that was copied. */
+    public Stream<NodeCopy> claimants() {
+        return folder.all().stream().filter(copy -> copy.id() == machine().id());
     }
 }

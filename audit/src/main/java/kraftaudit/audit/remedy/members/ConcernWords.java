@@ -254,8 +254,9 @@ public final class ConcernWords {
         if (members.machines().hasTakenId(first)) {
             return new Told(Urgency.DOWN, CauseKind.SETTING, "the machine of " + members.name(List.of(first))
                 + " has the node.id of " + members.name(List.of(original)),
-                "It listens at " + KafkaTools.hostAndPort(machine(first).address().orElseThrow()) + ", which " + Addresses.VOTERS
-                    + " gives to voter " + first + ". This is the copy " + machine(first).label() + ".",
+                machine(first).address().map(own -> "It listens at " + KafkaTools.hostAndPort(own) + ", which " + Addresses.VOTERS
+                    + " gives to voter " + first).orElse("Its text log shows that it ran as voter " + first + " before")
+                    + ". This is the copy " + machine(first).label() + ".",
                 "The other machine with that id needs no change.");
         }
         return new Told(Urgency.AT_RISK, CauseKind.DISK_RESTORED, verb(ids, "has", "have") + " a clone of the disk of node "

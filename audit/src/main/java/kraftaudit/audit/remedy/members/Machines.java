@@ -38,7 +38,7 @@ public final class Machines {
     Machines(Rivals rivals, Listings listings) {
         analysis = rivals.kept();
         this.listings = listings;
-        taken = TakenId.among(analysis.copiesOfNodes());
+        taken = TakenId.among(analysis.copiesOfNodes(), analysis.textLogs());
         Map<Integer, List<Machine>> copies = analysis.copiesOfNodes().stream().filter(copy -> copy.id() >= 0)
             .map(copy -> new Machine(copy, analysis)).collect(Collectors.groupingBy(machine -> machine.copy().id()));
         boolean isSeries = copies.values().stream().filter(Machines::areOfOneMachine).count() > Math.max(1, copies.size() / 2);
@@ -50,6 +50,8 @@ public final class Machines {
                 place(machine, List.of(machine));
             }
         }
+        taken.stream().map(TakenId::machine).filter(copy -> analysis.nodesWithId(copy.id()).isEmpty())
+            .map(copy -> new Machine(copy, analysis)).forEach(machine -> place(machine, List.of(machine)));
         findEditedClones();
         List<HeldOffsets> logsOfTwins = twins.stream().flatMap(twin -> twin.log().stream()).map(CopyHistory::held).toList();
         twinBranch = TwinBranch.of(logs(), logsOfTwins, listings.voters(), analysis.cluster().conflict());

@@ -99,7 +99,17 @@ public final class RouteSteps {
         return settings.failures().stream().filter(failure -> isAlone || failure.isNew()).findFirst()
             .map(EditedSettings.Failure::clause)
             .or(() -> addsVoter ? new Credentials(members).preventElection() : Optional.empty())
-            .or(this::emptiedPartitions);
+            .or(this::emptiedPartitions).or(this::sharedAddress);
+    }
+
+    /** Calls that are meant for one of these voters would reach the other. */
+    private Optional<String> sharedAddress() {
+        List<Integer> wanted = route.moves(Kind.CONFIGURE).isEmpty() ? List.of() : route.target().voters();
+        return wanted.stream().filter(id -> address(id).isPresent())
+            .map(id -> Ids.those(wanted, other -> address(id).equals(address(other))))
+            .filter(same -> same.size() > 1).findFirst().map(same -> Names.controllers(same) + " would have the same address, "
+                + KafkaTools.hostAndPort(address(same.getFirst()).orElseThrow()) + ". Check which machine has which node.id, and "
+                + "repeat the audit with the files of all of them");
     }
 
     private Optional<String> emptiedPartitions() {

@@ -77,7 +77,8 @@ public final class Sources {
         // If the directory with the log has no meta.properties, another directory of the node names it.
         IntStream named = analysis.nodes().stream().filter(node -> node.id() >= 0 && node.lastTime() > 0).mapToInt(NodeCopy::id);
         List<Integer> copied = IntStream.concat(named, analysis.cluster().copies().stream()
-            .flatMapToInt(copy -> copy.id().nodeId().stream())).distinct().sorted().boxed().toList();
+            .filter(copy -> !Members.of(analysis).isImpostor(copy)).flatMapToInt(copy -> copy.id().nodeId().stream()))
+            .distinct().sorted().boxed().toList();
         List<Integer> voters = nodes.quorum().voters();
         List<Integer> absent = voters.stream().filter(id -> !copied.contains(id)).toList();
         Coverage coverage = analysis.coverage();
@@ -153,7 +154,8 @@ public final class Sources {
     private Stream<Integer> nodesOf(Predicate<Group> helped) {
         Stream<Integer> ids = trouble.isEmpty() ? nodes.all().stream() : trouble.stream().filter(helped)
             .flatMap(group -> OpenCauses.suspects(group, nodes).stream()).distinct().filter(nodes.all()::contains).sorted();
-        List<Integer> underOtherId = TakenId.among(analysis.copiesOfNodes()).stream().map(TakenId::voter).toList();
+        List<Integer> underOtherId = TakenId.among(analysis.copiesOfNodes(), analysis.textLogs()).stream()
+            .map(TakenId::voter).toList();
         return ids.filter(id -> !isInOtherHistory(id) && !underOtherId.contains(id));
     }
 

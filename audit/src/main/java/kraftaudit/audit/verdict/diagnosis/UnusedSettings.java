@@ -73,8 +73,8 @@ public final class UnusedSettings {
         use = analysis.settingsUse();
         notOwn = analysis.settingsOfOthers();
         diagnosed = Stream.concat(BorrowedId.among(analysis.copiesOfNodes()).stream().map(BorrowedId::broker),
-                TakenId.among(analysis.copiesOfNodes()).stream().flatMap(taken -> Stream.of(taken.machine(), taken.owner())))
-            .map(copy -> copy.settingsFile().orElseThrow().file().name()).toList();
+                TakenId.among(analysis.copiesOfNodes()).stream().flatMap(TakenId::claimants))
+            .flatMap(copy -> copy.settingsFile().stream()).map(settings -> settings.file().name()).toList();
         seen = use.files().stream().filter(UnusedSettings::maySetSomething).toList();
         readings = IdentityFiles.settingsOfNodes(seen.stream().filter(file -> !file.onlyLooksLikeSettings())
             .filter(file -> file.kind() == FileKind.SERVER_SETTINGS || file.kind() == FileKind.FOREIGN).toList(),
