@@ -54,15 +54,30 @@ public final class CaptureVariants {
             }
             Removal removal = choices.get(random.nextInt(choices.size()));
             Screen whole = wholes.get(random.nextInt(wholes.size()));
-            Path folder = Files.createDirectories(work.resolve("without-" + removal.name()));
-            for (String file : files.stream().filter(Pattern.compile(removal.pattern()).asMatchPredicate().negate()).toList()) {
-                Files.createDirectories(folder.resolve(file).getParent());
-                Files.createLink(folder.resolve(file), capture.resolve(file));
-            }
+            Path folder = link(capture, files, removal, work);
             Screen.of(List.of(folder), whole.options()).stream().flatMap(part -> ScreenRules.check(part, whole).stream())
                 .forEach(one -> found.add(folder.getFileName() + " " + whole.options() + " " + one));
         }
         return found;
+    }
+
+    /** One folder for each node, with the files of all others. */
+    static List<Path> withoutEachNode(Path capture, Path work) throws IOException {
+        List<String> files = files(capture);
+        List<Path> folders = new ArrayList<>();
+        for (Removal node : nodes(files)) {
+            folders.add(link(capture, files, node, work));
+        }
+        return folders;
+    }
+
+    private static Path link(Path capture, List<String> files, Removal removal, Path work) throws IOException {
+        Path folder = Files.createDirectories(work.resolve("without-" + removal.name()));
+        for (String file : files.stream().filter(Pattern.compile(removal.pattern()).asMatchPredicate().negate()).toList()) {
+            Files.createDirectories(folder.resolve(file).getParent());
+            Files.createLink(folder.resolve(file), capture.resolve(file));
+        }
+        return folder;
     }
 
     private static List<String> files(Path capture) throws IOException {

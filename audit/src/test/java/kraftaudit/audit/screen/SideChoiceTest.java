@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each side has messages that the other lacks. The note in the archive says what was done to the clusters. */
 @Slow
 class SideChoiceTest {
-    private static final String TWIN = "node-from-twin-cluster";
+    static final String TWIN = "node-from-twin-cluster";
     private static final String SMOKE = "smoke-topics-outvote-data";
 
-    private static Path capture(String name) {
+    static Path capture(String name) {
         return Captures.unpacked(Path.of("src/test/resources/two-sides.tar.xz")).resolve(name);
     }
 
@@ -82,6 +82,38 @@ class SideChoiceTest {
             }
         }
         Audits.assertInOrder(Ran.run("audit", "--running", folder.toString()).flat(), "AT RISK > has renamed", "given up in");
+    }
+
+    @Test
+    void aNodeThatWasNotCopiedStaysOnItsSide(@TempDir Path folder) throws Exception {
+        Reduced twin = Reduced.of(capture(TWIN), folder).without("kafka3/.*");
+
+        Audits.assertInOrder(twin.run("audit --running=2,3").flat(), "node 2 at least 60 > node 1: Keep Kafka stopped", "Stop");
+        Audits.assertInOrder(twin.run("plan --from=node1").flat(), "Copy node 3 first > On node 3: Copy", "Stop");
+        Audits.assertInOrder(twin.run("plan --from=node1 --voters 1,2,3").flat(), "no safe plan > Node 3 last had", "Stop");
+        Audits.assertInOrder(twin.run("plan --from=node2").flat(), "On node 1, while it is stopped > Format", "recover");
+    }
+
+    @Test
+    void theNameOfACopyComesBeforeThatOfAFolder(@TempDir Path folder) throws Exception {
+        Reduced twin = Reduced.of(capture(TWIN), folder);
+        for (String move : List.of("kafka1 node2", "kafka2 node1", "kafka3 node3")) {
+            Files.move(folder.resolve(move.split(" ")[0]), folder.resolve(move.split(" ")[1]));
+        }
+        Ran plan = twin.run("plan --from=node2");
+        Ran recover = twin.run("recover --from=node2 --voters 2,3 --plan");
+
+        Audits.assertHas(plan.flat(), "topic other-run, which the plan gives up");
+        Audits.assertHas(recover.flat(), "from the log of node2 up to offset 88");
+        Audits.assertHas(plan.err(), "--from=node2 means the copy in node1/data", "The copy in node2/data is named node1.");
+        assertEquals(plan.err(), recover.err());
+        Audits.assertHas(twin.run("plan --from=" + folder.resolve("node2")).flat(), "from the log of node1 up to offset 42");
+    }
+
+    @Test
+    void compareSaysThatEitherSideLosesMessages() {
+        Audits.assertInOrder(run(TWIN, "compare").flat(), "node1 voter 1 42 the messages that only the other side has > "
+            + "node2 voter 1 88 the messages", "nothing that another copy holds");
     }
 
     @Test

@@ -43,6 +43,11 @@ record SideLaw(Screen screen) {
     }
 
     List<String> violations() {
+        return violations(screen);
+    }
+
+    /** @param whole the same capture, or one with more nodes, whose messages count too */
+    List<String> violations(Screen whole) {
         List<Analysis> histories = screen.input().analyses();
         if (histories.stream().mapToInt(history -> history.cluster().branches().size()).sum() < 2) {
             return List.of();
@@ -62,10 +67,18 @@ record SideLaw(Screen screen) {
                 .filter(step -> movesAside(step.path("commands").toString()))
                 .flatMap(step -> step.path("nodes").valueStream()).map(JsonNode::asInt).toList()));
         }
-        return keptBy.entrySet().stream().flatMap(plan -> histories.stream().flatMap(history -> history.nodes().stream())
-            .flatMap(NodeCopy::folders).filter(folder -> folder.log().hasRecords() && has(logs, folder))
+        return keptBy.entrySet().stream().flatMap(plan -> whole.input().analyses().stream()
+            .flatMap(history -> history.nodes().stream()).flatMap(NodeCopy::folders)
+            .filter(folder -> folder.log().hasRecords() && has(logs, folder))
             .filter(folder -> !has(plan.getValue(), folder))
             .map(folder -> plan.getKey() + " gives up " + folder.name().topic())).distinct().toList();
+    }
+
+    /** The options with which the audit offers a plan for each side. */
+    List<String> choices() {
+        return screen.plan().stream().flatMap(step -> step.commands().stream())
+            .filter(command -> command.startsWith(Action.PROGRAM + " plan ")).flatMap(command -> FROM.matcher(command).results())
+            .map(found -> "--from=" + found.group(1)).distinct().toList();
     }
 
     /** Each side has a whole plan, unless no copy has the address of a voter. */
@@ -100,7 +113,7 @@ record SideLaw(Screen screen) {
         return logs.stream().filter(log -> log.nodes().isEmpty() || !emptied.containsAll(log.nodes())).toList();
     }
 
-    private static boolean movesAside(String commands) {
+    static boolean movesAside(String commands) {
         return commands.contains("$aside") && commands.contains(" mv ");
     }
 
@@ -122,12 +135,12 @@ record SideLaw(Screen screen) {
         return copies.size() == 1 ? Optional.of(copies.getFirst()) : Optional.empty();
     }
 
-    private JsonNode run(String command, String voters) {
-        return new ObjectMapper().readTree(ran(command, voters).out());
+    JsonNode run(String command, String option) {
+        return new ObjectMapper().readTree(ran(command, option).out());
     }
 
-    private Ran ran(String command, String voters) {
-        Ran ran = Ran.onLoaded(Stream.concat(Stream.of(command, voters, "--format=json"),
+    private Ran ran(String command, String option) {
+        Ran ran = Ran.onLoaded(Stream.concat(Stream.of(command, option, "--format=json"),
             screen.copies().stream().map(Path::toString)).toArray(String[]::new));
         assertFalse(CliAccess.isFault(ran), ran.err());
         return ran;

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -26,16 +27,19 @@ import kraftaudit.replay.state.Entity;
  * The messages that one side has and another lacks, as far as the copied partition folders show them.
  *
  * @param tails  one for each partition that has such messages
- * @param unseen the topics that can have more, because one of their partitions was not copied or could not be read
+ * @param unseen the topics that can have more, because one of their replicas was not copied or could not be read
  */
 public record SideMessages(List<Tail> tails, List<String> unseen) {
-    /** A topic of a metadata log, with the number of its partitions. */
-    record Topic(DirectoryId id, String name, long partitions) {
+    /** A topic of a metadata log, with the replicas of each partition. */
+    record Topic(DirectoryId id, String name, List<List<Integer>> partitions) {
         static List<Topic> of(Stream<Entity> topics, Stream<Entity> partitions) {
-            Map<Optional<DirectoryId>, Long> counts = partitions
-                .collect(Collectors.groupingBy(partition -> partition.topic().id(), Collectors.counting()));
+            Map<Optional<DirectoryId>, List<List<Integer>>> replicas = partitions.collect(Collectors.groupingBy(
+                partition -> partition.topic().id(),
+                Collectors.mapping(partition -> partition.partitionState().replicas().stream().boxed().toList(),
+                    Collectors.toList())));
             return topics.filter(topic -> topic.isNamed() && topic.id().isPresent())
-                .map(topic -> new Topic(topic.id().orElseThrow(), topic.name(), counts.getOrDefault(topic.id(), 0L))).toList();
+                .map(topic -> new Topic(topic.id().orElseThrow(), topic.name(), replicas.getOrDefault(topic.id(), List.of())))
+                .toList();
         }
     }
 
@@ -58,15 +62,18 @@ public record SideMessages(List<Tail> tails, List<String> unseen) {
         if (topics.isEmpty()) {
             return new SideMessages(List.of(), List.of());
         }
-        Map<Optional<DirectoryId>, List<Tail>> byTopic = longest(Stream.concat(Stream.of(analysis),
-            analysis.neighbours().stream()).flatMap(history -> history.nodes().stream())).values().stream()
+        List<NodeCopy> nodes = Stream.concat(Stream.of(analysis), analysis.neighbours().stream())
+            .flatMap(history -> history.nodes().stream()).toList();
+        Set<Integer> examined = nodes.stream().filter(NodeCopy::hasFolders).map(NodeCopy::id).collect(Collectors.toSet());
+        Map<Optional<DirectoryId>, List<Tail>> byTopic = longest(nodes.stream()).values().stream()
             .collect(Collectors.groupingBy(tail -> tail.folder().topicId()));
         List<Tail> tails = new ArrayList<>();
         List<String> unseen = new ArrayList<>();
         for (Topic topic : topics) {
             List<Tail> copied = byTopic.getOrDefault(Optional.of(topic.id()), List.of());
             copied.stream().filter(tail -> tail.offsets() > 0).forEach(tails::add);
-            if (copied.stream().filter(tail -> tail.folder().log().exact()).count() < Math.max(1, topic.partitions())) {
+            if (copied.stream().filter(tail -> tail.folder().log().exact()).count() < Math.max(1, topic.partitions().size())
+                || !topic.partitions().stream().allMatch(examined::containsAll)) {
                 unseen.add(topic.name());
             }
         }

@@ -5,11 +5,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.copies.SideTopics;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.lineage.SecondLogs;
+import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.replay.lineage.UnrelatedLogs;
 import kraftaudit.replay.plan.members.Ids;
 import kraftaudit.replay.state.Origin;
@@ -74,9 +76,33 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
     /** Whether one of the histories has a majority of its voters, and is not a part of another quorum that has one too. */
     boolean hasMajority(Analysis history) {
         List<Analysis> all = histories();
-        List<Integer> controllers = Ids.common(QuorumSigns.atEnd(history).voters(), ids(history));
-        return canElect(history, all) && all.stream().filter(other -> other != history && canElect(other, all))
-            .noneMatch(other -> !Collections.disjoint(controllers, Ids.minus(QuorumSigns.atEnd(other).voters(), ids(other))));
+        return canElect(history, all, this::nodes) && all.stream()
+            .noneMatch(other -> other != history && canElect(other, all, this::nodes) && isPartOf(history, other));
+    }
+
+    /** The same, if the voters whose side is unknown can be on this one. */
+    boolean mayHaveMajority(Analysis history) {
+        List<Analysis> others = histories().stream().filter(other -> other != history).toList();
+        return hasMajority(history) || history.last().offset() >= 0
+            && QuorumSigns.atEnd(history).worksWithout(others.stream().flatMap(other -> nodes(other).stream()).toList())
+            && others.stream().noneMatch(other -> hasMajority(other) && isPartOf(history, other));
+    }
+
+    /** Whether another quorum counts a controller of a history among its voters. */
+    private boolean isPartOf(Analysis history, Analysis other) {
+        return !Collections.disjoint(Ids.common(QuorumSigns.atEnd(history).voters(), nodes(history)),
+            Ids.minus(QuorumSigns.atEnd(other).voters(), nodes(other)));
+    }
+
+    /** The nodes on the side of a history, whether they were copied or not. */
+    private List<Integer> nodes(Analysis history) {
+        return Ids.union(ids(history), UncopiedNodes.on(history, histories()));
+    }
+
+    /** The nodes of the kept cluster that were not copied, and were last seen with a foreign log. */
+    List<Integer> uncopiedStrays() {
+        return foreign.stream().flatMap(other -> UncopiedNodes.on(other, histories()).stream())
+            .filter(Nodes.of(kept).all()::contains).sorted().toList();
     }
 
     /** Whether its quorum can go on as it is. Only a recovery sorts out logs that have got mixed. */
@@ -161,7 +187,7 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
         if (all.size() == 1 || ids(history).isEmpty() || !callsStrangers) {
             return history;
         }
-        return all.stream().filter(one -> canElect(one, all))
+        return all.stream().filter(one -> canElect(one, all, Rivals::ids))
             .min(Comparator.comparing((Analysis one) -> isUnused(one, all))
                 .thenComparingInt(one -> -QuorumSigns.atEnd(one).voters().size()).thenComparingLong(Rivals::birth)
                 .thenComparing(one -> ids(one).toString())).orElse(history);
@@ -174,9 +200,9 @@ public record Rivals(Analysis kept, List<Analysis> foreign) {
     }
 
     /** Whether it has records and one of its voters, and the other histories have not taken a majority of those. */
-    private static boolean canElect(Analysis history, List<Analysis> all) {
-        List<Integer> taken = all.stream().filter(other -> other != history).flatMap(other -> ids(other).stream()).toList();
-        return history.last().offset() >= 0 && !Collections.disjoint(QuorumSigns.atEnd(history).voters(), ids(history))
+    private static boolean canElect(Analysis history, List<Analysis> all, Function<Analysis, List<Integer>> nodes) {
+        List<Integer> taken = all.stream().filter(other -> other != history).map(nodes).flatMap(List::stream).toList();
+        return history.last().offset() >= 0 && !Collections.disjoint(QuorumSigns.atEnd(history).voters(), nodes.apply(history))
             && QuorumSigns.atEnd(history).worksWithout(taken);
     }
 

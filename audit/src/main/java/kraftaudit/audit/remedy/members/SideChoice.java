@@ -102,6 +102,26 @@ public record SideChoice(List<SideTopics> sides, boolean areBranches) {
             .about(concern.nodes()).blaming(blame).because(told.why()));
     }
 
+    /**
+     * The diagnosis if the plan for the kept side would have to change nodes that were not copied. It asks for their files before
+     * it stops anything that works.
+     */
+    public static Optional<Assessment> lackingCopies(Members members) {
+        List<Integer> missing = members.rivals().uncopiedStrays();
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        String nodes = Names.nodes("node", missing);
+        return Optional.of(Assessment.of(Urgency.ACT_NOW, RootCause.Shared.MEMBERS, "Copy " + nodes + " first: there are "
+                + members.rivals().histories().size() + " different metadata logs, and " + nodes + " last had one that the plan "
+                + "would give up.").as(Assessment.Role.CAUSE_OF_ALL).about(missing)
+            .because("The plan has to move that log aside on every node that has it. Only its files show what else it holds.")
+            .needs(stops(members.rivals())).needs(Action.of(Action.Type.HOLD, "Until you have repeated the audit with those "
+                + "files, do not start, restart or format any node."))
+            .needs(Action.collect(missing)).needs(Action.of(Action.Type.CHECK, missing, "If the disk is gone for good, replace "
+                + "it, and run `kraft-audit collect` on the empty directory.")));
+    }
+
     /** Adds steps that keep all sides safe, and then offer a plan for each. */
     private Assessment offeredBy(Assessment told) {
         Rivals rivals = Rivals.of(sides.getFirst().history());
@@ -137,7 +157,9 @@ public record SideChoice(List<SideTopics> sides, boolean areBranches) {
         List<Integer> running = new ArrayList<>();
         for (Analysis odd : all) {
             if (all.stream().anyMatch(other -> other != odd && !Rivals.haveOtherIds(other, odd))) {
-                Ids.minus(Rivals.ids(odd), working).forEach(id -> (isDown(odd, id) ? down : running).add(id));
+                List<Integer> nodes = Ids.minus(Rivals.ids(odd), working);
+                down.addAll(Ids.those(nodes, id -> isDown(odd, id)));
+                running.addAll(rivals.mayHaveMajority(odd) ? List.of() : Ids.minus(nodes, down));
             }
         }
         String why = ", and make sure that nothing restarts it, because one metadata log can overwrite the other.";

@@ -191,6 +191,10 @@ public final class VoterRequest {
             return Optional.of("the steps would give up the messages of another metadata log; to accept that, add --from with a "
                 + "copy of this quorum");
         }
+        if (!members.rivals().uncopiedStrays().isEmpty()) {
+            return Optional.of(Names.nodes("node", members.rivals().uncopiedStrays()) + " last had another metadata log; add the "
+                + "missing log directories first");
+        }
         if (route.obstacle().equals(Optional.of(Obstacle.STAYS_STATIC)) && Releases.isConfluentServer(members.analysis())) {
             return Optional.of("it is unknown whether this Confluent Server can make its quorum dynamic, because its metadata "
                 + "levels are not published; follow Confluent's own procedure");

@@ -165,6 +165,10 @@ public final class MemberAdvice {
             return Optional.of(renamed.get().besideOldQuorum().noting(List.of("A broker that followed the new log has renamed "
                 + "the old partition folders to *-stray. The recovery restores them.")));
         }
+        return SideChoice.lackingCopies(members).or(() -> Optional.of(withRoute(members, replaced, twins)));
+    }
+
+    private static Assessment withRoute(Members members, Optional<ReplacedCluster> replaced, Optional<TwoHistories> twins) {
         Quorum quorum = members.quorum().orElseThrow();
         ConcernWords words = new ConcernWords(members);
         List<Concern> concerns = members.concerns().stream().sorted(Comparator.comparing(concern -> words.of(concern).urgency()))
@@ -190,11 +194,11 @@ public final class MemberAdvice {
             Concern.Type.REFUSED, Concern.Type.STORED_VOTERS, Concern.Type.FOREIGN))
             .stream().flatMap(id -> new AwayAtEnd(members.analysis()).incidents(id).stream()).toList();
         Route route = RoutePlanner.plan(quorum, Target.shownBy(quorum));
-        return Optional.of(Assessment.of(lead.urgency(), RootCause.Shared.MEMBERS, IncidentWords.sentence(lead.what())
+        return Assessment.of(lead.urgency(), RootCause.Shared.MEMBERS, IncidentWords.sentence(lead.what())
             + replaced.map(old -> " " + old.topics()).orElse("") + twins.map(both -> " " + both.topicsOfNew()).orElse(""))
             .joining(outages).as(route.recovers() ? Assessment.Role.CAUSE_OF_ALL : Assessment.Role.CAUSE)
             .at(time(members, concerns.get(0))).about(List.copyOf(named)).because(lead.why()).because(further).inShort(gist)
-            .blaming(new Blame(lead.cause(), blamed)).needs(actions(members, quorum, route)));
+            .blaming(new Blame(lead.cause(), blamed)).needs(actions(members, quorum, route));
     }
 
     /**
