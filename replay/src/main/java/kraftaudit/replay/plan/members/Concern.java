@@ -62,12 +62,6 @@ public record Concern(Type type, List<Integer> nodes) {
         return types.map(type -> new Concern(type, nodes(type, quorum))).filter(concern -> !concern.nodes.isEmpty()).toList();
     }
 
-    /** Otherwise a removal has made no difference. */
-    private static boolean hadMajority(Quorum quorum) {
-        List<Integer> away = quorum.ids(Member::isAway);
-        return 2 * quorum.committed().stream().filter(id -> !away.contains(id)).count() > quorum.committed().size();
-    }
-
     private static List<Integer> nodes(Type type, Quorum quorum) {
         boolean isLeaderless = quorum.phase() == Phase.LEADERLESS;
         return switch (type) {
@@ -76,7 +70,7 @@ public record Concern(Type type, List<Integer> nodes) {
             case FOREIGN -> quorum.ids(member -> member.disk() == Disk.FOREIGN);
             case NEVER_FORMED -> quorum.ids(member -> quorum.phase() == Phase.NEVER_FORMED && member.isController());
             case REMOVAL_TOOK_MAJORITY -> quorum.ids(member -> isLeaderless && quorum.toleratedAtBest() < 0 && member.isRunning()
-                && !quorum.isVoter(member) && quorum.committed().contains(member.id()) && hadMajority(quorum));
+                && !quorum.isVoter(member) && quorum.committed().contains(member.id()));
             case NO_MAJORITY -> isLeaderless ? withoutMajority(quorum) : List.of();
             case LEADS_WITHOUT_VOTE -> isLeaderless ? List.of() : quorum.removedLeaders();
             case NO_ROLE -> having(quorum, Trait.NO_ROLE);
