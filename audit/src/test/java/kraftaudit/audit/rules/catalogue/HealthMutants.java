@@ -89,7 +89,8 @@ final class HealthMutants {
         String clock = "[2026-12-25 21:25:24,000] INFO Kafka startTimeMs: 1798233924000 (AppInfoParser)\n";
         String call = "[2026-12-25 " + time + ",000] WARN [RaftManager id=1] Connection to node 2 (localhost/127.0.0.1:9093) "
             + "could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)\n";
-        String second = STARTED.replace("d=1", "d=2") + clock;
+        String release = "[2026-12-25 21:25:24,000] INFO Kafka version: 4.4.0 (AppInfoParser)\n";
+        String second = STARTED.replace("d=1", "d=2") + release + clock;
         WrittenLog log = WrittenLog.of(RUNNING);
         return WrittenCapture.of(
             WrittenCapture.node(log, 1, 1).file("server.log", (STARTED + clock + call).getBytes(StandardCharsets.UTF_8)),
