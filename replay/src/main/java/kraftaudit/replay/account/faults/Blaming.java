@@ -47,7 +47,7 @@ final class Blaming {
 
     List<Suspect> of(List<Silence> silences) {
         rows(silences).forEach(this::blame);
-        return joined(found).stream().filter(Blaming::isLongEnough).toList();
+        return joined(found).stream().filter(Blaming::isLongEnough).map(this::withoutEarlyStart).toList();
     }
 
     /** The others call a node only now and then. Unless it showed a sign of life in between, they met the same fault. */
@@ -115,10 +115,36 @@ final class Blaming {
         suspect.silences.forEach(open::remove);
     }
 
-    private static Suspect withOthers(Suspect culprit, Silence first, Set<Silence> open) {
-        List<Silence> own = open.stream().filter(silence -> isPartOf(culprit.node(), silence)).toList();
+    private Suspect withOthers(Suspect culprit, Silence first, Set<Silence> open) {
+        List<Silence> own = open.stream().filter(silence -> isPartOf(culprit.node(), silence))
+            .filter(silence -> silence == first || !isCallToFailedLeader(culprit.node(), silence)).toList();
         return new Suspect(culprit.nodes,
             rows(own).stream().filter(row -> row.contains(first)).findFirst().orElse(List.of(first)), culprit.rule);
+    }
+
+    /** Every node's calls fail when the leader does, so they say nothing against the caller. */
+    private boolean isCallToFailedLeader(int caller, Silence silence) {
+        long began = silence.span().from().latest();
+        return silence.node() == caller && silence.sign() == Silence.Sign.TIMED_OUT && silence.channel() == Silence.Channel.QUORUM
+            && leadership.at(silence.seen().first()).filter(term -> term.leader() == silence.peer() && term.brokeOff()
+                && term.last() - began <= Leadership.PATIENCE_MS).isPresent();
+    }
+
+    /**
+     * A session can run out while a broker looks for the next leader. If the broker then stays away, its own fault can have
+     * begun after the fencing, and only its other silences date it.
+     */
+    private Suspect withoutEarlyStart(Suspect suspect) {
+        if (suspect.silences.stream().allMatch(silence -> silence.sign().isFencing())) {
+            return suspect;
+        }
+        return new Suspect(suspect.nodes, suspect.silences.stream().map(silence -> silence.sign() == Silence.Sign.FENCED
+            && !isFencedByItself(silence) ? silence.withOpenStart() : silence).toList(), suspect.rule);
+    }
+
+    private boolean isFencedByItself(Silence fencing) {
+        When from = fencing.span().from();
+        return leadership.isSteady(from.earliest(), from.latest() + Suspect.SLACK_MS) || hadLed(fencing);
     }
 
     /** That a node fenced a broker says nothing against it. */
@@ -130,9 +156,8 @@ final class Blaming {
         long began = silence.span().from().latest();
         return switch (silence.sign()) {
             case FENCED_FOR_GOOD, FENCED_OR_STOPPED, COPY_ENDS -> blamed(silence.node(), Inference.LEADER_WENT_ON);
-            case FENCED -> leadership.isSteady(silence.span().from().earliest(), began + Suspect.SLACK_MS) || hadLed(silence)
-                || leadership.before(silence.span().end().latest(), RECOVERY_MS) > began
-                    ? blamed(silence.node(), Inference.LEADER_WENT_ON) : Optional.empty();
+            case FENCED -> isFencedByItself(silence) || leadership.before(silence.span().end().latest(), RECOVERY_MS) > began
+                ? blamed(silence.node(), Inference.LEADER_WENT_ON) : Optional.empty();
             case REFUSED -> signs.nextAlive(silence.peer(), began + Suspect.SLACK_MS) > silence.seen().last()
                 ? blamed(silence.peer(), Inference.REFUSED) : besideLeader(silence);
             case TIMED_OUT -> besideLeader(silence);

@@ -3,6 +3,7 @@ package kraftaudit.replay.account.faults;
 import java.util.Optional;
 import kraftaudit.replay.account.facts.Evidence;
 import kraftaudit.replay.account.facts.Span;
+import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.nodes.Interval;
 
 /**
@@ -33,6 +34,12 @@ record Silence(int node, int peer, Channel channel, Sign sign, Span span, Interv
         boolean isFencing() {
             return this == FENCED || this == FENCED_FOR_GOOD || this == FENCED_OR_STOPPED;
         }
+    }
+
+    /** The same, but it can have begun at any time until it was over. */
+    Silence withOpenStart() {
+        When from = new When(span.from().earliest(), Math.max(span.from().latest(), span.end().latest()));
+        return new Silence(node, peer, channel, sign, new Span(from, span.until()), seen, evidence, back);
     }
 
     boolean touches(int id) {
