@@ -22,6 +22,7 @@ import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.Inference;
 import kraftaudit.replay.account.facts.Loss;
+import kraftaudit.replay.account.facts.TopicImpact;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.Chronicle;
@@ -59,7 +60,11 @@ public final class Accounts {
     }
 
     /** A node that led a log of its own can go on fetching from the real quorum, and then has that one's older records too. */
-    public static boolean isOfOtherLog(long end, Analysis analysis) {
+    public static boolean isOfOtherLog(Incident incident, Analysis analysis) {
+        return !incident.lasts() && isOfOtherLog(incident.until().timestamp(), analysis);
+    }
+
+    private static boolean isOfOtherLog(long end, Analysis analysis) {
         return analysis.whole().coverage().from().filter(first -> first.offset() == 0 && end < first.timestamp()).isPresent()
             && analysis.neighbours().stream()
                 .anyMatch(other -> other.cluster().clusterIds().equals(analysis.cluster().clusterIds()));
@@ -67,6 +72,11 @@ public final class Accounts {
 
     private static boolean hasSkew(IncidentAccount incident, Analysis analysis) {
         return CommonClock.at(analysis, incident.span().from().latest()).skew().widest() > 0;
+    }
+
+    /** Whether partitions certainly refused writes, or the quorum held them up. */
+    public static boolean didHarm(IncidentAccount incident) {
+        return incident.impact().stream().anyMatch(TopicImpact::isCertain) || !incident.heldUp().isEmpty();
     }
 
     /** Whether the list of the metadata log lacks the most important thing about it. */

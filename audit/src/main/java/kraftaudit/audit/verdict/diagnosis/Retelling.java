@@ -18,7 +18,6 @@ import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.NodeState;
-import kraftaudit.replay.account.facts.TopicImpact;
 import kraftaudit.replay.account.facts.Trigger;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.nodes.Absences;
@@ -60,8 +59,7 @@ record Retelling(IncidentAccount account, List<Group> groups, Optional<Blame> ca
 
     /** Losses, faults of replication and stated errors have diagnoses of their own, which say more. */
     private static boolean isOutage(IncidentAccount account) {
-        boolean didHarm = account.impact().stream().anyMatch(TopicImpact::isCertain) || !account.heldUp().isEmpty();
-        return didHarm && !account.span().lasts() && !new Tells(account).hasStatedReason()
+        return Accounts.didHarm(account) && !account.span().lasts() && !new Tells(account).hasStatedReason()
             && Accounts.ofReplication(account).isEmpty() && !Accounts.mayLoseCommitted(account);
     }
 

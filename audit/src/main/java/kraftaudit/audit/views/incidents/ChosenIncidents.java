@@ -74,7 +74,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     public static ChosenIncidents of(Analysis period, FaultFilter filter) {
         List<Incident> incidents = period.incidents().stream().filter(incident -> filter.wants(incident, period))
-            .filter(incident -> incident.lasts() || !Accounts.isOfOtherLog(incident.until().timestamp(), period))
+            .filter(incident -> !Accounts.isOfOtherLog(incident, period))
             .map(Histories.of(period)::completed)
             .toList();
         Map<Incident, List<String>> lostMajorities = new IdentityHashMap<>();

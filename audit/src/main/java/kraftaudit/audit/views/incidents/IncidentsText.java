@@ -69,6 +69,9 @@ public final class IncidentsText {
         faults.stalls().forEach(stall -> stall(page, ranks.next(), stall));
         faults.late().forEach(spell -> late(page, ranks.next(), spell, chosen));
         faults.lesser().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
+        if (!details) {
+            causes(page, chosen);
+        }
         if (!beyond.isEmpty()) {
             page.heading("Lost messages and faults of replication");
             for (IncidentAccount account : beyond) {
@@ -90,6 +93,17 @@ public final class IncidentsText {
                 + ". See `kraft-audit voters --changes`.");
         }
         RoutineText.write(page, chosen, details);
+    }
+
+    /** The list dates an outage by its records. Its cause came earlier, and is worded as on the first screen of an audit. */
+    private static void causes(Page page, ChosenIncidents chosen) {
+        List<String> causes = chosen.accounts().stream()
+            .filter(account -> Accounts.didHarm(account) && !account.triggers().isEmpty() && !Accounts.goesBeyondRecords(account))
+            .map(account -> PostMortem.summary(account, chosen.analysis())).toList();
+        if (!causes.isEmpty()) {
+            page.heading("Causes of the outages");
+            causes.forEach(cause -> page.line(2, 4, cause));
+        }
     }
 
     static String title(ChosenIncidents chosen) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.voters.Split;
@@ -177,7 +178,7 @@ final class FigureLanes {
 
     private void incidents() {
         Map<Item, Figure> bands = new LinkedHashMap<>();
-        for (Incident incident : analysis.unplanned()) {
+        for (Incident incident : analysis.unplanned().stream().filter(one -> !Accounts.isOfOtherLog(one, analysis)).toList()) {
             Figure figure = new IncidentFigure(incident);
             long from = Math.max(0, incident.from().offset());
             bands.put(new Item(figure.kind(), from, Math.max(from, incident.until().offset()), incident.began(),
