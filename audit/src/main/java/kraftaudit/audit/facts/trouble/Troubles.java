@@ -64,9 +64,9 @@ public record Troubles(List<LogTrouble> all) {
         }
         List<LogTrouble> lasting = all.stream().filter(LogTrouble::lasts).toList();
         for (NodeLog node : logs.nodes()) {
-            boolean isAway = lasting.stream().anyMatch(trouble -> trouble.node() == node);
-            if (lasting.isEmpty() || !isAway && clusterOf(node, clusters).filter(one -> leavesMajority(lasting, one))
-                .isPresent()) {
+            boolean hasOwnTrouble = lasting.stream().anyMatch(trouble -> trouble.node() == node);
+            if (lasting.isEmpty()
+                || !hasOwnTrouble && clusterOf(node, clusters).filter(one -> leavesMajority(lasting, one)).isPresent()) {
                 OwnTrouble.byKind(Blockers.failedPreVotes(node))
                     .forEach(same -> all.add(new LogTrouble(Kind.BLOCKED, node, List.of(), same)));
             }
