@@ -46,10 +46,11 @@ public final class IncidentsText {
         List<String> unrecorded = others.unrecorded().stream().map(fault -> IncidentWords.sentence(fault.clause())).toList();
         List<IncidentAccount> beyond = details ? List.of()
             : chosen.accounts().stream().filter(Accounts::goesBeyondRecords).toList();
+        List<String> causes = details ? List.of() : causes(chosen);
         ChosenIncidents.WorstFirst faults = others.numbered();
         page.line(0, 2, title(chosen));
         String none = "The metadata log records no incident, but other files do";
-        if (unrecorded.isEmpty() && beyond.isEmpty()) {
+        if (unrecorded.isEmpty() && beyond.isEmpty() && causes.isEmpty()) {
             none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";
         }
         int count = pages.size() + faults.count();
@@ -69,8 +70,9 @@ public final class IncidentsText {
         faults.stalls().forEach(stall -> stall(page, ranks.next(), stall));
         faults.late().forEach(spell -> late(page, ranks.next(), spell, chosen));
         faults.lesser().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
-        if (!details) {
-            causes(page, chosen);
+        if (!causes.isEmpty()) {
+            page.heading("Causes of the outages");
+            causes.forEach(cause -> page.line(2, 4, cause));
         }
         if (!beyond.isEmpty()) {
             page.heading("Lost messages and faults of replication");
@@ -95,15 +97,15 @@ public final class IncidentsText {
         RoutineText.write(page, chosen, details);
     }
 
-    /** The list dates an outage by its records. Its cause came earlier, and is worded as on the first screen of an audit. */
-    private static void causes(Page page, ChosenIncidents chosen) {
-        List<String> causes = chosen.accounts().stream()
+    /**
+     * The list dates an outage by its records. Its cause came earlier, and is worded as on the first screen of an audit. A log
+     * that has been replaced cannot show whether an outage goes on.
+     */
+    private static List<String> causes(ChosenIncidents chosen) {
+        return chosen.accounts().stream()
             .filter(account -> Accounts.didHarm(account) && !account.triggers().isEmpty() && !Accounts.goesBeyondRecords(account))
+            .filter(account -> chosen.endedBy().isEmpty() || !account.span().lasts())
             .map(account -> PostMortem.summary(account, chosen.analysis())).toList();
-        if (!causes.isEmpty()) {
-            page.heading("Causes of the outages");
-            causes.forEach(cause -> page.line(2, 4, cause));
-        }
     }
 
     static String title(ChosenIncidents chosen) {
