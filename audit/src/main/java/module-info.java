@@ -19,6 +19,7 @@ open module kraftaudit.audit {
     exports kraftaudit.audit.cli to kraftaudit.gui;
     exports kraftaudit.audit.cli.shell to kraftaudit.gui;
     exports kraftaudit.audit.facts to kraftaudit.gui;
+    exports kraftaudit.audit.facts.account to kraftaudit.gui;
     exports kraftaudit.audit.facts.copies to kraftaudit.gui;
     exports kraftaudit.audit.facts.disk to kraftaudit.gui;
     exports kraftaudit.audit.facts.history to kraftaudit.gui;

@@ -2,6 +2,7 @@ package kraftaudit.audit.verdict.compliance;
 
 import java.util.Optional;
 import kraftaudit.audit.rules.Control;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.quorum.witness.RiskyMoment;
 
 /**
@@ -26,6 +27,11 @@ public record CheckedMoment(RiskyMoment moment, Optional<String> statement) {
     /** Such as {@code the election at 2027-01-08 10:42:30Z}. */
     public String name() {
         return WitnessWords.name(moment);
+    }
+
+    /** The file that would be its witness, or why there is none, in sentences. */
+    public String advice(TextLogs logs) {
+        return new WitnessWords(logs).advice(moment);
     }
 
     /** What rules out a hidden fault, as a phrase. */

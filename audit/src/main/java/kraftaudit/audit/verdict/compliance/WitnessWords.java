@@ -148,6 +148,11 @@ record WitnessWords(TextLogs logs) {
         return files.isEmpty() ? "" : ", which needs " + English.and(files);
     }
 
+    /** The file that would be a witness of one moment, or why there is none. */
+    String advice(RiskyMoment moment) {
+        return moment.mayHaveWitness() ? remedies(List.of(moment)) : whyNoFile(List.of(moment));
+    }
+
     private static String blackoutRemedies(List<RiskyMoment> moments) {
         List<String> steps = new ArrayList<>();
         if (moments.stream().anyMatch(moment -> moment.handover().isGap())) {
