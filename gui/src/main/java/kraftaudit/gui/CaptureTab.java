@@ -36,6 +36,7 @@ import kraftaudit.audit.views.timeline.drawing.Palette;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.model.Session;
+import kraftaudit.gui.model.Work;
 import kraftaudit.gui.panes.TextLogsView;
 import kraftaudit.gui.selection.Verdicts;
 import kraftaudit.gui.sheets.SheetHost;
@@ -53,6 +54,10 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
     private final BorderPane content = new BorderPane();
     private final ReadOnlyObjectWrapper<Optional<CaptureView>> view = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ComboBox<String> clusters = new ComboBox<>();
+    private final KeptWork kept;
+    private final Map<String, String> drafts = new HashMap<>();
+    /** The work that is being loaded, until the logs turn out to be the ones that it is about. */
+    private Optional<Work> resumed = Optional.empty();
     private List<Path> paths;
     private WindowServices services;
     private Runnable whenShown = () -> { };
@@ -69,6 +74,7 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
         this.paths = paths;
         this.services = services;
         this.run = run;
+        kept = new KeptWork(paths, services);
         setContent(content);
         clusters.setId("clusters");
         clusters.setAccessibleText("Cluster");
@@ -100,6 +106,45 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
 
     // ---- loading ----
 
+    /** Without a session, it goes on with the work that was done on these PATHs before. */
+    void open(Optional<Locator> place, Optional<Session> with) {
+        resumed = with.isPresent() ? Optional.empty() : kept.saved();
+        resumed.ifPresent(work -> {
+            paths = work.paths();
+            services = kept.reading(work).asking(asked(work.question(), services.verdict()));
+        });
+        load(place, with);
+    }
+
+    @Override
+    public Map<String, String> drafts() {
+        return drafts;
+    }
+
+    @Override
+    public boolean hasWork() {
+        return view.get().flatMap(this::work).isPresent();
+    }
+
+    private Optional<Work> work(CaptureView shown) {
+        return loaded.flatMap(all -> kept.of(paths, services, shown.question(), all));
+    }
+
+    @Override
+    public void startOver(Runnable then) {
+        kept.save(Optional.empty());
+        drafts.clear();
+        whenShown = then;
+        loadAsGiven();
+    }
+
+    private void loadAsGiven() {
+        resumed = Optional.empty();
+        paths = kept.opened();
+        services = kept.given().asking(ComplianceRequest.DEFAULT);
+        load(at, Optional.empty());
+    }
+
     /** Loads the capture, then shows a place or restores a session. */
     void load(Optional<Locator> place, Optional<Session> with) {
         setText(paths.stream().map(CaptureTab::name).collect(Collectors.joining(", ")));
@@ -109,14 +154,14 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
         forget();
         view.set(Optional.empty());
         with.ifPresent(saved -> services = services.asking(asked(saved.question(), services.verdict())));
-        Loading next = new Loading(paths, services, with.isEmpty());
+        Loading next = new Loading(paths, services, with.isEmpty() && resumed.isEmpty());
         VBox box = next.shown("Loading " + getText(), this::cancel);
         box.setId("loading");
         content.setTop(null);
         content.setCenter(box);
         loading = Optional.of(next);
         next.setOnSucceeded(e -> ended(next, () -> show(next.getValue())));
-        next.setOnFailed(e -> ended(next, () -> problem(next.problem())));
+        next.setOnFailed(e -> ended(next, () -> resumed.ifPresentOrElse(_ -> dropResumed(), () -> problem(next.problem()))));
         next.start();
     }
 
@@ -145,9 +190,9 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
 
     /** Loads the capture again and keeps the view, the selection, the pin and the notes. */
     void reload() {
-        Optional<Session> kept = view.get().map(v -> v.session(paths, clusters.getSelectionModel().getSelectedIndex()));
+        Optional<Session> current = view.get().map(v -> v.session(paths, clusters.getSelectionModel().getSelectedIndex()));
         selection = view.get().map(CaptureView::kept).or(() -> selection);
-        load(Optional.empty(), kept.or(() -> session));
+        load(Optional.empty(), current.or(() -> session));
     }
 
     @Override
@@ -166,7 +211,10 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
     public void reload(List<Path> others, WindowServices reading, Runnable then) {
         paths = List.copyOf(others);
         services = reading;
-        whenShown = then;
+        whenShown = () -> {
+            view.get().ifPresent(shown -> kept.save(work(shown)));
+            then.run();
+        };
         reload();
     }
 
@@ -197,8 +245,21 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
         content.setCenter(problem.shown(again));
     }
 
+    private void dropResumed() {
+        services.status().accept("Your earlier statements were not restored, because they were about other copies.");
+        loadAsGiven();
+    }
+
     private void show(Loading.Loaded result) {
         loaded = Optional.of(result);
+        if (resumed.isPresent()) {
+            if (!resumed.get().logs().equals(KeptWork.logsOf(result, resumed.get().question()))) {
+                dropResumed();
+                return;
+            }
+            services.status().accept("Your earlier files, period and statements were restored. The verdict has them.");
+            resumed = Optional.empty();
+        }
         Map<String, String> needed = new HashMap<>(services.verdict().accepted());
         needed.keySet().removeIf(id -> LostChanges.unknownId(ComplianceRequest.DEFAULT.withAccepted(Map.of(id, "")),
             result.acceptable().stream()).isPresent());
@@ -263,15 +324,15 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
         String clusterId = shown.timeline().clusterId() + Generations.key(shown.analysis());
         try {
             // Notes that name no generation show in each one, until it has notes of its own.
-            boolean hasOwn = !services.notes().with(List.of(), paths, clusterId).isEmpty();
-            next.model().notes().setAll(services.notes().with(next.model().notes(), paths,
+            boolean hasOwn = !services.notes().with(List.of(), kept.opened(), clusterId).isEmpty();
+            next.model().setNotes(services.notes().with(next.model().notes(), kept.opened(),
                 hasOwn ? clusterId : shown.timeline().clusterId()));
         } catch (IOException unreadable) {
             services.status().accept("Earlier notes could not be read: " + unreadable.getMessage());
         }
         next.model().notes().addListener((ListChangeListener<Session.Note>) change -> {
             try {
-                services.notes().write(next.session(paths, index), clusterId);
+                services.notes().write(next.session(kept.opened(), index), clusterId);
             } catch (IOException refused) {
                 services.status().accept("Notes could not be saved; save the session instead (Ctrl+S): " + refused.getMessage());
             }
@@ -279,8 +340,12 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
     }
 
     /** The period, the expected voters and the statements stay when the user reloads the capture or chooses another cluster. */
-    private void keepQuestion(Verdicts verdicts) {
-        verdicts.shown().addListener((of, old, now) -> services = services.asking(now.request()));
+    private void keepQuestion(CaptureView shown) {
+        Verdicts verdicts = shown.exploration().verdicts();
+        verdicts.shown().addListener((_, _, now) -> {
+            services = services.asking(now.request());
+            kept.save(work(shown));
+        });
         Runnable then = whenShown;
         whenShown = () -> { };
         if (verdicts.shown().get().request().equals(services.verdict())) {
@@ -307,7 +372,7 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
             next.begin(at);
         }
         keepNotes(next, index);
-        keepQuestion(next.exploration().verdicts());
+        keepQuestion(next);
         selection = Optional.empty();
         session = Optional.empty();
         at = Optional.empty();

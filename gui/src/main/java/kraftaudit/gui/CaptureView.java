@@ -179,6 +179,11 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
                 showAtCursor();
             }
         });
+        model.inOtherLog().addListener(_ -> {
+            if (model.selected().get().filter(item -> item.kind().isMark()).isEmpty()) {
+                showAtCursor();
+            }
+        });
         exploration.story().addListener((of, old, now) -> openTableOf(now));
         model.selected().addListener((of, old, now) -> {
             if (drawer.section().follows() && now.flatMap(explorer.quorumMarks()::change).isPresent()) {
@@ -478,8 +483,11 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
 
     /** Shows the last record before the cursor, unless it is the first one of the selected item. */
     private void showAtCursor() {
-        long h = model.cursor().get();
-        Optional<String> copy = model.branchAtCursor().flatMap(branch -> branch.copies().stream().findFirst());
+        Optional<SelectedMoment.HighWatermark> other = model.inOtherLog().get();
+        long h = other.map(SelectedMoment.HighWatermark::value).orElse(model.cursor().get());
+        Optional<String> copy = (other.isEmpty() ? model.branchAtCursor()
+            : model.otherLogs().logOf(other.get()).flatMap(log -> log.cluster().main()))
+            .flatMap(branch -> branch.copies().stream().findFirst());
         if (h > 0 && copy.isPresent()) {
             details.forget();
             details.show(Locator.offset(copy.get(), h - 1));
@@ -509,16 +517,18 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         legend.theme(palette);
     }
 
+    Session.Question question() {
+        PeriodVerdict verdict = exploration.verdicts().shown().get();
+        ChosenPeriod period = ChosenPeriod.of(verdict.period(), ZoneOffset.UTC);
+        return new Session.Question(period.since(), period.until(), verdict.request().expectedVoters(),
+            verdict.request().accepted());
+    }
+
     Session session(List<Path> paths, int cluster) {
         Optional<LogLine> line = lines().page().selectedLine();
         String tab = drawer().section() == Drawer.Section.VOTERS ? "" : drawer().section().name();
-        PeriodVerdict verdict = exploration.verdicts().shown().get();
-        ChosenPeriod period = ChosenPeriod.of(verdict.period(), ZoneOffset.UTC);
-        Session.Question question = new Session.Question(period.since(), period.until(), verdict.request().expectedVoters(),
-            verdict.request().accepted());
-        OptionalLong time = model.moment().get() instanceof SelectedMoment.Time selected ? OptionalLong.of(selected.millis())
-            : OptionalLong.empty();
-        return model.session(paths, cluster).with(question).with(new Session.Reading(time, tab,
+        Session view = model.session(paths, cluster);
+        return view.with(question()).with(new Session.Reading(view.reading().moment(), tab,
             line.map(LogLine::file).orElse(""), line.map(LogLine::number).orElse(0L)));
     }
 

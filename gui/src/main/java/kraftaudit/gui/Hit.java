@@ -12,12 +12,14 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.print.Zone;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
 import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.OtherLogs;
 import kraftaudit.gui.model.Search;
 import kraftaudit.gui.selection.Focus;
 import kraftaudit.gui.widgets.Drawer;
@@ -46,7 +48,10 @@ record Hit(String text, Consumer<CaptureView> show) {
             view -> view.exploration().inspect(new Focus.OfLog(entry)))));
         hits.addAll(otherLines(explorer, text.strip()));
         OptionalLong time = time(explorer.timeline(), onScreen, text);
-        results.stream().filter(result -> result.item().isEmpty()).map(result -> time.isEmpty() ? of(result)
+        List<Hit> inEachLog = inEachLog(explorer, text);
+        hits.addAll(inEachLog);
+        results.stream().filter(result -> result.item().isEmpty() && (inEachLog.isEmpty() || result.place().isPresent()))
+            .map(result -> time.isEmpty() ? of(result)
             : new Hit("go to " + Times.shown(time.getAsLong()).replace(".000", ""),
                 view -> view.model().goToTime(lastMillisecond(explorer.timeline(), time.getAsLong(), text), Optional.empty())))
                         .forEach(hits::add);
@@ -60,6 +65,17 @@ record Hit(String text, Consumer<CaptureView> show) {
             }));
         }
         return hits;
+    }
+
+    /** As {@code voters --at} does, it answers for each log that had a high watermark. Empty if the cluster has only one. */
+    private static List<Hit> inEachLog(Explorer explorer, String text) {
+        OtherLogs logs = new OtherLogs(explorer.analysis());
+        return Search.highWatermarkIn(text).stream().filter(_ -> explorer.analysis().generations().size() > 1).boxed()
+            .flatMap(value -> logs.reaching(value).stream())
+            .filter(moment -> !moment.generation().isEmpty() || moment.value() <= explorer.timeline().offsetTo())
+            .map(moment -> new Hit("go to high watermark " + moment.value()
+                + (logs.isCommonPast(moment.value()) ? "" : BreakWords.which(logs.logOf(moment).orElseThrow())),
+                view -> view.model().select(moment, Optional.empty()))).toList();
     }
 
     /** As for {@code --at}, a time that is given to the second includes that whole second, as far as the log has it. */

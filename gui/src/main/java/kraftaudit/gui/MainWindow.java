@@ -63,7 +63,6 @@ import kraftaudit.reader.threads.SecondThread;
 
 /** The content of the window: the tool bar, a tab for each capture, the status line, and sheets on top. */
 final class MainWindow extends StackPane implements SheetHost.Window {
-
     /** Set on the tabs while there is only one. The title of the window names it, which saves a line. */
     private static final PseudoClass SINGLE = PseudoClass.getPseudoClass("single");
     private final WindowServices services;
@@ -152,7 +151,7 @@ final class MainWindow extends StackPane implements SheetHost.Window {
         tabs.getTabs().add(tab);
         tabs.getSelectionModel().select(tab);
         remember(remembered.opened(paths));
-        tab.load(at, session);
+        tab.open(at, session);
         return tab;
     }
 

@@ -7,6 +7,7 @@ import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.Session;
 import kraftaudit.replay.quorum.describe.Describe;
 
@@ -29,7 +30,8 @@ final class SavedChoice {
     }
 
     private static boolean hasNotes(Explorer choice, Session saved) {
-        return saved.notes().stream().allMatch(note -> note.offset() <= Describe.highest(choice.report().cluster()));
+        return saved.notes().stream().map(Session.Note::at).noneMatch(at -> at instanceof SelectedMoment.HighWatermark reached
+            && reached.generation().isEmpty() && reached.value() > Describe.highest(choice.report().cluster()));
     }
 
     private static double sharedTime(Explorer choice, Session saved) {

@@ -43,9 +43,9 @@ final class VerdictButtons extends VBox {
         Compliance.Result result = decision.compliance().verdict();
         verdict.setText(ComplianceSheet.title(decision));
         verdict.getStyleClass().removeIf(style -> style.startsWith("check-"));
-        verdict.getStyleClass().addAll("check-verdict", ComplianceSheet.style(result));
+        verdict.getStyleClass().addAll("check-verdict", ComplianceSheet.style(decision));
         Icons.button(verdict, switch (result) {
-            case PASS -> Feather.CHECK_CIRCLE;
+            case PASS -> ComplianceSheet.isByStatement(decision) ? Feather.EDIT_3 : Feather.CHECK_CIRCLE;
             case FAIL -> Feather.X_OCTAGON;
             case INCOMPLETE, NOT_APPLICABLE -> Feather.ALERT_TRIANGLE;
         }, verdict.getText() + ". " + Action.VERDICT.title());

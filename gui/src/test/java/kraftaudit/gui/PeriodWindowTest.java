@@ -225,7 +225,7 @@ class PeriodWindowTest {
                 }
             }
         }
-        opened.open(SAMPLE);
+        opened.open(List.of(emptied));
         Path written = folder.resolve("case");
         CaseFolder.Order order = new CaseFolder.Order(CaseFolder.Content.CHECK, written, Optional.empty(), Optional.empty(),
                 false);

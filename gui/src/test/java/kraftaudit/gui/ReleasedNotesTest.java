@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import javafx.stage.Stage;
 import kraftaudit.audit.views.timeline.drawing.Layout;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.written.Captures;
@@ -48,9 +49,9 @@ class ReleasedNotesTest {
         assertEquals(notes, saved.notes().size());
         assertEquals(saved.notes(), List.copyOf(opened.model().notes()));
         assertEquals(saved.cursor().orElseThrow(), opened.model().cursor().get());
-        saved.notes().forEach(note -> assertEquals(note.offset(), opened.get(() -> {
-            opened.model().go(note.offset());
-            return opened.model().cursor().get();
+        saved.notes().forEach(note -> assertEquals(note.at(), opened.get(() -> {
+            opened.model().go(((SelectedMoment.HighWatermark) note.at()).value());
+            return opened.model().moment().get();
         }), "the note is about this log"));
     }
 
@@ -81,8 +82,9 @@ class ReleasedNotesTest {
             controllers.stream().map(line -> line.row().orElseThrow().key()).toList());
         assertEquals(saved.choice(), model.choice().get());
         assertEquals(List.of(true, false, false), controllers.stream().map(Layout.Line::pinned).toList());
-        assertEquals(List.of(43L, 50L), List.of(model.cursor().get(), model.pin().get()));
-        assertEquals(List.of(new Session.Note(43, "controller 4 votes from here"),
-            new Session.Note(51, "controller 3 is removed")), List.copyOf(model.notes()));
+        assertEquals(43, model.cursor().get());
+        assertEquals(Optional.of(new SelectedMoment.HighWatermark(50)), model.pin().get());
+        assertEquals(List.of(new Session.Note(new SelectedMoment.HighWatermark(43), "controller 4 votes from here"),
+            new Session.Note(new SelectedMoment.HighWatermark(51), "controller 3 is removed")), List.copyOf(model.notes()));
     }
 }

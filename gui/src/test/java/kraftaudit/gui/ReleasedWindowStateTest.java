@@ -17,6 +17,7 @@ import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.lanes.TimelineBuilder;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.gui.model.Session.Question;
@@ -51,10 +52,10 @@ class ReleasedWindowStateTest {
         assertEquals(List.of(Path.of("lost-voter-change")), session.paths());
         assertEquals(List.of(30.0, 70.0), List.of(session.from(), session.to()));
         assertEquals(OptionalLong.of(55), session.cursor());
-        assertEquals(OptionalLong.of(47), session.pin());
+        assertEquals(Optional.of(new SelectedMoment.HighWatermark(47)), session.pin());
         assertEquals(List.of("COPIES/node3"), session.choice().pinned());
         assertEquals(Set.of("COPIES/node2", "VOTERS/voter 2"), hiddenBy(session));
-        assertEquals(List.of(new Session.Note(55, "lost here")), session.notes());
+        assertEquals(List.of(new Session.Note(new SelectedMoment.HighWatermark(55), "lost here")), session.notes());
     }
 
     @Test

@@ -25,6 +25,7 @@ import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.drawing.Palette;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.exports.CaseFolder;
 import kraftaudit.gui.exports.Export;
 import kraftaudit.gui.model.ClusterViewModel;
@@ -71,15 +72,17 @@ class SavingTest {
         robot.clickOn("#note").write("who asked for this?");
         robot.push(KeyCode.ENTER);
         opened.until(() -> !opened.model().notes().isEmpty());
-        assertEquals(List.of(new Session.Note(47, "who asked for this?")), List.copyOf(opened.model().notes()));
+        assertEquals(List.of(new Session.Note(new SelectedMoment.HighWatermark(47), "who asked for this?")),
+            List.copyOf(opened.model().notes()));
         assertTrue(opened.section(Drawer.Section.WHY).words("proofs").contains("who asked for this?"));
         ListView<?> list = (ListView<?>) opened.node("findings");
-        assertEquals(new Entry.Noted(new Session.Note(47, "who asked for this?")), opened.get(() -> list.getItems().get(1)),
+        assertEquals(new Entry.Noted(new Session.Note(new SelectedMoment.HighWatermark(47), "who asked for this?")),
+            opened.get(() -> list.getItems().get(1)),
             "notes stand first");
         opened.run(() -> opened.model().go(3));
         opened.run(() -> list.getSelectionModel().select(1));
         assertEquals(47, opened.model().cursor().get());
-        opened.run(() -> opened.view().actions().note(47, " "));
+        opened.run(() -> opened.model().note(new SelectedMoment.HighWatermark(47), " "));
         assertFalse(opened.section(Drawer.Section.WHY).words("proofs").contains("who asked"), "an empty note takes it away");
         assertTrue(opened.get(() -> list.getItems().stream().noneMatch(e -> e instanceof Entry.Noted)));
     }
@@ -88,11 +91,12 @@ class SavingTest {
     @Test
     void notesOutliveTheWindowWithoutASession() {
         opened.open("lost-voter-change");
-        opened.run(() -> opened.view().actions().note(47, "who asked for this?"));
+        opened.run(() -> opened.model().note(new SelectedMoment.HighWatermark(47), "who asked for this?"));
         opened.run(() -> opened.window().tabs().getTabs().clear());
         opened.open("lost-voter-change");
-        assertEquals(List.of(new Session.Note(47, "who asked for this?")), List.copyOf(opened.model().notes()));
-        opened.run(() -> opened.view().actions().note(47, ""));
+        assertEquals(List.of(new Session.Note(new SelectedMoment.HighWatermark(47), "who asked for this?")),
+            List.copyOf(opened.model().notes()));
+        opened.run(() -> opened.model().note(new SelectedMoment.HighWatermark(47), ""));
         opened.run(() -> opened.window().tabs().getTabs().clear());
         opened.open("lost-voter-change");
         assertEquals(List.of(), List.copyOf(opened.model().notes()), "and what was taken away stays away");
@@ -181,7 +185,7 @@ class SavingTest {
             opened.model().go(50);
             opened.model().pinHere();
             opened.model().go(44);
-            opened.view().actions().note(44, "asked the operator about this");
+            opened.model().note(new SelectedMoment.HighWatermark(44), "asked the operator about this");
         });
         Viewport seen = opened.model().viewport().get();
         Path file = folder.resolve("session.json");
@@ -194,7 +198,7 @@ class SavingTest {
         assertEquals(seen.from(), again.viewport().get().from(), 1);
         assertEquals(seen.to(), again.viewport().get().to(), 1);
         assertEquals(44, again.cursor().get());
-        assertEquals(50, again.pin().get());
+        assertEquals(Optional.of(new SelectedMoment.HighWatermark(50)), again.pin().get());
         assertEquals("asked the operator about this", again.notes().get(0).text());
         Files.writeString(file, "{}");
         opened.run(() -> opened.window().openSession(file));

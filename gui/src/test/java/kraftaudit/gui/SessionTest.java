@@ -17,6 +17,7 @@ import java.util.Set;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.drawing.Layout;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.Filter;
 import kraftaudit.gui.model.Output;
 import kraftaudit.gui.model.Session;
@@ -32,10 +33,15 @@ class SessionTest {
     @Test
     void whatIsWrittenIsRead() throws IOException {
         Session session = new Session(List.of(Path.of("/captures/ä b")), 1, Axis.TIME, 1.5, 1e12, OptionalLong.of(55),
-            OptionalLong.empty(), Optional.of("LOST node1:offset=54 lost"), new Layout.Choice(List.of("VOTERS/voters"),
+            Optional.of(new SelectedMoment.Time(1_700_000_000_123L)),
+            Optional.of("LOST node1:offset=54 lost"), new Layout.Choice(List.of("VOTERS/voters"),
             List.of("b", "a"), Set.of("RECORDS", "x"),
             Set.of("LEVELS/kraft.version")), Filter.ALL.with(Kind.NOTE, false).with(kraftaudit.replay.Status.UNPROVEN, false)
-            .with(3, false).with(1, false), List.of(new Session.Note(54, "here it was\n\"lost\" ü")), "", Reading.NONE,
+            .with(3, false).with(1, false), List.of(
+                new Session.Note(new SelectedMoment.HighWatermark(54), "here it was\n\"lost\" ü"),
+                new Session.Note(new SelectedMoment.HighWatermark(54, "first"), "before the restore"),
+                new Session.Note(new SelectedMoment.Time(1_700_000_000_456L), "in the outage")), "",
+            new Reading(Optional.of(new SelectedMoment.HighWatermark(55, "first")), "", "", 0),
             Question.NONE);
         Path file = folder.resolve("one.json");
         Output.write(file, session.toJson(), List.of());

@@ -21,6 +21,7 @@ import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.exports.CaseFolder;
+import kraftaudit.gui.model.Session;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -28,6 +29,8 @@ import kraftaudit.written.WrittenJars;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
@@ -129,7 +132,7 @@ class SignOffTest {
         opened.run(() -> opened.window().openSession(session));
         opened.shows("check", "Quorum history: PASS");
         opened.run(opened.window()::showVerdict);
-        press("controls", "Withdraw");
+        opened.run(() -> ((Button) opened.window().lookup("#withdraw-add-4-at-54")).fire());
         opened.shows("controls", "Quorum history: FAIL");
     }
 
@@ -146,22 +149,28 @@ class SignOffTest {
         opened.shows("controls", "Quorum history: INCOMPLETE");
         assertEquals(List.of(restore, "The operator stated that no voter change was lost in the election at "
             + "2026-12-30 08:15:32Z: \"no ticket\"."), stateFirst("no ticket"));
-        opened.shows("controls", "Quorum history: PASS");
+        opened.shows("controls", "Quorum history: PASS by statement");
+        assertTrue(opened.node("check").getStyleClass().contains("check-stated"));
         assertExportIsThatOfCheck("--accept", "blackout-at-26=no backup", "--accept", "election-at-26=no ticket",
             copies.toString());
     }
 
     @Test
-    void aStatementCoversOnlyTheTickedElections() {
+    void eachElectionHasItsOwnStatement() {
         opened.open(List.of(Path.of("../audit/src/test/packed/pauses.tar.xz")));
         opened.run(opened.window()::showVerdict);
         opened.shows("controls", "State that no voter change was lost");
-        opened.run(() -> ((CheckBox) opened.window().lookup("#moment-election-at-331")).setSelected(false));
-
-        stateFirst("ticket 2");
+        assertFalse(opened.words("controls").contains("--accept"), "the form has no options of the command line");
+        type("reason-election-at-374", "ticket 2");
+        submit("reason-election-at-331", "ticket 1");
+        opened.shows("controls", "was lost: ticket 1");
         opened.shows("controls", "Quorum history: INCOMPLETE");
-        stateFirst("ticket 1");
-        assertEquals(Map.of("election-at-162", "ticket 2", "election-at-331", "ticket 1", "election-at-374", "ticket 2"),
+        assertEquals("ticket 2", ((TextField) opened.node("reason-election-at-374")).getText(), "what was typed stays");
+        opened.run(() -> opened.window().lookup("#reason-election-at-374").fireEvent(new ActionEvent()));
+        opened.shows("controls", "was lost: ticket 2");
+        submit("reason-election-at-162", "ticket 3");
+        opened.shows("controls", "was lost: ticket 3");
+        assertEquals(Map.of("election-at-162", "ticket 3", "election-at-331", "ticket 1", "election-at-374", "ticket 2"),
             opened.get(() -> opened.view().exploration().verdicts().shown().get().request().accepted()));
     }
 
@@ -183,7 +192,18 @@ class SignOffTest {
         accept("add-4-at-56", "controller 5 took its place");
         press("controls", "Use this period");
         opened.shows("controls", "Quorum history: PASS");
+        opened.run(opened.window().sheets()::close);
+        opened.run(opened.window()::closeTab);
+        opened.open(List.of(copies)).run(opened.window()::showVerdict);
+        opened.shows("controls", "You accepted add-4-at-56: controller 5 took its place");
         assertExportIsThatOfCheck("--accept", "add-4-at-56=controller 5 took its place", copies.toString(), logs.toString());
+        opened.run(opened.window()::showVerdict);
+        press("controls", "Start over");
+        opened.shows("controls", "Period: everything");
+        opened.run(opened.window().sheets()::close);
+        opened.open(List.of(copies));
+        assertEquals(Session.Question.NONE, opened.get(() -> opened.window().view().orElseThrow().question()));
+        assertEquals(List.of(copies), opened.get(() -> opened.window().tab().orElseThrow().paths()));
     }
 
     @Test
@@ -191,6 +211,7 @@ class SignOffTest {
         Path libs = WrittenJars.released(folder.resolve("libs"));
         opened.open("mv-4.5-without-cluster-id").run(opened.window()::showVerdict);
         opened.shows("controls", "Quorum history: INCOMPLETE");
+        opened.shows("controls", "This Kafka does not implement KIP-1262");
         press("controls", "Add Kafka's libs folder …");
         type("folder-path", libs.toString());
         press("folder-sheet", "Open");
@@ -217,5 +238,35 @@ class SignOffTest {
 
         opened.run(() -> opened.window().exportCase(CaseFolder.Content.CHECK));
         assertEquals("internal audit", ((TextField) opened.node("examiner")).getText());
+    }
+
+    @Test
+    void aStatementIsNotKeptForAnotherClusterInTheSameFolder() throws IOException {
+        Path link = Files.createSymbolicLink(folder.resolve("copies"), Samples.folder("lost-voter-change").toAbsolutePath());
+        opened.open(List.of(link)).run(opened.window()::showVerdict);
+        accept("add-4-at-54", "ticket 812");
+        opened.run(opened.window().sheets()::close);
+        opened.run(opened.window()::closeTab);
+        Files.delete(link);
+        Files.createSymbolicLink(link, Samples.folder("made/later-batch").toAbsolutePath());
+        opened.open(List.of(link)).shows("status", "were not restored, because they were about other copies");
+    }
+
+    @ParameterizedTest
+    @EnumSource(CaseFolder.Content.class)
+    void filesThatHaveChangedAreNotExported(CaseFolder.Content content) throws IOException {
+        Path copies = folder.resolve("copies");
+        Samples.copy(Samples.folder("snapshots"), copies);
+        opened.open(List.of(copies));
+        try (Stream<Path> files = Files.walk(copies)) {
+            for (Path segment : files.filter(file -> file.toString().matches(".*__cluster_metadata-0/[0-9]+\\.log")).toList()) {
+                Files.delete(segment);
+            }
+        }
+        opened.run(() -> opened.window().exportCase(content));
+        type("case-folder", folder.resolve("case").toString());
+        press("case-sheet", "Export");
+        opened.shows("case-problem", "The files no longer give the verdict that the window shows");
+        assertFalse(Files.exists(folder.resolve("case")));
     }
 }

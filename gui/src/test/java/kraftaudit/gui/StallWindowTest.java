@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
@@ -17,6 +16,7 @@ import javafx.stage.Stage;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.drawing.Layout;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.lanes.TimelinePane;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
@@ -115,7 +115,8 @@ class StallWindowTest {
         opened.section(Drawer.Section.LINES).run(() -> opened.view().lines().open(line));
         Path file = Files.write(folder.resolve("session.json"), opened.get(() -> opened.view().session(List.of(), 0)).toJson());
         Session saved = Session.read(file);
-        assertEquals(new Session.Reading(OptionalLong.of(time), "LINES", line.file(), line.number()), saved.reading());
+        assertEquals(new Session.Reading(Optional.of(new SelectedMoment.Time(time)), "LINES", line.file(), line.number()),
+            saved.reading());
         opened.section(Drawer.Section.VOTERS).run(() -> model.go(20));
         opened.run(() -> opened.view().restore(saved));
         opened.until(() -> opened.view().lines().page().isCurrent()

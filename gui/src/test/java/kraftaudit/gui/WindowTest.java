@@ -28,6 +28,7 @@ import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.LaneItem;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.lanes.TimelinePane;
 import kraftaudit.gui.widgets.Drawer;
 import kraftaudit.gui.widgets.Entry;
@@ -332,7 +333,7 @@ class WindowTest extends LostVoterChange {
         robot.push(KeyCode.P).push(KeyCode.RIGHT).push(KeyCode.RIGHT).push(KeyCode.RIGHT);
         opened.settle();
         assertEquals(47, model().cursor().get());
-        assertEquals(44, model().pin().get());
+        assertEquals(Optional.of(new SelectedMoment.HighWatermark(44)), model().pin().get());
         TextArea changes = (TextArea) opened.section(Drawer.Section.METADATA).node("metadata-text");
         opened.until(() -> changes.getText().contains("1, 2 → 1, 2, 3"), changes::getText);
         robot.press(KeyCode.SHIFT).push(KeyCode.LEFT).release(KeyCode.SHIFT);

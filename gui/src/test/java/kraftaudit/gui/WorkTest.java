@@ -27,6 +27,7 @@ import kraftaudit.audit.cli.Window;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.gui.widgets.Drawer;
@@ -274,7 +275,7 @@ class WorkTest {
         opened.run(() -> {
             opened.model().viewport().set(new Viewport(Axis.OFFSET, 10, 30, opened.model().viewport().get().width()));
             opened.model().go(22);
-            opened.view().actions().note(22, "here");
+            opened.model().note(new SelectedMoment.HighWatermark(22), "here");
         });
         ClusterViewModel before = opened.model();
         opened.run(() -> opened.window().reload());
@@ -282,7 +283,8 @@ class WorkTest {
         assertFalse(before == opened.model());
         assertEquals(10, opened.model().viewport().get().from(), 1e-6);
         assertEquals(22, opened.model().cursor().get());
-        assertEquals(List.of(new Session.Note(22, "here")), List.copyOf(opened.model().notes()));
+        assertEquals(List.of(new Session.Note(new SelectedMoment.HighWatermark(22), "here")), List.copyOf(opened.model()
+            .notes()));
     }
 
     @Slow

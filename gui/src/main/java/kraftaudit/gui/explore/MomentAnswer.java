@@ -34,7 +34,11 @@ public record MomentAnswer(SelectedMoment moment, Analysis generation, List<Quor
                 }
             }
             case SelectedMoment.HighWatermark asked -> {
-                Analysis then = withCommonPast(asked.value(), shown);
+                Optional<Analysis> log = logOf(asked, shown);
+                if (log.isEmpty()) {
+                    yield new MomentAnswer(moment, shown, List.of(), "No copy of that log was given.");
+                }
+                Analysis then = log.get();
                 yield new MomentAnswer(moment, then, QuorumHistory.of(then.quorum()).atHighWatermark(asked.value()),
                     QuorumWords.noHighWatermark(then.quorum(), asked.value()));
             }
@@ -42,11 +46,11 @@ public record MomentAnswer(SelectedMoment moment, Analysis generation, List<Quor
         };
     }
 
-    /** The axis has the offsets of the log that is shown. Up to its fork, an earlier log can have more of the same records. */
-    private static Analysis withCommonPast(long highWatermark, Analysis shown) {
-        boolean isCommon = Generations.beginningOf(shown).flatMap(Break::fork)
-            .filter(fork -> fork.offset() > 0 && highWatermark <= fork.offset()).isPresent();
-        return isCommon ? Generations.reaching(highWatermark, shown).get(0) : shown;
+    /** Up to the fork of the log that is shown, an earlier log can have more of the same records. */
+    private static Optional<Analysis> logOf(SelectedMoment.HighWatermark asked, Analysis shown) {
+        OtherLogs logs = new OtherLogs(shown);
+        return asked.generation().isEmpty() && logs.isCommonPast(asked.value())
+            ? Optional.of(Generations.reaching(asked.value(), shown).getFirst()) : logs.logOf(asked);
     }
 
     /** Stands for the answer while it is being read. */

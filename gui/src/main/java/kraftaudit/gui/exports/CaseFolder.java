@@ -27,6 +27,7 @@ import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.compliance.ClusterVerdict;
 import kraftaudit.audit.verdict.compliance.ComplianceCheck;
+import kraftaudit.audit.verdict.compliance.Decision;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.widgets.Reading;
@@ -103,11 +104,12 @@ public final class CaseFolder extends Reading<String> {
     }
 
     private String writeCheck(OutputFolder writing, CaptureInput capture, RunFacts facts) throws IOException, OutputRefused {
-        List<ClusterVerdict> verdicts = ClusterVerdict.counting(
-            ComplianceCheck.all(ComplianceCheck.applyRules(capture), shown.request()));
+        List<ClusterVerdict> all = ComplianceCheck.all(ComplianceCheck.applyRules(capture), shown.request());
+        List<ClusterVerdict> verdicts = ClusterVerdict.counting(all);
         if (verdicts.isEmpty()) {
             throw new IOException("No copy can be read any more");
         }
+        requireShown(all);
         Compliance.Result verdict = Compliance.Result.verdictOf(
             verdicts.stream().map(one -> one.compliance().verdict()).toList());
         return CompliancePackage.writeVerdicts(verdicts, writing, "", capture, false, ExitCode.of(verdict, capture), facts);
@@ -123,7 +125,23 @@ public final class CaseFolder extends Reading<String> {
         PeriodTables tables = PeriodTables.of(capture, periods, Authorizer.UNKNOWN, false);
         AuditReport report = Rules.check(tables.narrowed());
         List<ClusterVerdict> verdicts = ComplianceCheck.all(isWhole ? report : ComplianceCheck.applyRules(capture), request);
+        requireShown(verdicts);
         return CompliancePackage.writeWith(verdicts, writing, "", tables, report, Set.of(), ExitCode.of(report), facts);
+    }
+
+    /** The files are read a second time, and what is signed has to be what the user saw. */
+    private void requireShown(List<ClusterVerdict> verdicts) throws IOException {
+        if (verdicts.stream().noneMatch(verdict -> outcome(verdict.decision()).equals(outcome(shown.decision())))) {
+            throw new IOException("The files no longer give the verdict that the window shows. If they have changed, press F5 to "
+                + "load them again. If you chose an earlier log of the cluster, choose its present log");
+        }
+    }
+
+    /** Without its sentences, whose times are in the zone of the window. */
+    private static List<Object> outcome(Decision decision) {
+        Compliance result = decision.compliance();
+        return List.of(result.clusterId(), result.from(), result.until(), result.coveredPercent(), decision.stated(),
+            result.controls().stream().map(control -> control.id() + " " + control.result()).toList());
     }
 
     private synchronized void commit(OutputFolder writing) throws OutputRefused {

@@ -16,6 +16,7 @@ import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.MomentAnswer;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.selection.Exploration;
 import kraftaudit.gui.widgets.CanvasPen;
 import kraftaudit.gui.widgets.Controls;
@@ -77,7 +78,8 @@ public final class CursorStrip extends GridPane {
         if (answers.stream().anyMatch(answer -> answer.certainty() == Certainty.SPLIT)) {
             sentence.getStyleClass().add("alarm");
         }
-        Optional<String> undone = found.undoneBy().map(event -> "This was undone by " + BreakWords.name(event) + ".");
+        Optional<String> undone = found.undoneBy().map(event -> "This was undone by " + BreakWords.name(event) + ".")
+            .or(() -> whichLog(found));
         String words = Stream.concat(rest, Stream.of(undone, check(first))).flatMap(Optional::stream)
             .collect(Collectors.joining(" "));
         if (answers.size() == 1 || !words.isEmpty()) {
@@ -106,5 +108,12 @@ public final class CursorStrip extends GridPane {
 
     private void line(String words, String style) {
         details.getChildren().add(FactGrid.text(words, style));
+    }
+
+    /** A high watermark can have occurred in several logs of the cluster. */
+    private static Optional<String> whichLog(MomentAnswer found) {
+        return Optional.of(BreakWords.which(found.generation()))
+            .filter(which -> !which.isEmpty() && found.moment() instanceof SelectedMoment.HighWatermark)
+            .map(which -> "This is the cluster's log" + which + ".");
     }
 }

@@ -94,15 +94,12 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
     }
 
     /**
-     * A vertical line at a high watermark, with a badge on the ruler.
+     * A vertical line at a moment, with a badge on the ruler.
      *
      * @param place x coordinate in the view
      * @param text  text of the badge
      */
-    void cursor(long h, double place, String text, String colour, boolean dashed, double height) {
-        if (h == ClusterViewModel.NONE) {
-            return;
-        }
+    void cursor(double place, String text, String colour, boolean dashed, double height) {
         // At the end of the axis it stands beside the last bars, which can be very narrow.
         double x = TimelinePane.GUTTER + place + (place > model.viewport().get().width() - 2 ? 2 : 0);
         if (x < TimelinePane.GUTTER - 1 || x > TimelinePane.GUTTER + model.viewport().get().width() + 3) {
@@ -134,7 +131,7 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
     void notes() {
         gc.setFill(Color.web(palette.fill(Look.IRREGULAR)));
         for (Session.Note note : model.notes()) {
-            double x = TimelinePane.GUTTER + model.x(note.offset());
+            double x = TimelinePane.GUTTER + model.viewport().get().x(model.placeOf(note.at()));
             if (x >= TimelinePane.GUTTER && x <= TimelinePane.GUTTER + model.viewport().get().width()) {
                 gc.fillPolygon(new double[] {x, x + 9, x, x}, new double[] {TOP - 6, TOP - 2, TOP + 2, TOP + 6}, 4);
             }

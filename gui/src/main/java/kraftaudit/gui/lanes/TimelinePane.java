@@ -273,8 +273,9 @@ public final class TimelinePane extends Region {
         gc.restore();
         picture.ruler(pen, RULER);
         overlay.notes();
-        overlay.cursor(model.pin().get(), model.x(model.pin().get()), "pin", palette.stroke(Look.PENDING), true, lanesEnd);
-        overlay.cursor(model.cursor().get(), model.viewport().get().x(model.cursorPlace()),
+        model.pin().get().ifPresent(pin -> overlay.cursor(model.viewport().get().x(model.placeOf(pin)), "pin",
+            palette.stroke(Look.PENDING), true, lanesEnd));
+        overlay.cursor( model.viewport().get().x(model.cursorPlace()),
             Digits.moment(model.moment().get(), model.whole()), palette.text(), false, lanesEnd);
         measure().ifPresent(marked -> overlay.measure(marked, lanesEnd));
         gc.restore();

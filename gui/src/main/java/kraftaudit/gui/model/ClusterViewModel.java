@@ -1,5 +1,6 @@
 package kraftaudit.gui.model;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,7 +8,6 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import javafx.beans.property.LongProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -15,10 +15,10 @@ import javafx.beans.property.ReadOnlyLongProperty;
 import javafx.beans.property.ReadOnlyLongWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.SimpleLongProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.views.timeline.Axis;
@@ -32,6 +32,7 @@ import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.drawing.QuorumView;
 import kraftaudit.audit.views.timeline.drawing.Row;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
+import kraftaudit.gui.explore.OtherLogs;
 import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.replay.Branch;
 
@@ -40,8 +41,8 @@ import kraftaudit.replay.Branch;
  * listen to it and change it; it does not know them.
  */
 public final class ClusterViewModel {
-    /** The value of the pin when it is not set. */
-    public static final long NONE = -1;
+    /** Stands for no high watermark. */
+    static final long NONE = -1;
     private static final double FIRST_WIDTH = 1000;
 
     /** A view that the user can go back to. */
@@ -62,7 +63,10 @@ public final class ClusterViewModel {
     private final ReadOnlyObjectWrapper<Layout> layout = new ReadOnlyObjectWrapper<>();
     private final ObjectProperty<Filter> filter = new SimpleObjectProperty<>(Filter.ALL);
     private final ReadOnlyLongWrapper cursor = new ReadOnlyLongWrapper();
-    private final LongProperty pin = new SimpleLongProperty(NONE);
+    private final ReadOnlyObjectWrapper<Optional<SelectedMoment.HighWatermark>> inOtherLog =
+        new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ObjectProperty<Optional<SelectedMoment>> pin = new SimpleObjectProperty<>(Optional.empty());
+    private final OtherLogs otherLogs;
     private final ObjectProperty<Optional<Item>> selected = new SimpleObjectProperty<>(Optional.empty());
     private final ObservableList<Session.Note> notes = FXCollections.observableArrayList();
     private NavigationHistory<Place> trail = new NavigationHistory<>();
@@ -73,6 +77,7 @@ public final class ClusterViewModel {
         this.report = report;
         this.whole = whole;
         base = whole;
+        otherLogs = new OtherLogs(report.analysis());
         timeline = new ReadOnlyObjectWrapper<>(whole);
         rows = new Rows(report, whole);
         choice = new SimpleObjectProperty<>(rows.usual());
@@ -155,22 +160,32 @@ public final class ClusterViewModel {
     }
 
     /**
-     * The place of the selected moment among the records: the offset after the last one. Notes, the pin and the views of
-     * records use it. It does not say that the high watermark had got so far.
+     * The place of the selected moment among the records of the shown log: the offset after the last one. It does not say
+     * that the high watermark had got so far.
      */
     public ReadOnlyLongProperty cursor() {
         return cursor.getReadOnlyProperty();
     }
 
+    /** The same, if the moment belongs to a log that a restore or a wipe has replaced, or to the one that replaced it. */
+    public ReadOnlyObjectProperty<Optional<SelectedMoment.HighWatermark>> inOtherLog() {
+        return inOtherLog.getReadOnlyProperty();
+    }
+
+    public OtherLogs otherLogs() {
+        return otherLogs;
+    }
+
     /** Corrects the place of a time, which is an estimate until the log has been read. A selected record keeps its place. */
-    public void logEndedAt(long end) {
-        if (selected.get().filter(item -> item.offsetFrom() + 1 == cursor.get()).isEmpty()) {
+    public void logEndedAt(Analysis log, long end) {
+        if (log != report.analysis()) {
+            inOtherLog.set(Optional.of(otherLogs.in(log, end)));
+        } else if (selected.get().filter(item -> item.offsetFrom() + 1 == cursor.get()).isEmpty()) {
             cursor.set(clamped(end));
         }
     }
 
-    /** High watermark of the pinned moment, or {@link #NONE}. */
-    public LongProperty pin() {
+    public ObjectProperty<Optional<SelectedMoment>> pin() {
         return pin;
     }
 
@@ -282,7 +297,8 @@ public final class ClusterViewModel {
     private Place at(Viewport view, SelectedMoment wanted, Optional<Item> item) {
         return new Place(view, wanted, switch (wanted) {
             case SelectedMoment.Time time -> clamped((long) clockOf(item).offsetAt(time.millis()) + 1);
-            case SelectedMoment.HighWatermark given -> given.value();
+            case SelectedMoment.HighWatermark given when given.generation().isEmpty() -> given.value();
+            case SelectedMoment.HighWatermark other -> clamped((long) whole.clock().offsetAt(timeOf(other)) + 1);
             case SelectedMoment.End _ -> logEnd();
         }, item);
     }
@@ -313,6 +329,11 @@ public final class ClusterViewModel {
 
     /** Selects the high watermark that is a number of records away; the view follows. */
     public void step(long by) {
+        if (inOtherLog.get().isPresent()) {
+            SelectedMoment later = otherLogs.moved(inOtherLog.get().get(), by);
+            set(at(viewport.get().showing(placeOf(later), limits()), later, Optional.empty()));
+            return;
+        }
         long next = clamped(cursor.get() + by);
         // On another branch the selected item goes along, since without it the cursor belongs to the main branch.
         boolean stays = selected.get().filter(item -> item.offsetFrom() < next && next <= item.offsetTo()).flatMap(this::lane)
@@ -354,13 +375,24 @@ public final class ClusterViewModel {
         return placeOf(moment.get(), cursor.get());
     }
 
+    /** The place of any moment on the current axis. */
+    public double placeOf(SelectedMoment wanted) {
+        return placeOf(wanted, cursorOf(wanted));
+    }
+
+    long cursorOf(SelectedMoment wanted) {
+        return at(viewport.get(), wanted, Optional.empty()).cursor();
+    }
+
     private double placeOf(SelectedMoment wanted, long logEnd) {
         return viewport.get().axis() == Axis.OFFSET ? place(logEnd) : timeOf(wanted);
     }
 
-    private double timeOf(SelectedMoment wanted) {
+    /** In milliseconds since 1970. */
+    public double timeOf(SelectedMoment wanted) {
         return switch (wanted) {
-            case SelectedMoment.HighWatermark given -> whole.earliestTimeOf(given.value());
+            case SelectedMoment.HighWatermark given when given.generation().isEmpty() -> whole.earliestTimeOf(given.value());
+            case SelectedMoment.HighWatermark other -> otherLogs.timeOf(other);
             case SelectedMoment.Time time -> time.millis();
             case SelectedMoment.End _ -> whole.timeTo();
         };
@@ -406,6 +438,9 @@ public final class ClusterViewModel {
             viewport.set(next);
         }
         cursor.set(place.cursor());
+        if (!place.moment().equals(moment.get())) {
+            inOtherLog.set(otherLogs.placeOf(place.moment()));
+        }
         selected.set(place.selected());
         moment.set(place.moment());
         hasBack.set(trail.hasBack());
@@ -420,9 +455,27 @@ public final class ClusterViewModel {
         trail.forward(here()).ifPresent(this::set);
     }
 
-    /** Pins the moment under the cursor, or removes the pin if it is there already. */
+    /** Pins the selected moment, or removes the pin if it is there already. */
     public void pinHere() {
-        pin.set(pin.get() == cursor.get() ? NONE : cursor.get());
+        pin.set(Optional.of(lastingMoment()).filter(here -> !pin.get().equals(Optional.of(here))));
+    }
+
+    /** The selected moment, for a pin or a note. The end becomes a time, because later copies end later. */
+    public SelectedMoment lastingMoment() {
+        if (!moment.get().equals(SelectedMoment.END)) {
+            return moment.get();
+        }
+        return whole.hasTimes() ? new SelectedMoment.Time(whole.timeTo()) : new SelectedMoment.HighWatermark(logEnd());
+    }
+
+    /** Adds or replaces the note at a moment. An empty text deletes it. */
+    public void note(SelectedMoment at, String text) {
+        Stream<Session.Note> added = text.isBlank() ? Stream.empty() : Stream.of(new Session.Note(at, text.strip()));
+        setNotes(Stream.concat(notes.stream().filter(note -> !note.at().equals(at)), added).toList());
+    }
+
+    public void setNotes(List<Session.Note> all) {
+        notes.setAll(all.stream().sorted(Comparator.comparingDouble(note -> timeOf(note.at()))).toList());
     }
 
     public Optional<Lane> lane(Item item) {

@@ -21,9 +21,10 @@ final class SavedView {
     static Session of(ClusterViewModel model, List<Path> paths, int cluster) {
         Viewport view = model.viewport().get();
         long cursor = model.moment().get().equals(SelectedMoment.END) ? ClusterViewModel.NONE : model.cursor().get();
+        Optional<SelectedMoment> moment = Optional.of(model.moment().get()).filter(_ -> cursor != ClusterViewModel.NONE);
         return new Session(paths, cluster, view.axis(), view.from(), view.to(), optional(cursor),
-            optional(model.pin().get()), model.selected().get().map(SavedView::key), model.choice().get(), model.filter().get(),
-            model.notes(), Generations.key(model.report().analysis()), Reading.NONE, Question.NONE);
+            model.pin().get(), model.selected().get().map(SavedView::key), model.choice().get(), model.filter().get(),
+            model.notes(), Generations.key(model.report().analysis()), new Reading(moment, "", "", 0), Question.NONE);
     }
 
     static void restore(Session session, ClusterViewModel model) {
@@ -36,13 +37,18 @@ final class SavedView {
             Viewport view = model.viewport().get();
             model.viewport().set(new Viewport(view.axis(), from, to, view.width()));
         }
-        model.pin().set(clamped(session.pin(), model));
+        model.pin().set(session.pin().map(pinned -> within(pinned, model)));
         long cursor = clamped(session.cursor(), model);
-        SelectedMoment moment = cursor == ClusterViewModel.NONE ? SelectedMoment.END : new SelectedMoment.HighWatermark(cursor);
-        OptionalLong time = session.reading().time();
-        model.restore(time.isPresent() ? new SelectedMoment.Time(time.getAsLong()) : moment, Math.max(0, cursor),
+        SelectedMoment moment = session.reading().moment().map(saved -> within(saved, model)).orElse(SelectedMoment.END);
+        long place = model.otherLogs().placeOf(moment).isPresent() ? model.cursorOf(moment) : Math.max(0, cursor);
+        model.restore(moment, place,
             session.selected().flatMap(key -> item(key, model.whole())));
-        model.notes().setAll(session.notes());
+        model.setNotes(session.notes());
+    }
+
+    private static SelectedMoment within(SelectedMoment saved, ClusterViewModel model) {
+        return saved instanceof SelectedMoment.HighWatermark(long value, String log) && log.isEmpty()
+            ? new SelectedMoment.HighWatermark(model.clamped(value)) : saved;
     }
 
     private static OptionalLong optional(long highWatermark) {

@@ -132,6 +132,13 @@ public final class Search {
         return results;
     }
 
+    /** The high watermark that a text names. */
+    public static OptionalLong highWatermarkIn(String text) {
+        Matcher typed = NUMBER.matcher(text.strip());
+        return typed.matches() && typed.group("offset") == null
+            ? OptionalLong.of(Long.parseLong(typed.group("digits").replace(",", ""))) : OptionalLong.empty();
+    }
+
     private static Optional<Result> time(Timeline timeline, String text) {
         OptionalLong at = timeIn(timeline, text);
         if (at.isEmpty()) {

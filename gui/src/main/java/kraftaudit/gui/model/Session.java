@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.drawing.Layout;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.Session.Question;
 import kraftaudit.reader.text.Jackson;
 import kraftaudit.replay.Status;
@@ -34,16 +35,17 @@ import tools.jackson.databind.node.ObjectNode;
  * @param from    place at the left edge of the view
  * @param to      place at the right edge, above {@code from}
  * @param cursor  the selected high watermark, or the place of the selected time; empty for the end
- * @param pin     high watermark of the pinned cursor
+ * @param pin     the pinned moment
  * @param selected identifies the selected item
  * @param choice  order of the lanes, and which are hidden
  * @param filter  what was hidden
- * @param notes   by offset
+ * @param notes   in the order of time
  * @param generation which log the view and its notes are about, if the cluster was restored or wiped; otherwise empty
  * @param reading  what was open below the timeline
  * @param question what the verdict was asked
  */
-public record Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
+public record Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor,
+    Optional<SelectedMoment> pin,
     Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes, String generation,
     Reading reading, Question question) {
     private static final String KIND = "kraft-audit session";
@@ -56,12 +58,12 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
     }
 
     /**
-     * @param time the time of the cursor, if it was put at a time; in milliseconds since 1970
+     * @param moment the selected one; empty for the end
      * @param tab  the name of the tab; empty for the usual one
      * @param file the text log with the selected line; empty if none was selected
      */
-    public record Reading(OptionalLong time, String tab, String file, long line) {
-        public static final Reading NONE = new Reading(OptionalLong.empty(), "", "", 0);
+    public record Reading(Optional<SelectedMoment> moment, String tab, String file, long line) {
+        public static final Reading NONE = new Reading(Optional.empty(), "", "", 0);
     }
 
     /**
@@ -76,6 +78,20 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
             expectedVoters = List.copyOf(expectedVoters);
             accepted = Map.copyOf(accepted);
         }
+
+        void write(ObjectNode json) {
+            if (!since.isEmpty() || !until.isEmpty()) {
+                json.put("since", since).put("until", until);
+            }
+            expectedVoters.forEach(voter -> json.withArray("expectedVoters").add(voter));
+            new TreeMap<>(accepted).forEach((id, reason) -> json.withObject("/accepted").put(id, reason));
+        }
+
+        static Question read(JsonNode json) {
+            return new Question(json.path("since").asString(""), json.path("until").asString(""),
+                texts(json, "expectedVoters").stream().map(Integer::valueOf).toList(), json.path("accepted").properties().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, reason -> reason.getValue().asString(""))));
+        }
     }
 
     public Session with(Reading other) {
@@ -88,8 +104,32 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
             other);
     }
 
-    /** A note at a high watermark. */
-    public record Note(long offset, String text) {
+    public record Note(SelectedMoment at, String text) {
+    }
+
+    /** The fields that hold one moment. Releases before 0.9.0 gave notes and pins only a high watermark. */
+    private record MomentFields(String highWatermark, String generation, String time) {
+        static final MomentFields CURSOR = new MomentFields("cursor", "cursorGeneration", "time");
+        static final MomentFields PIN = new MomentFields("pin", "pinGeneration", "pinTime");
+        static final MomentFields NOTE = new MomentFields("offset", "generation", "time");
+
+        ObjectNode write(SelectedMoment moment, ObjectNode json) {
+            return switch (moment) {
+                case SelectedMoment.Time(long millis) -> json.put(time, millis);
+                case SelectedMoment.HighWatermark(long value, String log) when log.isEmpty() -> json.put(highWatermark, value);
+                case SelectedMoment.HighWatermark(long value, String log) -> json.put(highWatermark, value).put(generation, log);
+                case SelectedMoment.End _ -> json;
+            };
+        }
+
+        Optional<SelectedMoment> read(JsonNode json) {
+            if (json.hasNonNull(time)) {
+                return Optional.of(new SelectedMoment.Time(number(json, time).orElseThrow()));
+            }
+            return number(json, highWatermark).stream()
+                .<SelectedMoment>mapToObj(value -> new SelectedMoment.HighWatermark(value, json.path(generation).asString("")))
+                .findFirst();
+        }
     }
 
     /** The session as a JSON document. */
@@ -103,7 +143,7 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
             json.put("generation", generation);
         }
         cursor.ifPresent(h -> json.put("cursor", h));
-        pin.ifPresent(h -> json.put("pin", h));
+        pin.ifPresent(moment -> MomentFields.PIN.write(moment, json));
         selected.ifPresent(item -> json.put("selected", item));
         choice.pinned().forEach(json.putArray("pinnedLanes")::add);
         choice.order().forEach(json.putArray("laneOrder")::add);
@@ -114,20 +154,16 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
         Filter.ALL.statuses().stream().filter(k -> !filter.statuses().contains(k)).sorted()
             .forEach(k -> json.withArray("withoutStatuses").add(k.name()));
         filter.without().stream().sorted().forEach(voter -> json.withArray("withoutVoters").add(voter));
-        reading.time().ifPresent(time -> json.put("time", time));
+        reading.moment().ifPresent(moment -> MomentFields.CURSOR.write(moment, json));
         if (!reading.tab().isEmpty()) {
             json.put("tab", reading.tab());
         }
         if (!reading.file().isEmpty()) {
             json.put("textLog", reading.file()).put("line", reading.line());
         }
-        if (!question.since().isEmpty() || !question.until().isEmpty()) {
-            json.put("since", question.since()).put("until", question.until());
-        }
-        question.expectedVoters().forEach(voter -> json.withArray("expectedVoters").add(voter));
-        new TreeMap<>(question.accepted()).forEach((id, reason) -> json.withObject("/accepted").put(id, reason));
+        question.write(json);
         ArrayNode written = json.putArray("notes");
-        notes.forEach(note -> written.addObject().put("offset", note.offset()).put("text", note.text()));
+        notes.forEach(note -> MomentFields.NOTE.write(note.at(), written.addObject()).put("text", note.text()));
         return (json.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -166,27 +202,22 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
             }
             List<Note> notes = new ArrayList<>();
             json.path("notes").forEach(note -> notes.add(
-                new Note(Math.max(0, note.path("offset").asLong(0)), note.path("text").asString(""))));
+                new Note(MomentFields.NOTE.read(note).orElse(SelectedMoment.END), note.path("text").asString(""))));
             Layout.Choice choice = new Layout.Choice(texts(json, "pinnedLanes"), texts(json, "laneOrder"),
                 new HashSet<>(texts(json, "foldedLanes")),
                 new HashSet<>(texts(json, "hiddenLanes")));
             return new Session(paths, Math.max(0, json.path("cluster").asInt(0)), Axis.valueOf(json.path("axis").asString("")),
                 json.path("from").asDouble(0),
-                json.path("to").asDouble(0), number(json, "cursor"), number(json, "pin"),
+                json.path("to").asDouble(0), number(json, "cursor"), MomentFields.PIN.read(json),
                 Optional.ofNullable(json.path("selected").stringValue(null)), choice, filter(json), notes,
-                json.path("generation").asString(""), new Reading(number(json, "time"), json.path("tab").asString(""),
-                    json.path("textLog").asString(""), json.path("line").asLong(0)), question(json));
+                json.path("generation").asString(""), new Reading(MomentFields.CURSOR.read(json), json.path("tab").asString(""),
+                    json.path("textLog").asString(""),
+                    json.path("line").asLong(0)), Question.read(json));
         } catch (JacksonException | IllegalArgumentException broken) {
             String why = broken instanceof InvalidPathException ? "names a path that is not valid"
                 : "is not a session: " + firstLine(broken);
             throw new IOException(file + " " + why, broken);
         }
-    }
-
-    private static Question question(JsonNode json) {
-        return new Question(json.path("since").asString(""), json.path("until").asString(""),
-            texts(json, "expectedVoters").stream().map(Integer::valueOf).toList(), json.path("accepted").properties().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, reason -> reason.getValue().asString(""))));
     }
 
     private static Filter filter(JsonNode json) {
@@ -207,7 +238,7 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
         return broken.getMessage() == null ? "unreadable" : broken.getMessage().lines().findFirst().orElse("unreadable");
     }
 
-    private static List<String> texts(JsonNode json, String field) {
+    static List<String> texts(JsonNode json, String field) {
         List<String> texts = new ArrayList<>();
         json.path(field).forEach(text -> texts.add(text.asString("")));
         return texts;

@@ -124,7 +124,7 @@ public final class FindingsPane extends VBox {
             }
             case Entry.Noted noted -> {
                 inspect(new Focus.OfText("Your note", List.of(noted.note().text())));
-                exploration.goTo(noted.note().offset() - 1);
+                exploration.goTo(noted.note().at());
             }
             case Entry.Heading _, Entry.Folder _ -> { }
         }

@@ -15,7 +15,6 @@ import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.gui.explore.Excerpt;
 import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.selection.Exploration;
-import kraftaudit.gui.widgets.EntryWords;
 import kraftaudit.gui.widgets.Paragraphs;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Incident;
@@ -68,7 +67,7 @@ record ImpactSummary(Exploration exploration, Coverage coverage) {
     }
 
     private void diagnosis(Paragraphs out, Diagnosis diagnosis) {
-        out.link(EntryWords.word(diagnosis.urgency()) + "  " + diagnosis.summary(), () -> exploration.tell(Story.of(diagnosis)));
+        out.link(diagnosis.urgency().label() + "  " + diagnosis.summary(), () -> exploration.tell(Story.of(diagnosis)));
     }
 
     private void impact(Paragraphs out, Excerpt.Impact impact) {

@@ -21,6 +21,7 @@ import kraftaudit.audit.views.changes.MissingLog;
 import kraftaudit.audit.views.changes.StateText;
 import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.gui.explore.MomentAnswer;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.selection.Exploration;
 import kraftaudit.gui.widgets.Sheets;
@@ -72,15 +73,15 @@ public final class MetadataPane extends VBox {
         }
         long question = ++asked;
         long h = model.cursor().get();
-        long pin = model.pin().get();
+        Optional<SelectedMoment> pin = model.pin().get().filter(pinned -> !pinned.equals(model.lastingMoment()));
+        Optional<SelectedMoment.HighWatermark> other = model.inOtherLog().get();
         String words = search.getText().strip();
         Optional<Branch> branch = model.branchAtCursor();
         background.execute(() -> {
             String found;
             try {
-                boolean isPinned = pin != ClusterViewModel.NONE && pin != h && answer.generation() == model.report().analysis();
-                found = isPinned ? difference(branch, Math.min(h, pin), Math.max(h, pin), words)
-                    : state(answer, branch.filter(its -> !its.isMain()), h, words);
+                found = pin.isEmpty() ? state(answer, branch.filter(its -> !its.isMain()), h, words)
+                    : sincePin(pin.get(), other.orElse(new SelectedMoment.HighWatermark(h)), branch, words);
             } catch (IOException unreadable) {
                 found = "The log cannot be read any more: " + SystemReason.of(unreadable);
             }
@@ -125,11 +126,26 @@ public final class MetadataPane extends VBox {
             : out + "\n\n… and more. Search to see the rest.");
     }
 
-    private String difference(Optional<Branch> branch, long from, long to, String words) throws IOException {
+    private String sincePin(SelectedMoment pin, SelectedMoment.HighWatermark cursor, Optional<Branch> shown, String words)
+        throws IOException {
+        MomentAnswer then = MomentAnswer.of(pin, model.report().analysis());
+        Optional<SelectedMoment.HighWatermark> pinned = pin instanceof SelectedMoment.HighWatermark given ? Optional.of(given)
+            : then.on(shown).map(answer -> model.otherLogs().in(then.generation(), answer.highWatermark().logEnd()));
+        Optional<Analysis> log = pinned.filter(its -> its.generation().equals(cursor.generation()))
+            .flatMap(model.otherLogs()::logOf);
+        if (log.isEmpty()) {
+            return "No log has both the pinned moment and the selected one. Press P twice to remove the pin.";
+        }
+        long at = pinned.get().value();
+        return difference(log.get(), cursor.generation().isEmpty() ? shown : log.get().cluster().main(),
+            Math.min(at, cursor.value()), Math.max(at, cursor.value()), words);
+    }
+
+    private static String difference(Analysis log, Optional<Branch> branch, long from, long to, String words)
+        throws IOException {
         StringBuilder out = new StringBuilder("Changes from offset " + (from - 1) + " to offset " + (to - 1) + ":\n\n");
         int[] count = {0};
-        Analysis shown = model.report().analysis();
-        try (StateFold before = at(shown, branch, from); StateFold after = at(shown, branch, to)) {
+        try (StateFold before = at(log, branch, from); StateFold after = at(log, branch, to)) {
             before.state().differences(after.state(), new Origin(to - 1, -1, -1, false), change -> {
                 if (has(change.entity(), words) && count[0]++ < MOST) {
                     out.append("  ").append(ChangeSentences.of(change)).append('\n');

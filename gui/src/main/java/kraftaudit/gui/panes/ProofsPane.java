@@ -1,13 +1,17 @@
 package kraftaudit.gui.panes;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.collections.ListChangeListener;
 import javafx.scene.control.ScrollPane;
+import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.audit.views.audit.ProofText;
+import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.gui.widgets.Paragraphs;
@@ -29,7 +33,8 @@ public final class ProofsPane extends ScrollPane {
         setId("proofs");
         setAccessibleText("Proofs of the record at the cursor");
         Sheets.readable(this);
-        model.cursor().addListener((of, old, now) -> fill());
+        List.of(model.cursor(), model.moment(), model.selected(), model.inOtherLog())
+            .forEach(followed -> followed.addListener(_ -> fill()));
         model.notes().addListener((ListChangeListener<Session.Note>) change -> fill());
         visibleProperty().addListener((of, old, now) -> fill());
     }
@@ -40,9 +45,29 @@ public final class ProofsPane extends ScrollPane {
         }
         Paragraphs out = new Paragraphs();
         out.getStyleClass().add("summary");
-        long offset = model.cursor().get() - 1;
-        model.notes().stream().filter(note -> note.offset() == offset + 1).forEach(note -> out.text(note.text(), "note"));
-        CaptureHistory cluster = model.report().cluster();
+        model.notes().stream().filter(note -> note.at().equals(model.lastingMoment()))
+            .forEach(note -> out.text(note.text(), "note"));
+        Optional<SelectedMoment.HighWatermark> other = model.inOtherLog().get();
+        Optional<Analysis> log = other.isEmpty() ? Optional.of(model.report().analysis()) : model.otherLogs().logOf(other.get());
+        changeWithoutRecord().ifPresentOrElse(mark -> lost(out, mark),
+            () -> log.ifPresent(its -> record(out, its.cluster(),
+                other.map(SelectedMoment.HighWatermark::value).orElse(model.cursor().get()) - 1)));
+        setContent(out);
+    }
+
+    /** Another record has taken the offset of a change that every copy has truncated, and its proofs say nothing about it. */
+    private Optional<ChangeFigure> changeWithoutRecord() {
+        return model.selected().get().filter(item -> item.locator().isEmpty())
+            .flatMap(item -> model.lane(item).flatMap(lane -> lane.figure(item))).filter(ChangeFigure.class::isInstance)
+            .map(ChangeFigure.class::cast).filter(mark -> !mark.change().isCommitted());
+    }
+
+    private static void lost(Paragraphs out, ChangeFigure mark) {
+        out.text(mark.title() + ". No copy has its record.", "strong");
+        out.text(mark.evidence());
+    }
+
+    private void record(Paragraphs out, CaptureHistory cluster, long offset) {
         List<Branch> holding = cluster.branches().stream().filter(branch -> branch.held().epochAt(offset).isPresent())
             .filter(branch -> branch.isMain() || offset >= branch.forkOffset().orElse(0)).toList();
         for (Branch branch : holding) {
@@ -56,7 +81,6 @@ public final class ProofsPane extends ScrollPane {
         if (holding.isEmpty()) {
             out.text("No copy has the record before the cursor.", "small");
         }
-        setContent(out);
     }
 
     /** Its sentence links to the record that it is about. */

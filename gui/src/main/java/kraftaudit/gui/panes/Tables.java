@@ -156,7 +156,7 @@ public final class Tables {
         return List.of(
             Column.text("Partition", PartitionEntry::name).orderedBy(PartitionEntry.BY_NAME),
             Column.<PartitionEntry>text("Urgency",
-                    row -> row.urgency().map(EntryWords::word).orElse(row.routine() ? "routine" : ""))
+                    row -> row.urgency().map(Urgency::label).orElse(row.routine() ? "routine" : ""))
                 .orderedBy(Comparator.comparingInt(row -> row.urgency().map(Urgency::ordinal).orElse(Integer.MAX_VALUE))),
             Column.text("Trouble", PartitionEntry::trouble)
                 .orderedBy(Comparator.<PartitionEntry>comparingLong(row -> row.milliseconds(Episode.Type.OFFLINE))

@@ -8,8 +8,9 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.print.Times;
-import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.table.QuorumLine;
 import kraftaudit.audit.verdict.table.QuorumLines;
 import kraftaudit.audit.verdict.table.QuorumRow;
@@ -75,11 +76,12 @@ public final class VotersTable {
         return table;
     }
 
-    /** The high watermarks of another generation mean nothing on this timeline, so its lines select their time. */
+    /** A line without a high watermark selects its time. */
     private static Optional<SelectedMoment> momentOf(QuorumLine line, Exploration exploration) {
-        ClusterReport shown = exploration.explorer().report();
-        if (first(line).isPresent() && shown.analysis().lineage().at(line.from()).history() == shown.cluster()) {
-            return Optional.of(new SelectedMoment.HighWatermark(first(line).getAsLong()));
+        Analysis shown = exploration.explorer().analysis();
+        if (first(line).isPresent()) {
+            Analysis log = Generations.analysisOf(shown.lineage().at(line.from()), shown);
+            return Optional.of(exploration.model().otherLogs().in(log, first(line).getAsLong()));
         }
         return Optional.<SelectedMoment>of(new SelectedMoment.Time(line.from())).filter(any -> Times.isTime(line.from()));
     }

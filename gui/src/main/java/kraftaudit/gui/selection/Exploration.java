@@ -71,8 +71,9 @@ public final class Exploration {
     private void answered(MomentAnswer found) {
         boolean isAtRecord = model.whole().clock().isKnown(model.cursor().get() - 1)
             && model.whole().clock().timeAt(model.cursor().get() - 1) == model.cursorTime();
-        if (found.moment() instanceof SelectedMoment.Time && found.generation() == explorer.analysis() && !isAtRecord) {
-            found.on(model.branchAtCursor()).ifPresent(then -> model.logEndedAt(then.highWatermark().logEnd()));
+        if (found.moment() instanceof SelectedMoment.Time && (found.generation() != explorer.analysis() || !isAtRecord)) {
+            found.on(model.branchAtCursor())
+                .ifPresent(then -> model.logEndedAt(found.generation(), then.highWatermark().logEnd()));
         }
         answer.set(found);
     }

@@ -2,6 +2,7 @@ package kraftaudit.gui.sheets;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.Compliance;
@@ -17,7 +19,7 @@ import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.verdict.compliance.ComplianceWords;
 import kraftaudit.audit.verdict.compliance.Decision;
 import kraftaudit.audit.verdict.compliance.NextStep;
-import kraftaudit.gui.explore.OpenMoments;
+import kraftaudit.gui.explore.Gap;
 import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.exports.CaseFolder;
 import kraftaudit.gui.selection.Exploration;
@@ -32,8 +34,12 @@ public final class ComplianceSheet {
     private final Runnable export;
     private final Label problem = Controls.label("", "check-fail");
     private final StepButtons steps;
+    private final SheetHost.Window window;
+    private final SheetHost.Tab tab;
 
     public ComplianceSheet(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View view) {
+        this.window = window;
+        this.tab = tab;
         exploration = view.exploration();
         sheets = window.sheets();
         export = () -> window.exportCase(CaseFolder.Content.CHECK);
@@ -41,10 +47,19 @@ public final class ComplianceSheet {
     }
 
     public static String title(Decision decision) {
-        return "Quorum history: " + ComplianceWords.word(decision.compliance().verdict());
+        return "Quorum history: " + ComplianceWords.word(decision.compliance().verdict())
+            + (isByStatement(decision) ? " by statement" : "");
     }
 
-    public static String style(Compliance.Result result) {
+    public static boolean isByStatement(Decision decision) {
+        return decision.compliance().verdict() == Compliance.Result.PASS && !decision.stated().isEmpty();
+    }
+
+    public static String style(Decision decision) {
+        return isByStatement(decision) ? "check-stated" : style(decision.compliance().verdict());
+    }
+
+    private static String style(Compliance.Result result) {
         return "check-" + result.name().toLowerCase(Locale.ROOT);
     }
 
@@ -72,7 +87,13 @@ public final class ComplianceSheet {
         describe(verdict, out);
         ScrollPane page = Sheets.page("controls-page", out);
         sheets.fit(page);
-        sheets.show("controls", title(verdict.decision()), page, period, write);
+        Button again = Controls.button("Start over", () -> {
+            sheets.close();
+            tab.startOver(window::showVerdict);
+        });
+        again.setTooltip(new Tooltip("Drop the period, the added files and your statements"));
+        again.setVisible(tab.hasWork());
+        sheets.show("controls", title(verdict.decision()), page, period, again, write);
     }
 
     private void expect(String typed, Runnable next) {
@@ -95,7 +116,7 @@ public final class ComplianceSheet {
     }
 
     private void add(NextStep step, Paragraphs out) {
-        out.add(new VBox(4, Paragraphs.coded("Next: " + steps.text(step), "plain"), steps.of(step)));
+        out.add(new VBox(4, Paragraphs.coded(StepButtons.text(step), "plain"), steps.of(step)));
     }
 
     /** No button makes the statement for all moments. It comes from the command line, or from a saved session. */
@@ -109,11 +130,21 @@ public final class ComplianceSheet {
         Compliance compliance = decision.compliance();
         out.text(compliance.summary(), "strong");
         out.text("Period: " + decision.period() + ". Only these controls decide the verdict.", "small");
-        decision.steps().forEach(step -> add(step, out));
-        OpenMoments.of(verdict).forEach(open -> out.add(steps.of(open)));
-        decision.periods().forEach(step -> add(step, out));
-        new TreeMap<>(verdict.request().accepted()).forEach((id, reason) -> out.add(
-            Controls.row(8, steps.withdrawal(id), Paragraphs.whole(accepted(id) + ": " + reason, "plain"))));
+        List<Gap> gaps = Gap.of(verdict);
+        verdict.history().flatMap(history -> CoverageBar.of(history.coverage(), gaps)).ifPresent(out::add);
+        if (!gaps.isEmpty()) {
+            out.add(new GapRows(steps, exploration.explorer().report().textLogs()).of(gaps));
+        }
+        Map<String, String> others = new TreeMap<>(verdict.request().accepted());
+        gaps.stream().filter(Gap.Unwitnessed.class::isInstance).forEach(gap -> others.remove(((Gap.Unwitnessed) gap).id()));
+        others.forEach((id, reason) ->
+            out.add(Controls.row(8, steps.withdrawal(id), Paragraphs.whole(accepted(id) + ": " + reason, "plain"))));
+        List<NextStep> further = decision.allSteps().stream().filter(step -> !steps.isAboutGaps(step)).toList();
+        if (further.size() < decision.allSteps().size()
+            && further.stream().noneMatch(step -> step.ways().contains(NextStep.Way.CHANGE_FILES))) {
+            out.add(steps.addFiles());
+        }
+        further.forEach(step -> add(step, out));
         compliance.notes().forEach(note -> out.text(note, "small"));
         decision.controls().forEach((control, judged) -> {
             Paragraphs text = new Paragraphs();
@@ -122,7 +153,9 @@ public final class ComplianceSheet {
             text.text(judged.details());
             text.text(judged.firstEvidence().stream().filter(evidence -> !judged.details().contains(evidence))
                 .collect(Collectors.joining("; ")), "small");
-            Label result = Controls.label(ComplianceWords.word(judged.result()), "check-result", style(judged.result()));
+            boolean isStated = judged.result() == Compliance.Result.PASS && decision.stated().contains(control);
+            Label result = Controls.label(ComplianceWords.word(judged.result()) + (isStated ? "\nby statement" : ""),
+                "check-result", isStated ? "check-stated" : style(judged.result()));
             out.add(new HBox(result, text));
         });
     }

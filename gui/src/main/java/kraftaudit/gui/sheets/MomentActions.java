@@ -1,12 +1,10 @@
 package kraftaudit.gui.sheets;
 
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.Optional;
 import javafx.application.Platform;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
-import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.views.describe.DescribeText;
@@ -16,6 +14,7 @@ import kraftaudit.gui.explore.MomentAnswer;
 import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
+import kraftaudit.gui.widgets.Digits;
 import kraftaudit.gui.widgets.Sheets;
 import kraftaudit.gui.widgets.WindowServices;
 import kraftaudit.reader.capture.SystemReason;
@@ -61,8 +60,8 @@ public record MomentActions(Explorer explorer, ClusterViewModel model, WindowSer
 
     /** Asks for a note at the cursor; an empty text deletes the note. */
     public void note() {
-        long h = model.cursor().get();
-        TextField text = new TextField(model.notes().stream().filter(n -> n.offset() == h).findFirst().map(Session.Note::text)
+        SelectedMoment at = model.lastingMoment();
+        TextField text = new TextField(model.notes().stream().filter(n -> n.at().equals(at)).findFirst().map(Session.Note::text)
             .orElse(""));
         text.setId("note");
         text.setPrefColumnCount(40);
@@ -71,16 +70,8 @@ public record MomentActions(Explorer explorer, ClusterViewModel model, WindowSer
         keep.setDefaultButton(true);
         keep.setOnAction(e -> {
             services.sheets().close();
-            note(h, text.getText());
+            model.note(at, text.getText());
         });
-        services.sheets().show("write-note", "Note after offset " + Names.number(h - 1), text, text, keep);
-    }
-
-    public void note(long h, String text) {
-        model.notes().removeIf(n -> n.offset() == h);
-        if (!text.isBlank()) {
-            model.notes().add(new Session.Note(h, text.strip()));
-            model.notes().sort(Comparator.comparingLong(Session.Note::offset));
-        }
+        services.sheets().show("write-note", "Note at " + Digits.moment(at, model.whole()), text, text, keep);
     }
 }

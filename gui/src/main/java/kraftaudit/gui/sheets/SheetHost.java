@@ -2,6 +2,7 @@ package kraftaudit.gui.sheets;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import javafx.scene.Scene;
 import kraftaudit.gui.exports.CaseFolder;
@@ -42,6 +43,15 @@ public final class SheetHost {
         WindowServices services();
 
         void reload(List<Path> others, WindowServices reading, Runnable then);
+
+        /** What the user has typed into the fields of the verdict, by their ids. */
+        Map<String, String> drafts();
+
+        /** Whether files, statements or a period were added to what the tab was opened with. */
+        boolean hasWork();
+
+        /** Drops them. */
+        void startOver(Runnable then);
     }
 
     public interface View {

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,20 +13,19 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.VBox;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.verdict.compliance.NextStep;
-import kraftaudit.gui.explore.OpenMoments;
+import kraftaudit.gui.explore.Gap;
 import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.exports.CaseFolder;
 import kraftaudit.gui.widgets.Controls;
-import kraftaudit.gui.widgets.Paragraphs;
 import kraftaudit.gui.widgets.WindowServices;
 import kraftaudit.replay.lineage.Break;
 
@@ -53,39 +51,41 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
         return row;
     }
 
-    /** The text of a step, without an option that would state something else than the buttons do. */
-    String text(NextStep step) {
-        return step.options().contains("--accept") && lostChange(step).isEmpty()
-            ? step.text().replaceAll("with( --accept \\S+=REASON)+", "below") : step.text();
+    /** The text of a step, with its buttons in the place of the options of the command line. */
+    static String text(NextStep step) {
+        return step.options().isEmpty() ? step.text() : step.text().replaceAll("with( --[a-z-]+( [^ ]*[^ .,])?)+(?=[.,]|$)",
+            "below")
+            .replaceAll("--(since|until) ", "$1 ");
+    }
+
+    /** Whether the rows of the gaps say the same. */
+    boolean isAboutGaps(NextStep step) {
+        return step.options().contains("--accept") && lostChange(step).isEmpty();
     }
 
     /** The id of the change that a step offers to give up. Moments without a witness have a form of their own. */
     private Optional<String> lostChange(NextStep step) {
         String id = valueOf("--accept", step.options()).split("=")[0];
-        boolean isMoment = OpenMoments.of(verdict()).stream().anyMatch(open -> open.names().containsKey(id));
+        boolean isMoment = verdict().decision().moments().stream().anyMatch(one -> one.moment().id().equals(id));
         return verdict().ids().contains(id) && !isMoment ? Optional.of(id) : Optional.empty();
     }
 
-    /** A form for one claim. The reason is stored under the id of each ticked moment, and so covers no other. */
-    Node of(OpenMoments open) {
-        VBox form = new VBox(4, Paragraphs.whole("If you know that " + open.claim() + ", you can state that for:", "plain"));
-        Map<String, CheckBox> boxes = new LinkedHashMap<>();
-        open.names().forEach((id, name) -> {
-            CheckBox box = new CheckBox(name);
-            box.setId("moment-" + id);
-            box.setMnemonicParsing(false);
-            box.setWrapText(true);
-            box.setSelected(true);
-            boxes.put(id, box);
-        });
-        Node reason = field("reason-" + open.control().id(), REASON, "State that " + open.claim(),
-            typed -> state(reasons -> boxes.keySet().stream().filter(id -> boxes.get(id).isSelected())
-                .forEach(id -> reasons.put(id, typed))));
-        boxes.values().forEach(box -> box.selectedProperty()
-            .subscribe(_ -> reason.setDisable(boxes.values().stream().noneMatch(CheckBox::isSelected))));
-        form.getChildren().addAll(boxes.values());
-        form.getChildren().add(reason);
-        return form;
+    /** A form for one claim. The reason is stored under the id of each of these moments, and so covers no other. */
+    Node statement(List<Gap.Unwitnessed> moments) {
+        Gap.Unwitnessed first = moments.getFirst();
+        String all = moments.size() == 1 ? "" : " in all " + moments.size() + " of them";
+        return field("reason-" + (all.isEmpty() ? first.id() : first.moments().getFirst().control().id()), REASON,
+            "State that " + first.claim() + all,
+            typed -> state(reasons -> moments.forEach(moment -> reasons.put(moment.id(), typed))));
+    }
+
+    /** Empty if the statement is the one about all moments, which has its own button. */
+    Optional<Node> withdrawalOf(Gap.Unwitnessed moment) {
+        return Optional.of(moment.id()).filter(request().accepted()::containsKey).map(this::withdrawal);
+    }
+
+    Node addFiles() {
+        return of(NextStep.Way.CHANGE_FILES);
     }
 
     private Node of(NextStep.Way way) {
@@ -105,7 +105,10 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
 
     /** A button that takes a statement back. */
     Node withdrawal(String id) {
-        return Controls.button("Withdraw", () -> state(reasons -> reasons.remove(id)));
+        Button button = Controls.button("Withdraw", () -> state(reasons -> reasons.remove(id)));
+        button.setId("withdraw-" + id);
+        button.setMinWidth(Region.USE_PREF_SIZE);
+        return button;
     }
 
     private Node acceptance(String id) {
@@ -122,17 +125,20 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
         });
     }
 
-    /** Its button needs a text. */
-    private static Node field(String id, String prompt, String words, Consumer<String> action) {
-        TextField field = new TextField();
+    /** Its button needs a text. What was typed stays while the sheet is rebuilt for a new verdict. */
+    private Node field(String id, String prompt, String words, Consumer<String> action) {
+        TextField field = new TextField(tab.drafts().getOrDefault(id, ""));
+        field.textProperty().addListener((_, _, typed) -> tab.drafts().put(id, typed));
         field.setId(id);
         field.setPromptText(prompt);
         field.setAccessibleText(prompt);
-        field.setPrefColumnCount(24);
+        field.setPrefColumnCount(16);
         Button button = Controls.button(words, () -> action.accept(field.getText().strip()));
         button.disableProperty().bind(field.textProperty().map(String::isBlank));
         field.setOnAction(e -> button.fire());
-        return Controls.row(8, field, button);
+        HBox both = new HBox(8, field, button);
+        both.setMinWidth(Region.USE_PREF_SIZE);
+        return both;
     }
 
     private static String valueOf(String option, List<String> options) {

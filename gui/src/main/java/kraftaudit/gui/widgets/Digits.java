@@ -14,16 +14,21 @@ public final class Digits {
     }
 
     /**
-     * A moment as {@code --at} reads it, such as {@code high watermark 46} or {@code 20:06:59.250Z}. There, a whole second
-     * means its last millisecond. A time has its date if the timeline spans several days.
+     * A moment as {@code --at} reads it, such as {@code high watermark 46} or {@code 20:06:59.250Z}. There, a whole second means
+     * its last millisecond. A time has its date if the timeline spans several days.
      */
     public static String moment(SelectedMoment moment, Timeline timeline) {
+        String words = inFull(moment);
+        boolean isOneDay = date(timeline.timeFrom()).equals(date(timeline.timeTo()));
+        return moment instanceof SelectedMoment.Time && isOneDay ? words.substring(words.indexOf(' ') + 1) : words;
+    }
+
+    /** The same, and a time always has its date. */
+    public static String inFull(SelectedMoment moment) {
         return switch (moment) {
-            case SelectedMoment.Time time -> {
-                String exact = Times.shown(time.millis()).replace('T', ' ').replace(".999", "");
-                yield date(timeline.timeFrom()).equals(date(timeline.timeTo())) ? exact.substring(exact.indexOf(' ') + 1) : exact;
-            }
-            case SelectedMoment.HighWatermark asked -> "high watermark " + Names.number(asked.value());
+            case SelectedMoment.Time(long time) -> Times.shown(time).replace('T', ' ').replace(".999", "");
+            case SelectedMoment.HighWatermark(long value, String log) ->
+                "high watermark " + Names.number(value) + (log.isEmpty() ? "" : " of another log");
             case SelectedMoment.End _ -> "the end";
         };
     }

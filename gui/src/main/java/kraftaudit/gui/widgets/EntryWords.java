@@ -2,7 +2,6 @@ package kraftaudit.gui.widgets;
 
 import java.util.List;
 import java.util.Locale;
-import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -38,7 +37,7 @@ public record EntryWords(String what, String when) {
             case Entry.Doubt doubt -> new EntryWords(doubt.outcome().rule().title() + "? " + capital(doubt.outcome().undecided()),
                 doubt.outcome().rule().id());
             case Entry.Noted noted ->
-                new EntryWords(noted.note().text(), "after offset " + Names.number(noted.note().offset() - 1));
+                new EntryWords(noted.note().text(), "at " + Digits.inFull(noted.note().at()));
             case Entry.Folder folder -> new EntryWords((folder.open() ? "▾ " : "▸ ") + folder.text(), "");
             case Entry.Heading heading -> new EntryWords(heading.text(), "");
             case Entry.Overview overview -> new EntryWords(overview.text(), "");
@@ -73,11 +72,6 @@ public record EntryWords(String what, String when) {
     public static String capital(String words) {
         return words.matches("(?s)[a-z]+ .*") ? words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1)
             : words;
-    }
-
-    /** The word for an urgency everywhere in the window. */
-    public static String word(Urgency urgency) {
-        return urgency == Urgency.OVER ? "RESOLVED" : urgency.label();
     }
 
     /** The status of a change. Where no proof decides it, the high watermark at the end still can. */

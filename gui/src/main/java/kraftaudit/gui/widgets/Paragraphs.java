@@ -48,7 +48,7 @@ public final class Paragraphs extends VBox {
             .filter(stall -> diagnosis.time().equals(OptionalLong.of(stall.record().timestamp()))).isPresent()) {
             return badge("STALLED", "stalled");
         }
-        return badge(EntryWords.word(urgency), isGrave(urgency) ? "grave" : urgency.isPressing() ? "risky" : "calm");
+        return badge(urgency.label(), isGrave(urgency) ? "grave" : urgency.isPressing() ? "risky" : "calm");
     }
 
     private static Label badge(String words, String tone) {

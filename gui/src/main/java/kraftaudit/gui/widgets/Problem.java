@@ -30,7 +30,7 @@ public record Problem(String title, String advice, String details) {
 
     public static Problem refused(String archive) {
         return new Problem("The archive was not opened",
-            archive + "\n\nUnpack it yourself and open the folder, or raise the limits that kraft-audit gui --help lists.", "");
+            archive + ".", "");
     }
 
     public static Problem tooLarge() {
