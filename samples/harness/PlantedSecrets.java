@@ -8,9 +8,11 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -29,7 +31,11 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /** See secrets-campaign. Each secret has one or more canaries, which are searched for one by one. */
 public final class PlantedSecrets {
-    private static final Pattern CANARY = Pattern.compile("Zq[A-Za-z0-9]{10}7x");
+    private static final List<String> WORDS = List.of("admin", "secret", "yellow", "window", "master", "welcome");
+    private static final String WORD = "(?:" + String.join("|", WORDS) + ")";
+    /** Generated, of ordinary words, or of digits. Kafka changes the case of some values. */
+    private static final Pattern CANARY = Pattern.compile("(?i)Zq[a-z0-9]{10}7x|" + WORD + "[-_]" + WORD + "[-_][0-9]{3}"
+        + "|(?<![0-9])73[0-9]{7}9(?![0-9])");
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final List<String> BETWEEN = List.of(" ", ", ", ",", "=", "} ", "\"", "'", "')", "\n", "\n\t", " -> ", ", a=",
         "\\", " (b) ", ";", "\u00fc", "\n\n", "://", ", b.c=");
@@ -40,6 +46,7 @@ public final class PlantedSecrets {
         + "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler\nsasl.oauthbearer.token.endpoint.url=";
     private static final String TLS = "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL:SSL\n";
     private static final String JAAS = "listener.name.sasl.plain.sasl.jaas.config=" + PLAIN;
+    private static final String AUTHORIZER = "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";
     /** Mistakes with which Kafka does not start: lines of its settings, or else arguments of the JVM. */
     private static final List<String> MISTAKES = List.of(OAUTH + "https://kafka:%s#1@127.0.0.1:1/token",
         OAUTH + "kafka:%s@127.0.0.1/token", JAAS + "user_bob=%s %s;", JAAS + "user_bob=\"%s\"%s\";", "num.io.threads=8 %s",
@@ -50,6 +57,10 @@ public final class PlantedSecrets {
         "node.id=1%s", "listeners=PLAINTEXT://127.0.0.1:1,%s", "compression.type=lz4 # %s",
         "metric.reporters=com.acme.Reporter token=%s", "log.cleanup.policy=delete\\\nssl.key.password=%s",
         "listener.name.sasl.plain.sasl.jaas.config=%s required;", "controller.quorum.bootstrap.servers=user:%s@127.0.0.1",
+        TLS + "ssl.keystore.location=%s\nssl.keystore.password=/etc/k.p12", "super.users=User:admin;%s\n" + AUTHORIZER,
+        "authorizer.class.name=%s", "security.inter.broker.protocol=%s", "sasl.enabled.mechanisms=PLAIN,%s",
+        TLS + "ssl.protocol=%s", "auto.create.topics.enable=%s", "sasl.mechanism.inter.broker.protocol=%s\n"
+            + "inter.broker.listener.name=SASL", "metric.reporters=%s", "controller.listener.names=CONTROLLER %s",
         "-Djavax.net.ssl.keyStorePassword=%s %s", "-XX:%s", "-Xmx1g%s", "-agentlib:%s=%s");
 
     private final Random random;
@@ -89,7 +100,12 @@ public final class PlantedSecrets {
     }
 
     private String canary(String purpose) {
-        String canary = "Zq" + word("abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789", 10) + "7x";
+        String joint = random.nextBoolean() ? "-" : "_";
+        String canary = switch (random.nextInt(6)) {
+            case 0 -> WORDS.get(random.nextInt(6)) + joint + WORDS.get(random.nextInt(6)) + joint + random.nextInt(100, 1000);
+            case 1 -> "73" + word("0123456789", 7) + "9";
+            default -> "Zq" + word("abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789", 10) + "7x";
+        };
         planted.put(canary, purpose);
         return canary;
     }
@@ -127,6 +143,9 @@ public final class PlantedSecrets {
             "sasl.enabled.mechanisms", "PLAIN", "log.cleaner.dedupe.buffer.size", "2000000",
             "listener.name.sasl.plain.sasl.jaas.config", PLAIN + "user_bob=\"" + canary("file: JAAS") + "\";"));
         settings.putAll(working);
+        settings.put("broker.rack", "eu-1a # vpn " + canary("file: after the rack"));
+        settings.put("super.users", "User:admin:" + canary("file: super user"));
+        settings.put(canary("file: a line of its own"), "");
         settings.put("sasl.oauthbearer.jwks.endpoint.url", url("file: URL"));
         try (Writer out = Files.newBufferedWriter(node.resolve("server.properties"), StandardCharsets.ISO_8859_1)) {
             settings.store(out, null);
@@ -195,6 +214,11 @@ public final class PlantedSecrets {
             alter(admin, broker, Map.of("listener.name.b.sasl.oauthbearer.token.endpoint.url", url("URL"), "log.dirs", "/x"));
             alter(admin, broker, Map.of("listener.name.sasl.plain.sasl.jaas.config", PLAIN + canary("malformed JAAS") + ";"));
             alter(admin, broker, Map.of("num.io.threads", "8 " + canary("after a number")));
+            for (int i = 0; i < 6; i++) {
+                alter(admin, i % 2 == 0 ? broker : topic, Map.of(canary("as a key"), "x"));
+                alter(admin, broker, Map.of("listener.name.sasl.ssl.keystore.location", canary("as a key store")));
+                alter(admin, topic, Map.of("cleanup.policy", canary("as a policy")));
+            }
             count(admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("alice",
                 new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), canary("SCRAM").getBytes(StandardCharsets.UTF_8),
                 canary("salt").getBytes(StandardCharsets.UTF_8)))).all());
@@ -223,11 +247,14 @@ public final class PlantedSecrets {
     /** Kafka also prints bytes as lists of numbers. */
     private Set<String> canariesIn(Path top) throws IOException {
         Set<String> found = new TreeSet<>();
+        Map<String, String> byCase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        planted.keySet().forEach(canary -> byCase.put(canary, canary));
         try (Stream<Path> tree = Files.walk(top)) {
             for (Path file : tree.filter(Files::isRegularFile).toList()) {
                 try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
                     lines.forEach(line -> {
-                        CANARY.matcher(line).results().map(MatchResult::group).forEach(found::add);
+                        CANARY.matcher(line).results().map(MatchResult::group).map(byCase::get).filter(Objects::nonNull)
+                            .forEach(found::add);
                         planted.keySet().stream().takeWhile(any -> line.contains("90, 113, ")).filter(canary -> line.contains(
                             Arrays.toString(canary.getBytes(StandardCharsets.UTF_8)).replaceAll("[\\[\\]]", "")))
                             .forEach(found::add);
@@ -248,8 +275,14 @@ public final class PlantedSecrets {
         }
         Set<String> left = canariesIn(folder.resolve("copy"));
         left.addAll(canariesIn(screen));
+        Path reports = Files.createDirectory(folder.resolve("reports"));
+        for (String command : List.of("audit --with-state --with-access --output " + reports + "/case", "logs --details")) {
+            new ProcessBuilder((product + " " + command + " " + folder + "/original").split(" ")).redirectErrorStream(true)
+                .redirectOutput(reports.resolve(command.split(" ")[0] + ".txt").toFile()).start().waitFor();
+        }
+        left.addAll(canariesIn(reports));
         left.forEach(canary -> System.out.println("remains: " + canary + ", " + planted.get(canary)));
-        System.out.printf("%d requests accepted and %d refused; %d canaries, %d in the original, %d in the copy in %s%n",
+        System.out.printf("%d requests accepted and %d refused; %d canaries, %d in the original, %d in an output in %s%n",
             accepted, refused, planted.size(), canariesIn(folder.resolve("original")).size(), left.size(), folder);
         return left.isEmpty();
     }

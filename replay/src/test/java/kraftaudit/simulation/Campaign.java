@@ -14,10 +14,6 @@ import kraftaudit.replay.CaptureHistory;
  * Campaign HISTORIES [FIRST_SEED]      prints the figures, even if interrupted; exits with 1 if a claim was false
  * Campaign tell SEED                   describes one history, its captures, and what is wrong with the answers
  * </pre>
- *
- * <p>Result: in 100,000 histories, 6.7 million records were PROVEN and 45,017 LOST, wrongly only under a broken assumption of the
- * proofs. With all nodes stopped, 99.5% of the committed records have a proof, and with copies of a running majority, 64%.
- * Rarely, another copy removes a proof.
  */
 public final class Campaign {
     /** The figures so far are printed after this many histories. */

@@ -99,7 +99,7 @@ public final class CaptureLoader {
             : SecondMachines.of(replayed, capture.others(), cluster -> sorted.lineageOf(cluster, TextLogs.NONE));
         NodeFolders folders = NodeFolders.of(scans, second::hold, second::configuredId);
         TextLogs textLogs = textFiles.isEmpty() ? TextLogs.NONE
-            : TextLogReading.read(capture, scans, records, folders, settings, progress::read);
+            : TextLogReading.read(capture, scans, records, folders, read.schemas(), settings, progress::read);
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
         List<Lineage> lineages = replayed.stream()

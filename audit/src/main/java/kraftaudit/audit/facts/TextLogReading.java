@@ -19,9 +19,11 @@ import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.record.Schemas;
 import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.threads.SecondThread;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.textlog.catalogue.Secret;
 import kraftaudit.replay.textlog.lives.LogScanner;
 import kraftaudit.replay.textlog.lives.NodeFolders;
 import kraftaudit.replay.textlog.lives.NodeLogs;
@@ -35,8 +37,7 @@ final class TextLogReading {
 
     /** @param records those of the same capture, which can show the time zone of a node */
     static TextLogs read(Capture capture, List<DirectoryScan> scans, RecordedTimes records, NodeFolders folders,
-            Pipe.Settings settings,
-        LongConsumer progress) {
+            Schemas schemas, Pipe.Settings settings, LongConsumer progress) {
         List<CapturedFile> files = capture.textLogs();
         ExecutorService threads = Executors.newFixedThreadPool(Math.min(settings.threads(), files.size()));
         try {
@@ -44,7 +45,11 @@ final class TextLogReading {
                 .map(file -> threads.submit(() -> scan(file, files.size(), progress))).toList();
             Set<String> names = NamesInFiles.of(capture);
             scans.forEach(scan -> names.addAll(hostsIn(scan)));
-            return NodeLogs.of(pending.stream().map(SecondThread::await).toList(), settings.logZones(), records, folders, names);
+            Set<Secret> secrets = CaptureSecrets.inFiles(capture);
+            secrets.addAll(CaptureSecrets.inRecords(scans.stream()
+                .flatMap(scan -> Stream.concat(scan.segments().stream(), scan.checkpoints().stream())).toList(), schemas));
+            return NodeLogs.of(pending.stream().map(SecondThread::await).toList(), settings.logZones(), records, folders, names,
+                secrets);
         } finally {
             threads.shutdownNow();
         }

@@ -377,8 +377,9 @@ final class MessageReader {
             setting = text;
             return !harmless.computeIfAbsent(List.of(text), key -> SettingValues.isKnownKey(text));
         }
+        String key = field.secret == Secret.RACK ? "broker.rack" : setting;
         return field.secret == Secret.ALWAYS
-            || !harmless.computeIfAbsent(List.of(setting, text), pair -> SettingValues.isHarmless(setting, text));
+            || !harmless.computeIfAbsent(List.of(key, text), pair -> SettingValues.isHarmless(key, text));
     }
 
     private void array(Field field, Cursor in, FieldVisitor out, boolean tagged) {

@@ -50,7 +50,9 @@ public final class RecordSchema {
     /** Which values are masked. */
     enum Secret { NEVER, ALWAYS,
         /** The name of a setting. It decides whether the field {@link #NAMED} after it in the same structure is masked. */
-        NAME, NAMED }
+        NAME, NAMED,
+        /** The value of broker.rack, in which Kafka accepts anything that follows on its line. */
+        RACK }
 
     /** The fields of one structure in one version. */
     public static final class Struct {

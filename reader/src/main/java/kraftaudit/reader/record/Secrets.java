@@ -32,8 +32,8 @@ final class Secrets {
     }
 
     /**
-     * Marks the secret fields of a structure: those with a secret name, and a string Value after the string Name of a
-     * setting.
+     * Marks the secret fields of a structure: those with a secret name, a string Value after the string Name of a
+     * setting, and a rack.
      */
     static void mark(List<Field> fields) {
         for (int i = 0; i < fields.size(); i++) {
@@ -43,6 +43,8 @@ final class Secrets {
             } else if (i > 0 && field.name.equals("value") && field.kind == Kind.STRING && isName(fields.get(i - 1))) {
                 fields.get(i - 1).secret = Secret.NAME;
                 field.secret = Secret.NAMED;
+            } else if (field.name.equals("rack") && field.kind == Kind.STRING) {
+                field.secret = Secret.RACK;
             }
         }
     }

@@ -3,6 +3,7 @@ package kraftaudit.reader.settings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,7 +12,8 @@ import kraftaudit.reader.text.KnownWords;
 
 /**
  * Which keys and values of settings may be shown, whether they are in a file, a record or a text log. A value needs a harmless
- * key, and the {@link Shape} of that key. Its words have to be Kafka's own too, unless it looks like the name that belongs there.
+ * key, and the {@link Shape} of that key. If that allows any word, the value also has to look like what belongs there: a path, a
+ * class, an address, or a constant with Kafka's own words.
  */
 public final class SettingValues {
     /** Words as people write them, each perhaps with a number at its end. A generated password mixes cases and digits. */
@@ -19,14 +21,34 @@ public final class SettingValues {
     private static final String LISTENER = "[A-Z0-9_-]+|" + PLAIN;
     private static final Pattern OF_LISTENERS =
         Pattern.compile("(?:inter\\.broker|control\\.plane|controller)\\.listener\\.names?|early\\.start\\.listeners");
-    /** For the endings of the keys whose values the operator chooses, what an entry with an unknown word has to look like. */
+    /** A listener that is not defined can have been misspelt. */
+    private static final Pattern MISSPELT_LISTENER = Pattern.compile("[A-Z][A-Z0-9_-]*|[A-Za-z][a-z]*+(?:[_-][a-z]++)?[0-9]?");
+    /** After the host come only a port and the groups of an IPv6 address. */
+    private static final String ADDRESS = "(?:[^:]*+://)?[^:]*+"
+        + "(?::-?(?:[0-9]{1,3}(?:\\.[0-9]{1,3}){3}|\\p{XDigit}{0,6})(?:%[\\w.-]+)?]?)*";
+    /** Such as JKS, SCRAM-SHA-512 or SunJSSE. */
+    private static final Pattern CONSTANT = Pattern.compile("(?!.*[0-9]{4}).*[A-Z]{2}.*");
+    /** What any setting can have: a reference, a version, or the name of a mechanism or a format in any case. */
+    private static final Pattern USUAL = Pattern.compile("(?i)|[0-9]{1,3}(?:\\.[0-9]{1,2}){0,3}(?:-IV[0-9])?|true|false"
+        + "|kafka|plain|oauthbearer|scram(?:.?sha.?[0-9]{1,3})?|pkcs1[12]|p12|pem|jceks|bcfks|tls|debug|trace"
+        + "|read_(?:un)?committed");
+    /** In lower case, the entries of all defaults and choices. */
+    private static final Set<String> OF_DEFINITIONS = Definitions.all().stream()
+        .flatMap(one -> Stream.concat(one.defaultValue().stream(), one.limit("in").stream())).flatMap(SettingValues::entries)
+        .filter(entry -> !entry.matches("[0-9]*")).map(entry -> entry.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+    /** The name of a setting, or of a variable that holds one. A long number is more likely a part of a password. */
+    private static final Pattern KEY = Pattern.compile("(?!.*(?<![0-9])(?!256|512)[0-9]{3})"
+        + "(?:[a-z][\\w-]*+(?:\\.[\\w-]++){1,20}+|[A-Z][A-Z0-9]*+(?:_++[A-Z0-9]++){1,20}+)");
+    /** For the endings of the keys whose values the operator chooses, what an entry has to look like. */
     private static final List<Form> FORMS = List.of(
-        new Form(OF_LISTENERS + "|listeners|url|issuer|rack|voters|servers|users|overrides|map|local\\.rules|match|reset"
-            + "|cluster\\.id|directory\\.id", ".*"),
+        new Form(OF_LISTENERS + "|url|issuer|rack|overrides|map|local\\.rules|match|reset|cluster\\.id|directory\\.id", ".*"),
+        new Form("listeners|voters|servers", ADDRESS + "@*"),
+        new Form("users", "(?:[A-Z][A-Za-z]*|user|group):.*|[^:]*|.*=.*"),
+        new Form("claim\\.name|impl\\.prefix", "[a-z_.]+"),
         new Form("dirs?", ".*[/\\\\].*|" + PLAIN),
         new Form("location|file|path", "(?:[A-Za-z]:|[.~0]*)[/\\\\].*|(?=.*[/\\\\])" + PLAIN
-            + "|.*\\.(?i:jks|jceks|bcfks|p12|pfx|pkcs12|pem|crt|cer|key|keystore|truststore|jar|json|jwt|txt)"),
-        new Form("class|class\\.name|reporters|assignors|security\\.providers", "(?:class )?"
+            + "|.*\\.(?i:jks|jceks|bcfks|p12|pfx|pkcs12|pem|crt|cer|key|keystore|truststore|jar|json|jwt|txt|properties|conf)"),
+        new Form("class|class\\.name|reporters|assignors|security\\.providers|clientCnxnSocket", "(?:class )?"
             + "(?:[a-z][a-z0-9_]*\\.(?:[a-z]\\w*\\.)*[A-Z][\\w$.]*"
             + "|[A-Z][A-Za-z]*(?:Authorizer|Builder|Handler|Policy|Reporter))"),
         new Form("metrics", "(?:org|com|io|net|kafka)\\.[a-z0-9_.*-]*"),
@@ -45,7 +67,7 @@ public final class SettingValues {
         }
 
         boolean fits(String value) {
-            return entries(value).allMatch(one -> entry.matcher(one).matches() || KnownWords.areKafkas(one));
+            return entries(value).allMatch(one -> entry.matcher(one).matches() || isUsual(one));
         }
     }
 
@@ -53,13 +75,23 @@ public final class SettingValues {
     }
 
     private static Stream<String> entries(String value) {
-        return Stream.of(value.split(",")).map(String::strip);
+        return Stream.of(value.split("[,;]")).map(String::strip);
     }
 
-    /** A password on a line of its own reads as a key, so a key that Kafka does not define needs known words. */
+    private static boolean isUsual(String entry) {
+        return USUAL.matcher(entry).matches() || OF_DEFINITIONS.contains(entry.toLowerCase(Locale.ROOT));
+    }
+
+    /** A password on a line of its own reads as a key. */
+    public static boolean hasFormOfKey(String key) {
+        String ofNode = SettingKeys.withoutListener(key);
+        return ofNode.isEmpty() || SettingKeys.type(ofNode).isPresent() || KEY.matcher(ofNode).matches();
+    }
+
+    /** Whether a key may be shown. One that Kafka does not define needs known words. */
     public static boolean isKnownKey(String key) {
         String ofNode = SettingKeys.withoutListener(key);
-        return SettingKeys.type(ofNode).isPresent() || !ofNode.contains("=") && KnownWords.areKafkas(ofNode);
+        return SettingKeys.type(ofNode).isPresent() || hasFormOfKey(key) && KnownWords.areKafkas(ofNode);
     }
 
     /** Whether Kafka defines the key, with another type than PASSWORD. Plug-ins can keep credentials under any name. */
@@ -71,13 +103,27 @@ public final class SettingValues {
         String ofNode = SettingKeys.withoutListener(key);
         return isHarmless(key) && (ComparableSettings.isDefault(ofNode, value)
             || Shape.of(ofNode).fits(value) && FORMS.stream().filter(form -> form.keys().matcher(ofNode).matches()).findFirst()
-                .map(form -> form.fits(value)).orElseGet(() -> KnownWords.areKafkas(value)));
+                .map(form -> form.fits(value)).orElseGet(() -> isOfKafka(ofNode, value)));
     }
 
-    /** The harmless values that have other words than Kafka's own. */
+    /** A password of digits is too long for a count, but a size or a time can be so by mistake. */
+    private static boolean isOfKafka(String key, String value) {
+        if (SettingKeys.type(key).equals(Optional.of(Definition.Type.INT)) && !key.matches(".*(?:bytes|size|ms).*")) {
+            return value.strip().matches("[+-]?[0-9]{0,10}");
+        }
+        return KnownWords.areKafkas(value)
+            && (!Shape.of(key).isOpen() || entries(value).allMatch(one -> isUsual(one) || CONSTANT.matcher(one).matches()));
+    }
+
+    /** Whether the value of a key is harmless among these settings, apart from the references in it. */
+    public static boolean isShown(String key, Map<String, String> all) {
+        return isHarmless(key) && !Shape.isWithheld(kept(key, all));
+    }
+
+    /** The harmless values that can name something, such as a host or a folder. */
     public static List<String> namesIn(Map<String, String> settings) {
-        return settings.entrySet().stream()
-            .filter(one -> !KnownWords.areKafkas(one.getValue()) && isHarmless(one.getKey(), one.getValue()))
+        return settings.entrySet().stream().filter(one -> !one.getValue().matches("[0-9.-]*|true|false"))
+            .filter(one -> isHarmless(one.getKey(), one.getValue()) && !isStrayName(one.getKey(), settings))
             .map(Map.Entry::getValue).toList();
     }
 
@@ -88,8 +134,8 @@ public final class SettingValues {
         }
         String defined = Stream.of("listeners", "advertised.listeners", "listener.security.protocol.map")
             .map(other -> all.getOrDefault(other, "").toUpperCase(Locale.ROOT)).collect(Collectors.joining(","));
-        return entries(all.get(key)).anyMatch(name -> name.matches("[\\w.-]+") && !name.matches(LISTENER)
-            && !KnownWords.areKafkas(name) && !defined.contains(name.toUpperCase(Locale.ROOT)));
+        return entries(all.get(key)).anyMatch(name -> name.matches("[\\w.-]+") && !name.equals("0")
+            && !MISSPELT_LISTENER.matcher(name).matches() && !defined.contains(name.toUpperCase(Locale.ROOT)));
     }
 
     /** What is kept of the value of a harmless key while settings are read: all of it, or one of the marks of {@link Shape}. */

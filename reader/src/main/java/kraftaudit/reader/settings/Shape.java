@@ -61,7 +61,7 @@ public record Shape(String separators, List<String> entries) {
         "max.connections.per.ip.overrides", list("[a-z0-9_.%:-]+ *: *-?[0-9]+"),
         "zookeeper.connect", list(NAME + "(:[0-9]+)?(/[a-z0-9_./-]*)?", "\\[[a-f0-9:]+]:[0-9]+(/[a-z0-9_./-]*)?"),
         "sasl.kerberos.principal.to.local.rules", list("default", "rule:[^ =]+"),
-        "super.users", principals());
+        "broker.rack", single("[a-z0-9_.$/:,+|-]+( [a-z0-9][a-z0-9]?)?"), "super.users", principals());
     private static final Map<String, Shape> BY_KEY = new ConcurrentHashMap<>();
     private static final Map<String, Pattern> COMPILED = new ConcurrentHashMap<>();
 
@@ -73,10 +73,12 @@ public record Shape(String separators, List<String> entries) {
         return new Shape(",", List.of(entries));
     }
 
-    /** A comma can also be a part of a company's name. */
+    /** A comma can also be a part of a company's name. A second colon comes before a password, unless the name is a URI. */
     private static Shape principals() {
-        List<String> entries = new ArrayList<>(List.of("[a-z]+:[^ =#]+", "inc\\.?", "ltd\\.?", "llc"));
-        ATTRIBUTES.forEach(attribute -> entries.add("([a-z]+: *)?" + attribute + " *= *[^ =]*( [^ =#.:]+\\.?)*"));
+        List<String> entries = new ArrayList<>(List.of("[a-z]+:([a-z]+://)?[^ =#:]+", "[a-z]+:[au]rn:[^ =#]+",
+            "[a-z]+:system:[^ =#]+", "inc\\.?", "ltd\\.?", "llc"));
+        ATTRIBUTES.forEach(attribute -> entries.add("([a-z]+: *)?" + attribute
+            + " *= *([a-z]+://)?[^ =:]*( [^ =#.:]+\\.?)*"));
         return new Shape(",;", List.copyOf(entries));
     }
 
@@ -153,6 +155,11 @@ public record Shape(String separators, List<String> entries) {
     /** Whether a text is the mark for a value that was not kept. Listener names are compared in upper case. */
     public static boolean isWithheld(String value) {
         return value.equalsIgnoreCase(WITHHELD) || value.equals(MALFORMED);
+    }
+
+    /** Whether it allows any word, so that it cannot tell a value from a password. */
+    boolean isOpen() {
+        return this == WORD || this == WORDS || this == CLASS;
     }
 
     boolean fits(String value) {

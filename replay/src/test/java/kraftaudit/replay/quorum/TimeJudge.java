@@ -29,9 +29,6 @@ import kraftaudit.replay.quorum.timing.TookEffect;
  *
  * <p>The metadata log alone need not show that a leader's clock was wrong, so without text logs the times are on that clock.
  * Intervals that were widened for such a clock are counted by themselves.
- *
- * <p>Result: no answer or range was wrong for 2,345 polls in 10 histories on Kafka 3.9, 4.1 and 4.4. With text logs, 49 of the 51
- * changes that did not stall had an interval under a second.
  */
 public final class TimeJudge {
     private static final Pattern TIMEOUT = Pattern.compile("fetch.timeout.ms=(\\d+)");

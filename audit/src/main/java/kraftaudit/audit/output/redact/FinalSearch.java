@@ -1,6 +1,5 @@
 package kraftaudit.audit.output.redact;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -8,94 +7,96 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import kraftaudit.audit.output.redact.Removals.Removed;
-import kraftaudit.audit.views.loglines.ValueFinder;
 import kraftaudit.reader.text.KnownWords;
 import kraftaudit.replay.textlog.catalogue.NameForms;
+import kraftaudit.replay.textlog.catalogue.Secret;
 
 /**
  * Decides what happens if a removed value is found in the copy. In a text log, it is replaced. Any other file has only names and
- * harmless settings, which the answers need, so the run is refused, or warns of a value that is an ordinary word.
+ * harmless settings, which the answers need, so there the value is public, and stays. Only a generated password in a name stops
+ * the run, because nobody can have meant to publish it.
  */
 final class FinalSearch {
     private final Path folder;
-    private final Map<String, Removed> spellings;
+    private final Removals removals;
+    private final Map<String, Removed> hidden;
+    private final Replacements unusual;
     private final List<String> warnings;
     private final LongConsumer progress;
-    private final Map<String, String> placeholders = new HashMap<>();
-    private ValueFinder finder;
 
     FinalSearch(Path folder, Removals removals, List<String> warnings, LongConsumer progress) {
         this.folder = folder;
-        spellings = Map.copyOf(removals.spellings());
+        this.removals = removals;
         this.warnings = warnings;
         this.progress = progress;
-        spellings.forEach((spelling, removed) -> placeholders.put(spelling, removed.placeholder()));
+        hidden = new HashMap<>(removals.spellings());
+        unusual = Replacements.of(hidden, (_, removed) -> removed.secret().isPassword() ? removed.isUnusual()
+            : removed.isGenerated());
     }
 
     /**
-     * Searches these files, and returns the text logs among them in which {@link #placeholders} have to be put.
+     * Searches these files, and returns the text logs among them that still have a value which is {@link #hidden}.
      *
      * @param words those that the text logs have kept. They cannot have a value with another word, unless it is made like a name
      */
     List<String> logsWithValues(List<String> names, Set<String> logs, KnownWords words) throws RedactionRefused {
         Map<String, Set<String>> found = LeakSearch.in(folder, names.stream().filter(name -> !logs.contains(name)).toList(),
-            spellings.keySet(), progress);
-        for (String name : found.keySet()) {
-            for (String spelling : found.get(name)) {
+            hidden.keySet(), progress);
+        for (Map.Entry<String, Set<String>> file : found.entrySet()) {
+            for (String spelling : file.getValue()) {
                 // Replacing a name only in the text logs would hide nothing, and would show which name it is.
-                if (placeholders.remove(spelling) != null) {
-                    object(spellings.get(spelling), name, "Hand over a report from `kraft-audit audit --output` instead. "
-                        + "If a settings file has the value, you can also redact a copy of the folder without that line");
+                if (hidden.containsKey(spelling)) {
+                    foundAsName(hidden.remove(spelling), file.getKey(), "Reports show that name too. If only a settings file "
+                        + "has it, redact a copy of the folder without that line");
                 }
             }
         }
-        finder = new ValueFinder(placeholders.keySet());
-        return List.copyOf(LeakSearch.in(folder, names.stream().filter(logs::contains).toList(), placeholders.keySet().stream()
+        return List.copyOf(LeakSearch.in(folder, names.stream().filter(logs::contains).toList(), hidden.keySet().stream()
+            .filter(value -> hidden.get(value).secret().reach() != Secret.Reach.NOWHERE)
             .filter(value -> words.cover(value) || NameForms.hasOnlyWords(value)).toList(), progress).keySet());
     }
 
-    /** By the spelling of each value that only text logs can still have. */
-    Map<String, String> placeholders() {
-        return placeholders;
-    }
-
-    String withoutValues(String text) {
-        return new String(finder.replaceAll(Removals.asBytes(text), spelling -> spellings.get(spelling).isStrong()
-            ? placeholders.get(spelling) : spelling).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-    }
-
-    void requireAbsent(List<String> logs) throws RedactionRefused {
-        requireAbsent(logs, List.copyOf(placeholders.keySet()));
+    /** By their spellings, the values that only text logs can still have. */
+    Map<String, Removed> hidden() {
+        return hidden;
     }
 
     /** Our own sentences have words such as "secret", which can be a weak password too. */
+    String withoutValues(String text) {
+        return unusual.in(text);
+    }
+
+    void requireAbsent(List<String> logs) throws RedactionRefused {
+        requireAbsent(logs, hidden.keySet().stream()
+            .filter(value -> hidden.get(value).secret().reach() == Secret.Reach.EVERYWHERE).toList());
+    }
+
     void requireAbsentFromOwn(List<String> names) throws RedactionRefused {
-        requireAbsent(names, placeholders.keySet().stream().filter(value -> spellings.get(value).isStrong()).toList());
+        requireAbsent(names, unusual.bySpelling().keySet().stream().filter(hidden::containsKey).toList());
     }
 
     private void requireAbsent(List<String> names, List<String> values) throws RedactionRefused {
         for (Map.Entry<String, Set<String>> file : LeakSearch.in(folder, names, values, bytes -> { }).entrySet()) {
             for (String spelling : file.getValue()) {
-                object(spellings.get(spelling), file.getKey(), "Rename that file if its name has the value, or use "
+                foundAsName(hidden.get(spelling), file.getKey(), "Rename that file if its name has the value, or use "
                     + "--without-text-logs");
             }
         }
     }
 
-    private void object(Removed removed, String file, String nextStep) throws RedactionRefused {
+    /** The name of a user or a file can be the password, so the sentences are searched too. */
+    private void foundAsName(Removed removed, String file, String nextStep) throws RedactionRefused {
         String what = "value of " + removed.subject().name() + " (" + removed.place() + ")";
-        if (removed.isStrong()) {
-            throw new RedactionRefused(withoutSecrets("the " + what + " also occurs in " + file + ", in a name or a setting that "
+        if (removed.secret().isPassword() && removed.isGenerated()) {
+            throw new RedactionRefused(withoutValues("the " + what + " also occurs in " + file + ", in a name or a setting that "
                 + "the copy has to keep, so nothing was written. Names are not secret, so change that password. " + nextStep));
         }
-        warnings.add("The " + what + " is also a name or an ordinary word in " + file + ", so the copy still has it. "
-            + (removed.subject().kind().isSecret() ? "Change it" : "If it is a secret, change it") + ", and do not pass this "
-            + "warning on.");
-    }
-
-    /** The name of a user or a file can be the password. */
-    private String withoutSecrets(String sentence) {
-        return new ValueFinder(spellings.keySet().stream().filter(value -> spellings.get(value).isStrong()).toList())
-            .replaceAll(sentence, value -> spellings.get(value).placeholder());
+        if (removed.secret().isPassword() || removed.isGenerated()) {
+            warnings.add(withoutValues("The " + what + " is also a name or an ordinary word in " + file + ", so the copy still "
+                + "has it. If it is a secret, change it. The copy does not say which name it is, so leave this warning out of "
+                + "the ticket."));
+        } else {
+            removals.noteAsName(removed);
+        }
     }
 }

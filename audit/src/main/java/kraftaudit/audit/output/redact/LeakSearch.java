@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
-import kraftaudit.audit.views.loglines.ValueFinder;
 import kraftaudit.reader.capture.Decompressed;
+import kraftaudit.replay.textlog.catalogue.ValueFinder;
 
 /** Reads files of the copy back, and searches their names and bytes for removed values. */
 final class LeakSearch {

@@ -77,7 +77,8 @@ final class LogEditor implements LogRewriter.Editor {
             return kept;
         }
         boolean isForeign = isOfPlugin || Plugins.own(type.substring(type.lastIndexOf(' ') + 1).strip());
-        return kept + (isForeign ? ": " + LogRewriter.MARKER : line(message));
+        return kept + (isForeign ? ": " + LogRewriter.MARKER
+            : placeholders.inException(withoutLengths(known.exception(type, message))));
     }
 
     @Override
@@ -127,7 +128,10 @@ final class LogEditor implements LogRewriter.Editor {
     }
 
     private String line(String text) {
-        String masked = known.line(text);
+        return withoutLengths(known.line(text));
+    }
+
+    private static String withoutLengths(String masked) {
         return Lengths.in(masked, "").zeroed(masked);
     }
 }

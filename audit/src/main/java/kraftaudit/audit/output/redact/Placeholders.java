@@ -2,9 +2,10 @@ package kraftaudit.audit.output.redact;
 
 import java.util.HashMap;
 import java.util.Map;
+import kraftaudit.audit.output.redact.Removals.Removed;
 import kraftaudit.audit.views.loglines.KnownText;
-import kraftaudit.audit.views.loglines.ValueFinder;
 import kraftaudit.reader.text.KnownWords;
+import kraftaudit.replay.textlog.catalogue.Secret;
 
 /**
  * What stands for the hidden parts of one text log. Values of settings have the numbers of the whole run. Unknown words are
@@ -29,15 +30,21 @@ final class Placeholders implements KnownText.Hider {
     /**
      * What all text logs of a run have in common.
      *
-     * @param secrets the placeholder for each spelling of a removed value that has an unknown word
-     * @param finder  finds those spellings
+     * @param early        the removed values that have to go before their unknown words do
+     * @param inExceptions those that are only hidden in the messages of exceptions
+     * @param inLines      those that are hidden in every finished line
      */
-    record OfRun(KnownWords words, Removals removals, Map<String, String> secrets, ValueFinder finder) {
+    record OfRun(KnownWords words, Removals removals, Replacements early, Replacements inExceptions, Replacements inLines) {
+        /** For the first pass, before it is known which values are also names. */
         static OfRun of(KnownWords words, Removals removals) {
-            Map<String, String> secrets = new HashMap<>();
-            removals.spellings().forEach((value, removed) -> secrets.put(value, removed.placeholder()));
-            secrets.keySet().removeIf(words::cover);
-            return new OfRun(words, removals, secrets, new ValueFinder(secrets.keySet()));
+            return new OfRun(words, removals, Replacements.of(removals.spellings(), (text, _) -> !words.cover(text)),
+                Replacements.NONE, Replacements.NONE);
+        }
+
+        OfRun alsoHiding(Map<String, Removed> values) {
+            return new OfRun(words, removals, early,
+                Replacements.of(values, (_, removed) -> removed.secret().reach() == Secret.Reach.EXCEPTIONS),
+                Replacements.of(values, (_, removed) -> removed.secret().reach() == Secret.Reach.EVERYWHERE));
         }
     }
 
@@ -51,7 +58,11 @@ final class Placeholders implements KnownText.Hider {
 
     @Override
     public String withoutSecrets(String text) {
-        return run.finder().replaceAll(text, run.secrets()::get);
+        return run.early().in(text);
+    }
+
+    String inException(String message) {
+        return run.inExceptions().in(message);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import kraftaudit.audit.facts.CaptureSecrets;
 import kraftaudit.audit.output.redact.Removals.Kind;
 import kraftaudit.audit.output.redact.Removals.Subject;
 import kraftaudit.audit.remedy.repair.BatchEncoder;
@@ -25,6 +26,7 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.reader.settings.SettingValues;
 import kraftaudit.reader.text.KnownWords;
+import kraftaudit.replay.textlog.catalogue.SettingSecrets;
 
 /** Replaces what the decoder masks or does not know in the records of a sound batch. Everything else keeps its bytes. */
 final class RecordRedactor {
@@ -48,8 +50,9 @@ final class RecordRedactor {
      * The bytes of a field in a value.
      *
      * @param bias what is added to their number in the varint before them
+     * @param key  that of the setting whose value it is, if any
      */
-    private record Span(int position, byte[] content, int bias, Subject subject) {
+    private record Span(int position, byte[] content, int bias, Subject subject, Optional<String> key) {
     }
 
     /**
@@ -258,7 +261,8 @@ final class RecordRedactor {
 
     private Span span(int field, int bias, Subject subject) {
         byte[] content = fields.isMasked(field) ? fields.secret(field) : fields.bytes(field);
-        return new Span((int) fields.position(field), content, bias, subject);
+        return new Span((int) fields.position(field), content, bias, subject,
+            fields.isMasked(field) ? CaptureSecrets.keyOf(fields, field) : Optional.empty());
     }
 
     private Subject subject(int key, int field) {
@@ -270,6 +274,9 @@ final class RecordRedactor {
         if (key == SCRAM) {
             String mechanism = text("mechanism").equals("1") ? "SCRAM-SHA-256" : "SCRAM-SHA-512";
             return new Subject(Kind.SCRAM, "user " + text("name") + ", " + mechanism);
+        }
+        if (fields.name(field).equals("rack")) {
+            return new Subject(Kind.POSSIBLE, "the unusual rack of broker " + text("brokerId"));
         }
         if (key != CONFIG) {
             return new Subject(Kind.PASSWORD, fields.name(field) + " of " + decoder.layout().name);
@@ -296,7 +303,7 @@ final class RecordRedactor {
         int copied = start;
         for (Span span : spans) {
             int lengthAt = span.position() - new Bytes().unsigned(span.content().length + span.bias()).size();
-            byte[] placeholder = placeholder(span.content(), span.subject());
+            byte[] placeholder = span.key().isEmpty() ? placeholder(span.content(), span.subject()) : placeholderOfSetting(span);
             changed.write(value.bytes(), copied, lengthAt - copied);
             changed.unsigned(placeholder.length + span.bias()).writeBytes(placeholder);
             copied = span.position() + span.content().length;
@@ -319,6 +326,12 @@ final class RecordRedactor {
 
     private byte[] placeholder(byte[] content, Subject subject) {
         return removals.remove(content, subject, place()).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private byte[] placeholderOfSetting(Span span) {
+        String text = new String(span.content(), StandardCharsets.UTF_8);
+        return removals.removeText(text, span.subject(), place(), () -> SettingSecrets.of(span.key().orElseThrow(), text))
+            .getBytes(StandardCharsets.US_ASCII);
     }
 
     private String place() {

@@ -128,14 +128,16 @@ public final class Redaction {
             guard.namesBesideRecords().forEach(words::add);
         }
         Placeholders.OfRun editing = Placeholders.OfRun.of(words, removals);
-        Map<String, CapturedFile> logs = copyTextLogs(new TextLogCopy(copy, editing, Map.of()));
+        Map<String, CapturedFile> logs = copyTextLogs(new TextLogCopy(copy, editing));
         FinalSearch search = new FinalSearch(folder.unfinished(), removals, summary.alsoNames, progress::read);
         Set<String> searched = new TreeSet<>(copy.names());
         searched.removeAll(marks);
         List<String> withValues = search.logsWithValues(List.copyOf(searched), logs.keySet(), words);
-        new TextLogCopy(copy, editing, search.placeholders())
-            .copyAll(withValues.stream().map(logs::get).toList(), settings.threads(), bytes -> { });
-        search.requireAbsent(withValues);
+        if (!withValues.isEmpty()) {
+            new TextLogCopy(copy, editing.alsoHiding(search.hidden()))
+                .copyAll(withValues.stream().map(logs::get).toList(), settings.threads(), bytes -> { });
+            search.requireAbsent(withValues);
+        }
         String firstLine = firstLine();
         mark(firstLine);
         months.writeTo(copy);

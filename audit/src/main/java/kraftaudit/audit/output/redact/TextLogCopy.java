@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -20,7 +19,6 @@ import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import kraftaudit.audit.output.OutputRefused;
-import kraftaudit.audit.views.loglines.ValueFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.Decompressed;
 import kraftaudit.reader.capture.SystemReason;
@@ -37,19 +35,14 @@ final class TextLogCopy {
 
     private final Copy copy;
     private final Placeholders.OfRun run;
-    private final Map<String, String> placeholders;
-    private final ValueFinder finder;
 
     /** @param name that of the copy; empty if the original cannot be opened */
     record Copied(CapturedFile original, Optional<String> name, boolean lacksOtherText) {
     }
 
-    /** @param placeholders by the spelling of a value that has to be removed wherever it stands */
-    TextLogCopy(Copy copy, Placeholders.OfRun run, Map<String, String> placeholders) {
+    TextLogCopy(Copy copy, Placeholders.OfRun run) {
         this.copy = copy;
         this.run = run;
-        this.placeholders = placeholders;
-        finder = new ValueFinder(placeholders.keySet());
     }
 
     /** Reports read the entries in a document, but most of it is not a log. */
@@ -162,8 +155,7 @@ final class TextLogCopy {
 
     private void write(String line, OutputStream out) {
         try {
-            out.write(placeholders.isEmpty() ? line.getBytes(StandardCharsets.UTF_8)
-                : finder.replaceAll(Removals.asBytes(line), placeholders::get).getBytes(StandardCharsets.ISO_8859_1));
+            out.write(run.inLines().in(line).getBytes(StandardCharsets.UTF_8));
             out.write('\n');
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

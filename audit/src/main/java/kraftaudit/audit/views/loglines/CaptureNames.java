@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.NamesInFiles;
@@ -37,27 +38,25 @@ public final class CaptureNames {
     private CaptureNames() {
     }
 
-    /** Kafka's words and all names. This reads the metadata logs again. */
-    static KnownWords wordsOf(CaptureInput input) throws IOException {
-        KnownWords words = KnownWords.ofKafka();
-        besideRecords(input).forEach(words::add);
+    /** Reads the metadata logs again, and gives the key and the fields of each record that can have a name. */
+    static void forEachRecord(CaptureInput input, BiConsumer<Integer, DecodedRecord> reader) throws IOException {
         Decoder decoder = new Decoder(input.schemas(), false);
         for (CapturedFile file : input.capture().files()) {
             if (Reader.SCANNED.contains(file.kind()) && Files.isReadable(file.path())) {
-                addRecords(Batches.open(file), decoder, words);
+                forEachRecord(Batches.open(file), decoder, reader);
             }
         }
-        return words;
     }
 
-    private static void addRecords(Batches batches, Decoder decoder, KnownWords words) throws IOException {
+    private static void forEachRecord(Batches batches, Decoder decoder, BiConsumer<Integer, DecodedRecord> reader)
+            throws IOException {
         DecodedRecord fields = new DecodedRecord();
         do {
             while (batches.nextBatch()) {
                 while (batches.nextRecord()) {
                     fields.clear();
                     if (hasNames(batches.key()) && batches.decode(decoder, fields) == Decoder.Outcome.DECODED) {
-                        addRecord(batches.key(), fields, words);
+                        reader.accept(batches.key(), fields);
                     }
                 }
             }

@@ -1,85 +1,43 @@
 package kraftaudit.audit.views.loglines;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.MatchResult;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import kraftaudit.audit.facts.CaptureInput;
-import kraftaudit.reader.capture.Capture;
-import kraftaudit.reader.capture.CapturedFile;
-import kraftaudit.reader.capture.FileKind;
-import kraftaudit.reader.stored.StoredFiles;
-import kraftaudit.reader.text.ByteOrderMarks;
+import kraftaudit.audit.facts.CaptureSecrets;
 import kraftaudit.reader.text.KnownWords;
 import kraftaudit.reader.text.Thrown;
-import kraftaudit.replay.textlog.catalogue.NameForms;
+import kraftaudit.replay.textlog.catalogue.Cleaner;
+import kraftaudit.replay.textlog.catalogue.HiddenValues;
+import kraftaudit.replay.textlog.catalogue.Secret;
 
-/** Masks a log entry for the window: what {@link KnownText} hides, and the values that settings files give to passwords. */
+/** Masks a log entry for the window: what {@link KnownText} hides, and the secrets of the capture's settings. */
 public final class Masker implements KnownText.Hider {
-    public static final String MASK = "(hidden)";
-    /** A key in a file of any syntax, and its value. In a manifest, the key can be the value of another field. */
-    private static final Pattern SETTING = Pattern.compile("(?<![^\\s\"'{,;])([^\\s=:,;\"'\\\\]{1,200}+)\\\\?[\"']?+"
-        + "(?:[ \\t]{0,8}+(?:=|:(?=[\\s\"']))|,?\\s{1,40}+value[\"']?[ \\t]?[=:])[ \\t]{0,8}+"
-        + "(?=\\\\?\"([^\"\\n]+?)\\\\?\"|'([^'\\n]++)'|([^\\n]{1,4000}+))");
-    private static final Pattern HAS_SETTINGS = Pattern.compile("(?i).*(?:jaas.*|\\.(?:properties|conf|env))");
+    public static final String MASK = Cleaner.HIDDEN;
     /** It ends an entry of several lines. */
     private static final Pattern LOGGER = Pattern.compile(" \\([\\w.$]++\\)");
-    private static final long LARGEST_SETTINGS = 1 << 20;
 
     private final KnownWords words;
-    private final ValueFinder secrets;
+    private final HiddenValues secrets;
 
-    /** @param settings the texts of files with settings, in any syntax */
-    Masker(KnownWords words, Collection<String> settings) {
+    Masker(KnownWords words, HiddenValues secrets) {
         this.words = words;
-        secrets = new ValueFinder(settings.stream().flatMap(text -> secretsIn(text).stream()).toList());
+        this.secrets = secrets;
     }
 
-    /** The values that a text with settings gives to passwords and the like, in each way in which they may be meant. */
-    public static List<String> secretsIn(String settings) {
-        return SETTING.matcher(settings).results()
-            .filter(one -> NameForms.isOfSecret(one.group(1)) || one.group(1).startsWith("user_"))
-            .filter(one -> !NameForms.endsWith(one.group(1), "jaasconfig"))
-            .flatMap(Masker::values)
-            .filter(value -> value.length() >= ValueFinder.SHORTEST && !value.startsWith("${") && !value.equals("null")).toList();
-    }
-
-    /** @throws IOException if the secrets of a file are unknown, because it can no longer be read */
+    /** @throws IOException if the secrets of a metadata log are unknown, because it can no longer be read */
     static Masker of(CaptureInput input) throws IOException {
-        return new Masker(CaptureNames.wordsOf(input), settingsOf(input.capture()).values());
-    }
-
-    /** The texts of all files that may have settings, by name. */
-    public static Map<String, String> settingsOf(Capture capture) throws IOException {
-        Map<String, String> settings = new TreeMap<>();
-        for (CapturedFile file : capture.files().stream().filter(Masker::mayHaveSettings).toList()) {
-            try (InputStream in = StoredFiles.open(file.path())) {
-                settings.put(file.name(), ByteOrderMarks.decode(in.readNBytes((int) LARGEST_SETTINGS)));
-            }
-        }
-        return settings;
-    }
-
-    private static boolean mayHaveSettings(CapturedFile file) {
-        boolean isNamedSo = file.kind() == FileKind.FOREIGN && HAS_SETTINGS.matcher(file.ownName()).matches()
-            && Files.isRegularFile(file.path(), LinkOption.NOFOLLOW_LINKS) && Files.isReadable(file.path());
-        return file.kind() == FileKind.SERVER_SETTINGS || isNamedSo;
-    }
-
-    /** Without quotes, a value can end with its line or at a space. Backslashes can be escapes. */
-    private static Stream<String> values(MatchResult setting) {
-        String quoted = setting.group(2) == null ? setting.group(3) : setting.group(2);
-        Stream<String> written = quoted != null ? Stream.of(quoted)
-            : Stream.of(setting.group(4).strip(), setting.group(4).strip().split("[\\s;\"']", 2)[0]);
-        return written.flatMap(value -> Stream.of(value, value.replaceAll("\\\\(.)", "$1")));
+        Set<String> names = CaptureNames.besideRecords(input);
+        Set<Secret> secrets = CaptureSecrets.inFiles(input.capture());
+        KnownWords words = KnownWords.ofKafka();
+        names.forEach(words::add);
+        CaptureNames.forEachRecord(input, (key, fields) -> {
+            CaptureNames.addRecord(key, fields, words);
+            secrets.addAll(CaptureSecrets.in(fields));
+        });
+        return new Masker(words, new HiddenValues(secrets, names));
     }
 
     String logger(String name) {
@@ -96,10 +54,11 @@ public final class Masker implements KnownText.Hider {
         return masked;
     }
 
-    private static String masked(String line, KnownText text) {
+    private String masked(String line, KnownText text) {
         int message = Thrown.startOfMessage(line);
         if (message >= 0) {
-            return text.code(line.substring(0, message)) + text.line(line.substring(message));
+            String type = line.substring(0, message);
+            return text.code(type) + secrets.inException(text.exception(type, line.substring(message)));
         }
         if (Thrown.isFrame(line) || LOGGER.matcher(line).matches()) {
             return text.code(line);
@@ -112,7 +71,7 @@ public final class Masker implements KnownText.Hider {
 
     @Override
     public String withoutSecrets(String text) {
-        return secrets.replaceAll(text, secret -> MASK);
+        return secrets.inLine(text);
     }
 
     @Override

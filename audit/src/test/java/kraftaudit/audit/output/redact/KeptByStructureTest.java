@@ -59,9 +59,9 @@ class KeptByStructureTest {
 
     @Test
     void aRefusedSettingKeepsItsKeyAndTheReason() throws IOException {
-        String refused = PlantedNode.line("Invalid value ssl.key.password=%s for configuration num.io.threads: Not a number");
+        String refused = PlantedNode.line("Invalid value %s for configuration num.io.threads: Not a number");
 
-        assertEquals(refused.formatted("redacted-1"), logOf(refused.formatted("admin 1234")));
+        assertEquals(refused.formatted("redacted-1"), logOf(refused.formatted("ssl.key.password=admin 1234")));
     }
 
     /** OpenJDK 17 prints these lines. */

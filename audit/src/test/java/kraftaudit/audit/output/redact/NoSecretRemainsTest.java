@@ -172,7 +172,7 @@ class NoSecretRemainsTest {
 
         assertEquals(3, run.code());
         assertTrue(run.err().contains("ssl.key.password of broker 1") && !run.err().contains(WORD), run.err());
-        assertTrue(run.err().contains("Hand over a report"), run.err());
+        assertTrue(run.err().contains("change that password"), run.err());
         assertEquals(List.of("original"), List.of(folder.toFile().list()));
     }
 

@@ -9,6 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import kraftaudit.reader.text.EntryReader;
 import kraftaudit.reader.text.KnownWords;
+import kraftaudit.replay.textlog.catalogue.HiddenValues;
+import kraftaudit.replay.textlog.catalogue.Secret;
+import kraftaudit.replay.textlog.catalogue.SettingSecrets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +23,8 @@ class MaskerTest {
     private static Masker masker(String settings) {
         KnownWords words = KnownWords.ofKafka();
         words.add("acme.orders CustomerOrderEventsProcessedDailyV2 VG5lEsC52nx4_pX68Ms5pQ /data1/orders0");
-        return new Masker(words, List.of(settings));
+        return new Masker(words, new HiddenValues(SettingSecrets.assignedIn(settings).stream().map(text -> new Secret(text, true))
+            .toList(), List.of()));
     }
 
     private String masked(String line) {
@@ -110,8 +114,8 @@ class MaskerTest {
 
     @Test
     void aShortSecretIsNotMaskedInsideAName() {
-        assertEquals(List.of("(hidden). (kafka.server.KafkaRaftServer)"),
-            masker("ssl.key.password=kafka").masked(List.of("kafka. (kafka.server.KafkaRaftServer)")));
+        assertEquals(List.of("(hidden). (acme.Orders) /acme/1"),
+            masker("ssl.key.password=acme").masked(List.of("acme. (acme.Orders) /acme/1")));
     }
 
     @Test

@@ -65,10 +65,13 @@ public final class Catalogue {
     }
 
     private static Catalogue load() {
+        return new Catalogue(Stream.of(source().split("\n\n+")).filter(paragraph -> !paragraph.startsWith("#"))
+            .map(Listing::parse).toList());
+    }
+
+    static String source() {
         try (InputStream in = Catalogue.class.getResourceAsStream("messages.txt")) {
-            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r", "");
-            return new Catalogue(Stream.of(text.split("\n\n+")).filter(paragraph -> !paragraph.startsWith("#"))
-                .map(Listing::parse).toList());
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r", "");
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

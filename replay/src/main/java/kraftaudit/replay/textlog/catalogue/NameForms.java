@@ -14,6 +14,7 @@ public final class NameForms {
     private static final Pattern WORD = Pattern.compile("[0-9]*|\\p{L}\\p{Ll}{0,12}|(?:[a-z]{1,13}|[A-Z]{1,10}s?|TLSv)[0-9]{0,3}"
         + "|[a-z]{0,13}(?:(?:[A-Z]{1,5}|(?:S3|X509|2)[A-Z])[a-z]{1,13}+(?<=[a-z]{2}|Id|To|On|Of|By|In|Is)){1,9}");
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}0-9]+");
+    private static final Pattern MIXED = Pattern.compile(".{16,}|(?=.*\\p{Lu})(?=.*\\p{Ll}).{6,}");
     private static final Pattern OF_CODE = Pattern.compile("[\\w$.-]*[.A-Z][\\w$.-]*");
 
     private NameForms() {
@@ -22,6 +23,11 @@ public final class NameForms {
     /** Whether it is made like the names that people choose, and unlike a generated password. */
     public static boolean hasOnlyWords(String text) {
         return BETWEEN_WORDS.splitAsStream(text).allMatch(WORD.asMatchPredicate());
+    }
+
+    /** Whether it has a word that people would hardly choose for a name, unlike {@code k8s} or {@code kafka01prd}. */
+    public static boolean looksGenerated(String text) {
+        return BETWEEN_WORDS.splitAsStream(text).anyMatch(word -> !WORD.matcher(word).matches() && MIXED.matcher(word).matches());
     }
 
     /** What may become known of a name that only a text log has: an id, or those of its words that are made like that. */

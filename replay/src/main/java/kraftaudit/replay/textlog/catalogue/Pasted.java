@@ -37,10 +37,12 @@ public final class Pasted {
     /** The last exception that the text names. */
     public static Optional<RootException> rootException(String text) {
         Optional<RootException> last = Optional.empty();
+        HiddenValues secrets = new HiddenValues(text.lines().flatMap(line -> SecretPlaces.secretsIn(line).stream()).toList(),
+            List.of());
         Matcher exception = EXCEPTION.matcher(text);
         for (int from = 0; exception.find(from); from = exception.end(1)) {
             last = Optional.of(new RootException(exception.group(1),
-                exception.group(2) == null ? "" : Cleaner.clean(exception.group(2)), ""));
+                exception.group(2) == null ? "" : Cleaner.clean(secrets.inReport(exception.group(2))), ""));
         }
         return last;
     }

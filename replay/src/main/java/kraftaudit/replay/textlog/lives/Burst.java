@@ -19,12 +19,15 @@ import kraftaudit.replay.textlog.Role;
 import kraftaudit.replay.textlog.RootException;
 import kraftaudit.replay.textlog.catalogue.Catalogue.Match;
 import kraftaudit.replay.textlog.catalogue.Cleaner;
+import kraftaudit.replay.textlog.catalogue.HiddenValues;
 
 /** An event while its file is read: its repeats are still being counted, and its zone may not be known yet. */
 final class Burst {
     /** A repeat after this many milliseconds of silence begins a new burst. */
     static final long GAP = 10 * 60_000;
     private static final int LETTERS_COMPARED = 32;
+    /** Far more than a report shows. */
+    private static final int LONGEST_RAW = 2000;
 
     private final Key key;
     private final LogLevel level;
@@ -32,6 +35,9 @@ final class Burst {
     private final KnownMessage reason;
     private final Map<Field, String> fields = new EnumMap<>(Field.class);
     private Optional<RootException> exception;
+    /** What the text and the exception's message were made from, until the secrets of the whole capture are known. */
+    private String rawText = "";
+    private String rawMessage = "";
     private final LogLine line;
     private Stamp first;
     private Stamp last;
@@ -114,10 +120,16 @@ final class Burst {
         if (cleaner.isPresent()) {
             fields.putAll(reason == null ? Map.of() : reason.fields());
             fields.putAll(message == null ? Map.of() : message.fields());
+            rawText = cut(fields.getOrDefault(Field.TEXT, ""));
+            rawMessage = entry.thrown().isEmpty() ? "" : cut(entry.thrown().getLast().message());
             fields.computeIfPresent(Field.TEXT, (field, raw) -> cleaner.get().apply(raw));
         }
         this.exception = cleaner.isEmpty() || entry.thrown().isEmpty() ? Optional.empty()
             : Optional.of(cleaned(entry.thrown().getLast(), cleaner.get()));
+    }
+
+    private static String cut(String raw) {
+        return raw.substring(0, Math.min(raw.length(), LONGEST_RAW));
     }
 
     private static RootException cleaned(Thrown root, UnaryOperator<String> cleaner) {
@@ -170,9 +182,25 @@ final class Burst {
         keepLongest(match == null ? null : match.fields().get(Field.MILLIS));
     }
 
-    /** Gives it the cleaned text of an entry that the catalogue does not know. */
-    void describe(String text) {
-        fields.put(Field.TEXT, text);
+    /** Gives it the text of an entry that the catalogue does not know. */
+    void describe(String raw) {
+        rawText = cut(raw);
+        fields.put(Field.TEXT, Cleaner.clean(raw));
+    }
+
+    /** A secret can have several words, so it has to go before the text is cleaned. */
+    void hide(HiddenValues secrets) {
+        fields.computeIfPresent(Field.PATH, (field, path) -> secrets.inLine(path));
+        fields.computeIfPresent(Field.TEXT, (field, text) -> without(secrets, rawText, text));
+        exception = exception.map(root -> new RootException(root.type(), without(secrets, rawMessage, root.message()),
+            root.thrownIn()));
+        rawText = "";
+        rawMessage = "";
+    }
+
+    private static String without(HiddenValues secrets, String raw, String cleaned) {
+        String hidden = secrets.inReport(raw);
+        return hidden.equals(raw) ? cleaned : Cleaner.clean(hidden);
     }
 
     void keepOnly(KnownWords words) {

@@ -360,6 +360,7 @@ public final class LogScanner {
                 return open;
             }
         }
+        dumps.addSecretsOf(entry);
         Burst burst = new Burst(key, entry, stamp, message, reason, file, detailed ? Optional.of(this::clean) : Optional.empty());
         run.open.put(key, burst);
         run.bursts.add(burst);

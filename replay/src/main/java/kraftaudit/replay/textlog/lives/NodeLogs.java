@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,9 @@ import kraftaudit.replay.textlog.LogLine;
 import kraftaudit.replay.textlog.LogZones;
 import kraftaudit.replay.textlog.NodeLog;
 import kraftaudit.replay.textlog.Role;
+import kraftaudit.replay.textlog.catalogue.HiddenValues;
 import kraftaudit.replay.textlog.catalogue.NameForms;
+import kraftaudit.replay.textlog.catalogue.Secret;
 
 /** Puts the files of a capture together into one account for each node. */
 public final class NodeLogs {
@@ -55,16 +58,23 @@ public final class NodeLogs {
         }
     }
 
+    /** Joins the files of a capture whose other files have no secrets. */
+    public static TextLogs of(List<ScannedFile> scanned, LogZones zones, RecordedTimes records, NodeFolders folders,
+            Collection<String> names) {
+        return of(scanned, zones, records, folders, names, Set.of());
+    }
+
     /**
      * Joins the files.
      *
-     * @param names those that the other files of the capture have
+     * @param names   those that the other files of the capture have
+     * @param secrets the same
      */
     public static TextLogs of(List<ScannedFile> scanned, LogZones zones, RecordedTimes records, NodeFolders folders,
-            Collection<String> names) {
+            Collection<String> names, Set<Secret> secrets) {
         List<ScannedFile> files = Quotations.setAside(scanned, folders);
         List<Run> runs = files.stream().flatMap(file -> file.runs.stream()).toList();
-        keepKnownWords(runs, names);
+        keepHarmlessText(runs, names, secrets);
         Owners.assign(runs, folders);
         Continuations continuations = new Continuations(runs);
         Map<Owner, List<Run>> byOwner = new TreeMap<>(OWNERS);
@@ -95,14 +105,21 @@ public final class NodeLogs {
     }
 
     /** A word of a message can be a secret, unless the capture's files, harmless settings or known messages have it. */
-    private static void keepKnownWords(List<Run> runs, Collection<String> names) {
-        KnownWords words = KnownWords.ofKafka();
+    private static void keepHarmlessText(List<Run> runs, Collection<String> otherNames, Set<Secret> otherSecrets) {
+        Set<String> names = new HashSet<>(otherNames);
+        Set<Secret> secrets = new HashSet<>(otherSecrets);
+        runs.stream().map(run -> run.dumps).distinct().forEach(dumps -> {
+            names.addAll(dumps.names);
+            secrets.addAll(dumps.secrets);
+        });
         List<Burst> bursts = runs.stream().flatMap(run -> Stream.concat(run.bursts.stream(), run.unknownComplaints.stream()))
             .toList();
-        Stream<String> logged = bursts.stream().flatMap(burst -> Field.NAMES.stream().map(burst::field))
-            .filter(Objects::nonNull).distinct().map(NameForms::ofLogged);
-        Stream.of(names.stream(), runs.stream().flatMap(run -> run.dumps.names.stream()), logged)
-            .flatMap(all -> all).filter(Objects::nonNull).forEach(words::add);
+        HiddenValues hidden = new HiddenValues(secrets, names);
+        bursts.forEach(burst -> burst.hide(hidden));
+        KnownWords words = KnownWords.ofKafka();
+        names.forEach(words::add);
+        bursts.stream().flatMap(burst -> Field.NAMES.stream().map(burst::field)).filter(Objects::nonNull).distinct()
+            .map(NameForms::ofLogged).forEach(words::add);
         bursts.forEach(burst -> burst.keepOnly(words));
     }
 

@@ -7,7 +7,6 @@ import java.util.Optional;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Level;
 import kraftaudit.reader.text.Stamp;
-import kraftaudit.replay.textlog.catalogue.Cleaner;
 
 /**
  * Counts the complaints of one file that the catalogue does not know, at any level. Only the latest kinds are kept, and their
@@ -48,6 +47,7 @@ final class UnknownComplaints {
             tally.repeats().repeat(stamp, null);
             return tally.repeats();
         }
+        run.dumps.addSecretsOf(entry);
         Burst repeats = new Burst(key, entry, stamp, null, null, run.line.file(), Optional.empty());
         latest.put(kind, new Tally(entry, text, repeats));
         if (latest.size() > MOST) {
@@ -60,7 +60,7 @@ final class UnknownComplaints {
     void finish() {
         latest.forEach((kind, tally) -> {
             if (tally.repeats().count() > 1) {
-                tally.repeats().describe(Cleaner.clean(tally.first().message().substring(tally.text())));
+                tally.repeats().describe(tally.first().message().substring(tally.text()));
                 kind.run().unknownComplaints.add(tally.repeats());
             }
         });

@@ -1,4 +1,4 @@
-package kraftaudit.audit.views.loglines;
+package kraftaudit.replay.textlog.catalogue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
