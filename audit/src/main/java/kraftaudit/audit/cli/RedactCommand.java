@@ -1,10 +1,8 @@
 package kraftaudit.audit.cli;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.List;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.shell.ProgressLine;
 import kraftaudit.audit.facts.CaptureLoader;
@@ -18,7 +16,6 @@ import kraftaudit.reader.archive.Archives;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.FileNames;
-import kraftaudit.reader.stored.StoredFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,11 +48,15 @@ final class RedactCommand extends PrintingCommand {
         try (OutputFolder writing = OutputFolder.openNew(folder, Access.OWNER_ONLY, input.paths());
                 Archives archives = input.archives();
                 ProgressLine line = new ProgressLine(spec().commandLine().getErr(), System::nanoTime)) {
+            List<Path> leftovers = writing.leftovers();
+            if (!leftovers.isEmpty()) {
+                throw new WrongUsage("--output: a run that did not finish has left " + leftovers.getFirst() + " behind, "
+                    + "which can have secrets; delete it, or give a new folder");
+            }
             Capture capture = CaptureFinder.findWithTextLogsOrSettings(archives.given(input.paths()));
             summary = Redaction.write(capture, settings, !withoutTextLogs, writing,
                 output().progress() ? line : CaptureLoader.Progress.NONE, CommandResults::of);
             if (isPacked) {
-                Files.createDirectories(folder.toAbsolutePath().getParent());
                 PackedCopy.write(writing.unfinished(), folder);
             } else {
                 writing.commit();
@@ -68,16 +69,8 @@ final class RedactCommand extends PrintingCommand {
         return ExitCode.NOTHING;
     }
 
-    private boolean isPacked() throws WrongUsage, IOException {
+    private boolean isPacked() throws WrongUsage {
         if (Files.isDirectory(folder)) {
-            try (Stream<Path> entries = Files.list(folder)) {
-                Optional<Path> leftover = entries.filter(one -> StoredFiles.isUnfinishedOutput(one.getFileName().toString()))
-                    .findAny();
-                if (leftover.isPresent()) {
-                    throw new WrongUsage("--output: a run that did not finish has left " + leftover.get() + " behind, which can "
-                        + "have secrets; delete it, or give a new folder");
-                }
-            }
             return false;
         }
         String name = String.valueOf(folder.getFileName());

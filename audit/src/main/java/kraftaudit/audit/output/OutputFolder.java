@@ -12,17 +12,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import kraftaudit.reader.archive.Access;
+import kraftaudit.reader.archive.LockedFolder;
 import kraftaudit.reader.archive.TemporaryFolder;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.stored.StoredFiles;
 
 /**
  * A folder of outputs that is either complete or not there at all. Everything is written next to its final place and renamed
- * by {@link #commit}. If the folder is closed before that, or the program is ended by Ctrl-C, nothing of it is left. It is
- * never inside the input.
+ * by {@link #commit}. If the folder is closed before that, or the program is ended by Ctrl-C, nothing of it is left. What a
+ * killed run has left, the next one in the same place removes. It is never inside the input.
  */
 public final class OutputFolder implements AutoCloseable {
     private static final String PREFIX = ".kraft-audit-";
+    private static final String CONTENT = "unfinished";
 
     private final Path folder;
     /** What is renamed in the end: the folder itself if it exists already, or else the topmost folder that has to be created. */
@@ -30,19 +34,21 @@ public final class OutputFolder implements AutoCloseable {
     private final boolean there;
     private final boolean overwrite;
     private final Access access;
+    private final LockedFolder locked;
     private final TemporaryFolder beside;
     private final Path writing;
     private final List<String> names = new ArrayList<>();
     private final Set<String> begun = ConcurrentHashMap.newKeySet();
 
-    private OutputFolder(Path folder, Path top, boolean there, boolean overwrite, Access access, TemporaryFolder beside,
+    private OutputFolder(Path folder, Path top, boolean there, boolean overwrite, Access access, LockedFolder locked,
         Path writing) {
         this.folder = folder;
         this.top = top;
         this.there = there;
         this.overwrite = overwrite;
         this.access = access;
-        this.beside = beside;
+        this.locked = locked;
+        this.beside = locked.folder();
         this.writing = writing;
     }
 
@@ -78,9 +84,11 @@ public final class OutputFolder implements AutoCloseable {
             if (!there && !Files.isDirectory(top.getParent())) {
                 throw OutputRefused.usage(folder, "is below a file");
             }
-            TemporaryFolder beside = TemporaryFolder.of(there ? whole : top.getParent(), PREFIX, access);
-            return new OutputFolder(folder, top, there, overwrite, access, beside,
-                beside.path().resolve(top.relativize(whole).toString()));
+            Path parent = there ? whole : top.getParent();
+            LockedFolder.removeAbandoned(parent, PREFIX);
+            LockedFolder locked = LockedFolder.of(TemporaryFolder.of(parent, PREFIX, access));
+            return new OutputFolder(folder, top, there, overwrite, access, locked,
+                locked.folder().path().resolve(CONTENT).resolve(top.relativize(whole).toString()));
         } catch (IOException failure) {
             throw OutputRefused.system(folder, failure);
         }
@@ -165,6 +173,14 @@ public final class OutputFolder implements AutoCloseable {
         return writing;
     }
 
+    /** What other runs have begun to write into the folder, and what could not be shown to be abandoned. */
+    public List<Path> leftovers() throws IOException {
+        try (Stream<Path> entries = there ? Files.list(folder) : Stream.empty()) {
+            return entries.filter(one -> StoredFiles.isUnfinishedOutput(one.getFileName().toString())
+                && !one.getFileName().equals(beside.path().getFileName())).sorted().toList();
+        }
+    }
+
     /** Begins a folder inside the output, which is left out unless it is finished. Its name ends with {@code /}. */
     public void begin(String part) {
         begun.add(part);
@@ -198,8 +214,8 @@ public final class OutputFolder implements AutoCloseable {
         }
         try {
             if (!there) {
-                beside.make(() -> Files.createDirectories(writing));
-                beside.moveTo(top);
+                beside.make(() -> Files.createDirectories(writing, access.ofFolder(beside.path())));
+                beside.make(() -> Files.move(beside.path().resolve(CONTENT), top));
                 return;
             }
             if (!overwrite) {
@@ -234,6 +250,6 @@ public final class OutputFolder implements AutoCloseable {
     /** Deletes whatever has not got its final name. */
     @Override
     public void close() {
-        beside.close();
+        locked.close();
     }
 }

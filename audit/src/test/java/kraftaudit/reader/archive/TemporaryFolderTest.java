@@ -3,7 +3,6 @@ package kraftaudit.reader.archive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,16 +62,6 @@ class TemporaryFolderTest {
             writer.join();
             assertEquals(List.of(), left());
         }
-    }
-
-    @Test
-    void whatIsMovedStays() throws Exception {
-        try (TemporaryFolder temporary = TemporaryFolder.of(folder, ".t-", Access.USUAL)) {
-            Files.writeString(temporary.path().resolve("x"), "x");
-            temporary.moveTo(folder.resolve("final"));
-        }
-        assertEquals(List.of("final"), left());
-        assertTrue(Files.exists(folder.resolve("final/x")));
     }
 
     @Test

@@ -31,7 +31,7 @@ import kraftaudit.reader.text.Sniffer;
 public final class Archives implements AutoCloseable {
     private final ArchiveLimits limits;
     private final Path parent;
-    private Optional<UnpackingFolder> folder = Optional.empty();
+    private Optional<LockedFolder> folder = Optional.empty();
     /** The folder of each unpacked archive, by the real path of the archive. */
     private final Map<Path, Path> known = new ConcurrentHashMap<>();
     /** By the folder of each unpacked archive. */
@@ -54,7 +54,7 @@ public final class Archives implements AutoCloseable {
     Archives(ArchiveLimits limits, Path parent) {
         this.limits = limits;
         this.parent = parent;
-        UnpackingFolder.removeAbandoned(parent);
+        LockedFolder.removeAbandoned(parent, LockedFolder.UNPACKED);
     }
 
     private record Nesting(Budget budget, int depth) {
@@ -254,7 +254,7 @@ public final class Archives implements AutoCloseable {
 
     private synchronized Path newFolder() throws IOException {
         if (folder.isEmpty()) {
-            folder = Optional.of(UnpackingFolder.createIn(parent));
+            folder = Optional.of(LockedFolder.createIn(parent));
         }
         count++;
         Path next = folder.get().folder().path().resolve(String.valueOf(count));
@@ -267,6 +267,6 @@ public final class Archives implements AutoCloseable {
         // Windows cannot delete a file that is mapped into memory.
         mappings.close();
         shared.ifPresent(SharedFiles::close);
-        folder.ifPresent(UnpackingFolder::close);
+        folder.ifPresent(LockedFolder::close);
     }
 }

@@ -85,12 +85,6 @@ public final class TemporaryFolder implements AutoCloseable {
         return making.make();
     }
 
-    /** Gives the folder its final name, under which it is kept. */
-    public synchronized void moveTo(Path name) throws IOException {
-        make(() -> Files.move(path(), name));
-        path = Optional.empty();
-    }
-
     /** Deletes the folder with everything in it. */
     @Override
     public void close() {

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import kraftaudit.audit.output.OutputRefused;
 import kraftaudit.reader.archive.Access;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -27,7 +28,16 @@ public final class PackedCopy {
     }
 
     /** The archive gets its name only when it is complete. Until then, it lies in the folder, which is deleted afterwards. */
-    public static void write(Path folder, Path archive) throws IOException {
+    public static void write(Path folder, Path archive) throws OutputRefused {
+        try {
+            Files.createDirectories(archive.toAbsolutePath().getParent());
+            pack(folder, archive);
+        } catch (IOException failure) {
+            throw OutputRefused.system(archive, failure);
+        }
+    }
+
+    private static void pack(Path folder, Path archive) throws IOException {
         String name = archive.getFileName().toString();
         String top = name.replaceFirst("(?i)\\.(tar|tar\\.gz|tgz)$", "/");
         Path part = folder.resolve(".unfinished");

@@ -12,13 +12,13 @@ import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class UnpackingFolderTest {
+class LockedFolderTest {
     @TempDir
     private Path parent;
 
     /** The run that is killed. It prints its folder, and waits. */
     public static void main(String[] args) throws IOException {
-        System.out.println(UnpackingFolder.createIn(Path.of(args[0])).folder().path());
+        System.out.println(LockedFolder.createIn(Path.of(args[0])).folder().path());
         System.in.read();
     }
 
@@ -51,8 +51,8 @@ class UnpackingFolderTest {
         Files.createDirectory(parent.resolve("kraft-audit-2"));
         Files.createFile(Files.createDirectory(parent.resolve("kraft-audit-3")).resolve("in-use.lock"));
 
-        try (UnpackingFolder own = UnpackingFolder.createIn(parent)) {
-            UnpackingFolder.removeAbandoned(parent);
+        try (LockedFolder own = LockedFolder.createIn(parent)) {
+            LockedFolder.removeAbandoned(parent, LockedFolder.UNPACKED);
             assertEquals(Set.of("notes", "kraft-audit-1", "kraft-audit-2", "kraft-audit-3",
                 own.folder().path().getFileName().toString()), Set.of(parent.toFile().list()));
         }

@@ -13,52 +13,64 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The private folder into which a run unpacks archives. The run holds a lock on a file in it, and the system releases that lock
- * however the run ends. So a later run can tell what a killed one has left, also across containers.
+ * A folder into which a run unpacks archives or writes its output. The run holds a lock on a file in it, and the system
+ * releases that lock however the run ends. So a later run can tell what a killed one has left, also across containers.
  */
-record UnpackingFolder(TemporaryFolder folder, FileChannel lock) implements AutoCloseable {
-    private static final String PREFIX = "kraft-audit-";
+public record LockedFolder(TemporaryFolder folder, FileChannel lock) implements AutoCloseable {
+    static final String UNPACKED = "kraft-audit-";
     private static final String LOCK = "in-use.lock";
     /**
-     * This process's locks, by the names of their folders. It must not try them, because closing any channel to a file releases
-     * its lock. The garbage collector would close a channel that nothing refers to.
+     * This process's locks, by the real paths of their folders. It must not try them, because closing any channel to a file
+     * releases its lock. The garbage collector would close a channel that nothing refers to.
      */
     private static final Map<Path, FileChannel> OWN = new ConcurrentHashMap<>();
 
-    static UnpackingFolder createIn(Path parent) throws IOException {
-        TemporaryFolder folder = TemporaryFolder.ofOwner(parent, PREFIX);
-        FileChannel lock = folder.make(() -> FileChannel.open(folder.path().resolve(LOCK), StandardOpenOption.CREATE_NEW,
-            StandardOpenOption.WRITE));
-        OWN.put(folder.path().getFileName(), lock);
+    static LockedFolder createIn(Path parent) throws IOException {
+        return of(TemporaryFolder.ofOwner(parent, UNPACKED));
+    }
+
+    /** Locks a new folder, or else deletes it. */
+    public static synchronized LockedFolder of(TemporaryFolder folder) throws IOException {
+        FileChannel lock;
+        try {
+            Path real = folder.path().toRealPath();
+            lock = folder.make(() -> FileChannel.open(real.resolve(LOCK), StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.WRITE));
+            OWN.put(real, lock);
+        } catch (IOException failure) {
+            folder.close();
+            throw failure;
+        }
         try {
             lock.lock();
             lock.write(ByteBuffer.allocate(1));
         } catch (IOException noLocks) {
             // An empty file says that its lock means nothing, so no other run removes the folder.
         }
-        return new UnpackingFolder(folder, lock);
+        return new LockedFolder(folder, lock);
     }
 
     /** Removes what killed runs of this user have left. It never fails, because the run itself does not depend on it. */
-    static void removeAbandoned(Path parent) {
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, PREFIX + "[0-9]*")) {
+    public static void removeAbandoned(Path parent, String prefix) {
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent.toRealPath(), prefix + "[0-9]*")) {
             for (Path folder : folders) {
-                if (!OWN.containsKey(folder.getFileName()) && isAbandoned(folder)) {
+                if (isAbandoned(folder, prefix)) {
                     TemporaryFolder.deleteTree(folder);
                 }
             }
         } catch (IOException | DirectoryIteratorException unreadable) {
-            // A run that has to unpack something reports that.
+            // A run that has to write there reports that.
         }
     }
 
-    private static synchronized boolean isAbandoned(Path folder) {
+    private static synchronized boolean isAbandoned(Path folder, String prefix) {
         Path file = folder.resolve(LOCK);
-        if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS) || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+        if (OWN.containsKey(folder) || !Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
+                || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
         // The user of a container can lack a name, so a new folder shows who it is.
-        try (TemporaryFolder own = TemporaryFolder.ofOwner(folder.getParent(), PREFIX)) {
+        try (TemporaryFolder own = TemporaryFolder.ofOwner(folder.getParent(), prefix)) {
             return Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(own.path())) && isFree(file);
         } catch (IOException notOurs) {
             return false;
