@@ -190,7 +190,7 @@ public final class KraftAudit implements AutoCloseable {
     public List<QuorumAt> quorumAt(CaptureHistory cluster, Instant time) throws IOException {
         Analysis present = capture().analysis(cluster);
         Analysis then = Generations.analysisOf(present.lineage().inUseAt(time.toEpochMilli()), present);
-        return QuorumHistory.of(then.quorum()).atTime(time.toEpochMilli()).stream().map(QuorumAnswers::released)
+        return QuorumHistory.of(then.quorum()).atTime(time.toEpochMilli()).stream().map(QuorumAnswers::at)
             .toList();
     }
 

@@ -10,11 +10,10 @@ import java.util.Optional;
  *
  * @param expectedVoters node ids; empty for no such control
  * @param maxAge         how old the newest record may be, by this machine's clock
- * @param strict         whether the id {@code unwitnessed} is ignored, so that each moment needs a statement of its own
  * @param accepted       the operator's reason for each lost change or moment without a witness, by the id in its next step
  */
 public record ComplianceRequest(Optional<Moment> since, Optional<Moment> until, List<Integer> expectedVoters,
-    Optional<Duration> maxAge, boolean strict, Map<String, String> accepted) {
+    Optional<Duration> maxAge, Map<String, String> accepted) {
     /** Everything that the copies cover, without optional controls. */
     public static final ComplianceRequest DEFAULT = new ComplianceRequest(Optional.empty(), Optional.empty(), List.of(),
         Optional.empty());
@@ -24,33 +23,29 @@ public record ComplianceRequest(Optional<Moment> since, Optional<Moment> until, 
         accepted = Map.copyOf(accepted);
     }
 
-    /** Not strict, and without accepted changes. */
+    /** Without any statement of the operator. */
     public ComplianceRequest(Optional<Moment> since, Optional<Moment> until, List<Integer> expectedVoters,
         Optional<Duration> maxAge) {
-        this(since, until, expectedVoters, maxAge, false, Map.of());
+        this(since, until, expectedVoters, maxAge, Map.of());
     }
 
     public ComplianceRequest withSince(Moment first) {
-        return new ComplianceRequest(Optional.of(first), until, expectedVoters, maxAge, strict, accepted);
+        return new ComplianceRequest(Optional.of(first), until, expectedVoters, maxAge, accepted);
     }
 
     public ComplianceRequest withUntil(Moment last) {
-        return new ComplianceRequest(since, Optional.of(last), expectedVoters, maxAge, strict, accepted);
+        return new ComplianceRequest(since, Optional.of(last), expectedVoters, maxAge, accepted);
     }
 
     public ComplianceRequest withExpectedVoters(List<Integer> ids) {
-        return new ComplianceRequest(since, until, ids, maxAge, strict, accepted);
+        return new ComplianceRequest(since, until, ids, maxAge, accepted);
     }
 
     public ComplianceRequest withMaxAge(Duration age) {
-        return new ComplianceRequest(since, until, expectedVoters, Optional.of(age), strict, accepted);
-    }
-
-    public ComplianceRequest withStrict(boolean isStrict) {
-        return new ComplianceRequest(since, until, expectedVoters, maxAge, isStrict, accepted);
+        return new ComplianceRequest(since, until, expectedVoters, Optional.of(age), accepted);
     }
 
     public ComplianceRequest withAccepted(Map<String, String> reasonsById) {
-        return new ComplianceRequest(since, until, expectedVoters, maxAge, strict, reasonsById);
+        return new ComplianceRequest(since, until, expectedVoters, maxAge, reasonsById);
     }
 }

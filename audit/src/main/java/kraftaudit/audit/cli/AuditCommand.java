@@ -242,7 +242,7 @@ final class AuditCommand extends CaptureCommand {
         if (writing.isEmpty()) {
             return new Audited(report, code, "", chosen.sections(), List.of());
         }
-        ComplianceRequest request = verdict.request(period).withStrict(evidence.isStrict());
+        ComplianceRequest request = verdict.request(period);
         List<ClusterVerdict> verdicts = ComplianceCheck.all(period.isGiven() ? ComplianceCheck.applyRules(capture) : report,
             request);
         List<Checked> checked = Checked.all(report, verdicts);

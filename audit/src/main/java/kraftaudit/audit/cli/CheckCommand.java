@@ -57,10 +57,6 @@ final class CheckCommand extends CaptureCommand {
     @Mixin
     private VerdictOptions verdict = new VerdictOptions();
 
-    @Option(names = "--strict", description = "do not take --accept unwitnessed, so that each election or blackout without a "
-        + "witness needs a statement of its own")
-    private boolean strict;
-
     @Option(names = "--max-age", paramLabel = "DURATION", converter = EvidenceOptions.AgeConverter.class,
         description = "INCOMPLETE if the newest metadata record, or that of half the voters, is older than this, such as 26h, "
             + "by this machine's clock")
@@ -100,7 +96,7 @@ final class CheckCommand extends CaptureCommand {
     }
 
     private ComplianceRequest request() throws WrongUsage {
-        ComplianceRequest request = verdict.request(period).withStrict(strict);
+        ComplianceRequest request = verdict.request(period);
         return maxAge.map(request::withMaxAge).orElse(request);
     }
 
@@ -267,9 +263,6 @@ final class CheckCommand extends CaptureCommand {
             if (isGiven(given) && !bounds.contains(name)) {
                 spec().findOption(given).originalStringValues().forEach(value -> words.addAll(List.of(name, value)));
             }
-        }
-        if (strict) {
-            words.add("--strict");
         }
         words.addAll(bounds);
         return new NextCommand("check", "").line(NextCommand.paths(paths, words));

@@ -52,10 +52,6 @@ final class EvidenceOptions {
         }
     }
 
-    boolean isStrict() {
-        return strict;
-    }
-
     boolean isGiven() {
         return strict || maxAge.isPresent();
     }

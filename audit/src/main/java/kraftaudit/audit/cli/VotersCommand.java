@@ -123,7 +123,7 @@ final class VotersCommand extends CaptureCommand {
 
     private static Documents.VotersDocument document(CaptureInput capture, AuditReport report, AskedFor asked) {
         return Documents.voters(capture, asked,
-            report.clusters().stream().flatMap(cluster -> asked.answers(cluster).stream()).map(QuorumAnswers::released).toList());
+            report.clusters().stream().flatMap(cluster -> asked.answers(cluster).stream()).map(QuorumAnswers::at).toList());
     }
 
     private String changes(CaptureInput capture, List<QuorumTable> tables, List<Finding> failing) {

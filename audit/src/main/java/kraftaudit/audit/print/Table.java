@@ -1,7 +1,6 @@
 package kraftaudit.audit.print;
 
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -62,18 +61,7 @@ public record Table<R>(List<Column<R>> columns, boolean quotesLists) {
     }
 
     public Table<R> with(String name, Function<R, ?> value, String meaning) {
-        return with(columns.size(), new Column<>(name, value, meaning));
-    }
-
-    /** For a column that was released in the middle of those of a record. */
-    public Table<R> withAfter(String before, String name, Function<R, ?> value) {
-        return with(header().indexOf(before) + 1, new Column<>(name, value, ""));
-    }
-
-    private Table<R> with(int position, Column<R> column) {
-        List<Column<R>> all = new ArrayList<>(columns);
-        all.add(position, column);
-        return new Table<>(all, quotesLists);
+        return new Table<>(Stream.concat(columns.stream(), Stream.of(new Column<>(name, value, meaning))).toList(), quotesLists);
     }
 
     /** Adds the columns of a part of the row. */

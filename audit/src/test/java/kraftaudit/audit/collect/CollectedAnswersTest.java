@@ -98,7 +98,7 @@ class CollectedAnswersTest {
     }
 
     private static List<Map<String, String>> answers(Path input) throws Exception {
-        return Stream.of(rows(input, "check", "--strict"), rows(input, "check", "--history"), rows(input, "voters", "--changes"),
+        return Stream.of(rows(input, "check"), rows(input, "check", "--history"), rows(input, "voters", "--changes"),
             rows(input, "logs")).flatMap(List::stream).toList();
     }
 

@@ -29,7 +29,7 @@ class CollectedCasesTest {
 
     @Test
     void theTextLogsOfTwoMonthsAreOneLog() {
-        assertSays(0, "PASS", "check", "--strict", stored("month-splits-logs") + "/evidence");
+        assertSays(0, "PASS", "check", stored("month-splits-logs") + "/evidence");
         assertSays(0, "No problem found", "audit", stored("invented-kill") + "/evidence");
     }
 
@@ -62,7 +62,7 @@ class CollectedCasesTest {
             collector.collect(Instant.parse("2026-11-01T00:05:00Z"));
         }
         assertSays(0, "VERIFIED", "verify", folder + "/report", evidence + "/2026-10");
-        assertSays(0, "2026-10 was sealed late", "check", "--strict", folder + "/evidence");
+        assertSays(0, "2026-10 was sealed late", "check", folder + "/evidence");
     }
 
     @Test

@@ -52,11 +52,11 @@ class SmallLoaderTest {
 
     private static List<Object> answers(QuorumEvidence quorum) throws IOException {
         QuorumHistory history = QuorumHistory.of(quorum);
-        List<Object> answers = new ArrayList<>(List.of(quorum.settings().keySet(), QuorumAnswers.released(history.present()),
+        List<Object> answers = new ArrayList<>(List.of(quorum.settings().keySet(), QuorumAnswers.at(history.present()),
             Reconfigurations.of(QuorumChanges.of(quorum).all())));
         long end = new LogClock(quorum.cluster(), quorum.cluster().main().orElseThrow()).end().orElseThrow();
         for (long time = end - 120_000; time <= end; time += 3000) {
-            answers.add(history.atTime(time).stream().map(QuorumAnswers::released).toList());
+            answers.add(history.atTime(time).stream().map(QuorumAnswers::at).toList());
         }
         return answers;
     }

@@ -105,7 +105,7 @@ public record ChosenPeriod(String since, String until) {
         Function<String, Optional<Moment>> read = text -> text.isBlank() ? Optional.empty()
             : Optional.of(Moment.parse(text, zone, latest));
         return new ComplianceRequest(read.apply(since), read.apply(until), request.expectedVoters(), request.maxAge(),
-            request.strict(), request.accepted());
+            request.accepted());
     }
 
     /** The words for a command line. */

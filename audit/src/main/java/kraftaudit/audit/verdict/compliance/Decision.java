@@ -32,11 +32,11 @@ public record Decision(Compliance compliance, String period, Map<Control, Judgem
         Map<Control, Judgement> unread = Map.of(Control.FILES_INTACT,
             Judgement.incomplete("The copies could not be read: " + reason, step));
         return new Decision(new Compliance("", unread.get(Control.FILES_INTACT).details(), Optional.empty(), Optional.empty(),
-            OptionalDouble.of(0), released(unread), List.of(), List.of(step.text())), "an unknown period", unread, List.of(),
+            OptionalDouble.of(0), inWords(unread), List.of(), List.of(step.text())), "an unknown period", unread, List.of(),
             Set.of(), List.of(), List.of(step), List.of(), List.of());
     }
 
-    static List<Compliance.Control> released(Map<Control, Judgement> controls) {
+    static List<Compliance.Control> inWords(Map<Control, Judgement> controls) {
         return controls.entrySet().stream().map(one -> new Compliance.Control(one.getKey().id(), one.getKey().title(),
             one.getValue().result(), one.getValue().details(), String.join("; ", one.getValue().evidence()))).toList();
     }

@@ -59,7 +59,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, List<
         summary += datesTakenAsOffsets(request, period.cluster().cluster());
         List<NextStep> steps = steps();
         Compliance compliance = new Compliance(period.cluster().clusterId(), summary, time(coverage.from()),
-            time(coverage.until()), coverage.percent(), Decision.released(folded), notes(coverage, false),
+            time(coverage.until()), coverage.percent(), Decision.inWords(folded), notes(coverage, false),
             Stream.concat(steps.stream(), periods.stream()).map(NextStep::text).toList());
         Decision decision = new Decision(compliance, CoverageSentences.period(coverage), Collections.unmodifiableMap(folded),
             statements, stated(), moments, steps, periods, notes(coverage, true));

@@ -27,11 +27,11 @@ record WitnessWords(TextLogs logs) {
     private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("uuuu-MM-dd-HH", Locale.ROOT);
 
     /** @param moments either all or none of them {@link RiskyMoment#mayHaveWitness may have a witness} */
-    Judgement missing(List<RiskyMoment> moments, boolean strict) {
+    Judgement missing(List<RiskyMoment> moments) {
         List<Source> evidence = moments.stream().map(moment -> Source.of(moment.id() + ": " + name(moment) + why(moment)))
             .toList();
         boolean areBlackouts = moments.getFirst() instanceof RiskyMoment.Blackout;
-        boolean areNamed = strict || moments.size() <= MOST_NAMED;
+        boolean areNamed = moments.size() <= MOST_NAMED;
         List<String> options = (areNamed ? moments.stream().map(RiskyMoment::id).limit(MOST_NAMED) : Stream.of(Witnesses.ALL))
             .flatMap(id -> Stream.of("--accept", id + "=REASON")).toList();
         String claim = areBlackouts ? "nothing was restored" : "no voter change was in progress";

@@ -69,10 +69,10 @@ final class Witnesses {
             .all();
     }
 
-    /** The operator's reason for a moment. A strict check only takes one that names the moment. */
+    /** The operator's reason for a moment. */
     static Optional<String> acceptance(RiskyMoment moment, ComplianceRequest request) {
         return Optional.ofNullable(request.accepted().get(moment.id()))
-            .or(() -> Optional.ofNullable(request.accepted().get(ALL)).filter(reason -> !request.strict()));
+            .or(() -> Optional.ofNullable(request.accepted().get(ALL)));
     }
 
     /** One for each moment of the period. Those that lack a witness share a reason and a next step, if a file can supply it. */
@@ -90,7 +90,7 @@ final class Witnesses {
         }
         for (List<RiskyMoment> alike : open.stream().collect(Collectors.partitioningBy(RiskyMoment::mayHaveWitness)).values()) {
             if (!alike.isEmpty()) {
-                Judgement missing = words.missing(alike, request.strict());
+                Judgement missing = words.missing(alike);
                 alike.forEach(moment -> rulings.add(new Ruling(extentOf(moment), missing, true)));
             }
         }

@@ -14,6 +14,7 @@ import kraftaudit.replay.quorum.Proviso;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumAnswer.Leadership;
 import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 
 /** Turns the answers of {@link QuorumHistory} into the values of the library. */
 public final class QuorumAnswers {
@@ -22,8 +23,12 @@ public final class QuorumAnswers {
     private QuorumAnswers() {
     }
 
-    /** The same answer for the library and for JSON. */
-    public static QuorumAt released(QuorumAnswer answer) {
+    static ClusterIdSpan.Result of(ClusterIdCheck.Result result) {
+        return ClusterIdSpan.Result.valueOf(result.name());
+    }
+
+    /** The answer as a value without references to the history, for the library and for JSON. */
+    public static QuorumAt at(QuorumAnswer answer) {
         Committed committed = answer.committed();
         QuorumAnswer.HighWatermark range = answer.highWatermark();
         boolean hasRange = answer.branch().isPresent() && answer.outside().isEmpty();
@@ -35,7 +40,7 @@ public final class QuorumAnswers {
             answer.leader().stream().mapToInt(Leadership::epoch).findFirst(),
             hasRange ? OptionalLong.of(range.atLeast()) : OptionalLong.empty(),
             hasRange ? OptionalLong.of(range.atMost()) : OptionalLong.empty(),
-            ClusterIdSpan.Result.valueOf(answer.clusterIdCheck().name()), AnswerWords.withReason(answer),
+            of(answer.clusterIdCheck()), AnswerWords.withReason(answer),
             range.restsOn().map(bound -> bound.restsOn().name()),
             committed.proviso(Proviso.AsOf.class).map(last -> WITH_MILLIS.format(Instant.ofEpochMilli(last.time()))),
             hasRange ? OptionalLong.of(range.estimate()) : OptionalLong.empty());

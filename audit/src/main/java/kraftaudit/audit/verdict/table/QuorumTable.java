@@ -33,7 +33,6 @@ import kraftaudit.replay.quorum.QuorumHistory;
 import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.changes.Transition;
-import kraftaudit.replay.quorum.clusterid.ClusterIdCheck;
 import kraftaudit.replay.quorum.timing.SilentEnd;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.timing.TookEffect;
@@ -274,7 +273,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             VoterAnswer voters = row.facts().orElseThrow().voters();
             return new QuorumSpan(BranchName.of(voters.branch()), row.first().orElseThrow(), row.last().orElseThrow(),
                 voters.ids(), voters.status(), voters.reached(), voters.disputed(), row.appended(), voters.actedOn(),
-                released(row.clusterIdResult()), QuorumWords.note(row));
+                QuorumAnswers.of(row.clusterIdResult()), QuorumWords.note(row));
         }).toList();
     }
 
@@ -282,13 +281,10 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
     public List<ClusterIdSpan> clusterIdCheck() {
         Optional<ClusterIdNow> formatted = formatted();
         if (formatted.isPresent()) {
-            return List.of(new ClusterIdSpan(0, 0, released(formatted.get().result())));
+            return List.of(new ClusterIdSpan(0, 0, QuorumAnswers.of(formatted.get().result())));
         }
-        return stretches().stream().map(one -> new ClusterIdSpan(one.first(), one.last(), released(one.result()))).toList();
-    }
-
-    private static ClusterIdSpan.Result released(ClusterIdCheck.Result result) {
-        return ClusterIdSpan.Result.valueOf(result.name());
+        return stretches().stream().map(one -> new ClusterIdSpan(one.first(), one.last(), QuorumAnswers.of(one.result())))
+            .toList();
     }
 
     /** The findings about the voters and the cluster id; for one high watermark, only of the rules that are broken there. */

@@ -17,15 +17,21 @@ import kraftaudit.audit.views.audit.CaptureSummary.Cluster;
 
 /** Reports over many captures: a summary with a row for each cluster, and one CSV with the outcomes or findings of all. */
 public final class CapturesReport {
-    private static final Table<Cluster> CLUSTER = Table.of(Cluster.class).without("cluster_id").without("verdict")
-        .without("diagnoses").without("plan").with("urgency", Cluster::urgency).with("diagnoses", one -> one.diagnoses().size());
+    private static final Table<Cluster> COUNTS = Table.<Cluster>empty().with("violations", Cluster::violations)
+        .with("irregular", Cluster::irregular).with("notes", Cluster::notes).with("undecided", Cluster::undecided)
+        .with("copies", Cluster::copies).with("end_offset", Cluster::endOffset).with("proven_end", Cluster::provenEnd)
+        .with("last_voters", Cluster::lastVoters);
+    private static final Table<Cluster> ANSWERS = Table.<Cluster>empty().with("committed_voters", Cluster::committedVoters)
+        .with("recover_from", Cluster::recoverFrom).with("folders", Cluster::folders).with("headline", Cluster::headline)
+        .with("urgency", Cluster::urgency).with("diagnoses", one -> one.diagnoses().size());
     public static final Table<Within<CaptureSummary, Optional<Cluster>>> TABLE =
         Table.<Within<CaptureSummary, Optional<Cluster>>>empty()
             .with("capture", line -> line.parent().capture())
             .with("cluster_id", line -> line.row().map(Cluster::clusterId))
             .with("verdict", line -> line.row().map(Cluster::verdict).orElse("not audited"))
-            .withOptional(CLUSTER, Within::row)
-            .withAfter("last_voters", "problem", line -> line.parent().problem());
+            .withOptional(COUNTS, Within::row)
+            .with("problem", line -> line.parent().problem())
+            .withOptional(ANSWERS, Within::row);
 
     private CapturesReport() {
     }

@@ -80,11 +80,11 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
     }
 
     public String controlsCsv(CsvForm form) {
-        return csv(form, CONTROLS, "verdict", Cluster::controls);
+        return csv(form, CONTROLS, Cluster::controls);
     }
 
     public String historyCsv(CsvForm form) {
-        return csv(form, HISTORY, "evidence", Cluster::history);
+        return csv(form, HISTORY, Cluster::history);
     }
 
     /** The files of a report's folder, by their names. */
@@ -92,13 +92,13 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
         SequencedMap<String, String> tables = new LinkedHashMap<>();
         tables.put("controls.csv", controlsCsv(form));
         tables.put("quorum-history.csv", historyCsv(form));
-        tables.put("witnesses.csv", csv(form, WITNESSES, "statement", Cluster::witnesses));
+        tables.put("witnesses.csv", csv(form, WITNESSES, Cluster::witnesses));
         return tables;
     }
 
-    private <R> String csv(CsvForm form, Table<Within<Cluster, R>> table, String beforeCapture, Function<Cluster, List<R>> rows) {
+    private <R> String csv(CsvForm form, Table<Within<Cluster, R>> table, Function<Cluster, List<R>> rows) {
         boolean named = clusters.stream().anyMatch(cluster -> cluster.capture().isPresent());
-        return (named ? table.withAfter(beforeCapture, "capture", line -> line.parent().capture()) : table).quotingLists()
+        return (named ? table.with("capture", line -> line.parent().capture()) : table).quotingLists()
             .csv(form, clusters.stream().flatMap(cluster -> Within.each(cluster, rows.apply(cluster))));
     }
 }

@@ -114,7 +114,7 @@ public final class DescribeDocuments {
             answer.ends().durableVoters().map(Documents::span), answer.nodes().stream().map(DescribeDocuments::node).toList(),
             answer.proofs().stream().map(Documents::proof).toList(),
             answer.pending().stream().map(Description.Pending::record).map(ChangeDocuments::change).toList(),
-            quorum.stall().map(DescribeDocuments::stall), Optional.of(QuorumAnswers.released(quorum)));
+            quorum.stall().map(DescribeDocuments::stall), Optional.of(QuorumAnswers.at(quorum)));
     }
 
     private static StallDocument stall(Stall stall) {

@@ -59,7 +59,7 @@ class OnePresentCasesTest {
         reformat-missed-by-audit/evidence | --since 19:38:08                       | PASS
         reformat-missed-by-audit/evidence | --since 19:28:08 --until 19:30:00      | PASS
         replaced-leader-still-down        | ''                                     | INCOMPLETE
-        replaced-leader-still-down        | --strict --accept election-at-238=died | PASS
+        replaced-leader-still-down        | --accept election-at-238=died          | PASS
         static-change-unlisted-2          | --expect-voters 1,2,4 --since -1m      | PASS
         repaired-voter-still-fails        | ''                                     | FAIL
         repaired-voter-still-fails        | --since 19:50:20                       | PASS

@@ -115,7 +115,7 @@ class PeriodEndCasesTest {
 
     @Test
     void anUnloggedElectionCountsWhereverItsLostChangeWould() throws IOException {
-        assertVerdict("FAIL", "was lost", check("dynamic", "2*", "--strict --since 82 --until 90"));
+        assertVerdict("FAIL", "was lost", check("dynamic", "2*", "--since 82 --until 90"));
         assertVerdict("INCOMPLETE", "no text log of the old leader", check("dynamic", "2*/*/data", "--since 82 --until 90"));
     }
 
@@ -137,7 +137,7 @@ class PeriodEndCasesTest {
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void noSubsetOfTheTextLogsHidesALostChangeOrANewDisk(int seed) throws IOException {
         Random random = new Random(Simulated.FIRST_SEED * 1_000_003 + seed * 7919L);
-        for (List<String> fault : List.of(List.of("dynamic-series", "2-change-lost", "--strict"),
+        for (List<String> fault : List.of(List.of("dynamic-series", "2-change-lost", "--format=text"),
             List.of("restart-series", "2-voter-replaced", "--expect-voters=1,2,3 --until=12:16:24"))) {
             TrialCopies copies = new TrialCopies(PackedCaptures.named(fault.get(0)).resolve(fault.get(1)), folder);
             List<Path> leftOut = copies.textLogs().stream().filter(any -> random.nextBoolean()).toList();
@@ -149,6 +149,6 @@ class PeriodEndCasesTest {
 
     @Test
     void completeRotatedLogsCoverTheElection() throws IOException {
-        assertVerdict("PASS", "was repeated", check("dynamic", "4*", "--strict --accept blackout-at-81=seen"));
+        assertVerdict("PASS", "was repeated", check("dynamic", "4*", "--accept blackout-at-81=seen"));
     }
 }

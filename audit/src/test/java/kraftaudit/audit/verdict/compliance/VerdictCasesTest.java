@@ -77,7 +77,7 @@ class VerdictCasesTest {
         clone-same-node-id          | ''                            | one-history       | FAIL       | acted as controller 1
         static-change-unlisted      | --static-voters 1,2,4         | voters-known      | INCOMPLETE | files contradict
         aged-static                 | --static-voters 7,8,9         | voters-known      | INCOMPLETE | files contradict
-        cut-text-logs-pass          | --strict                      | changes-completed | INCOMPLETE | Add its later files
+        cut-text-logs-pass          | ''                            | changes-completed | INCOMPLETE | Add its later files
         old-fault-fails-later-period | ''                           | voters-known      | FAIL       | 2026-12-30 08:22:36Z
         lost-change-given-up        | ''                            | changes-completed | FAIL       | --accept add-4-at-
         lost-change-given-up  | --since 00:10:16 --until 00:10:18   | changes-completed | FAIL       | --accept add-4-at-
@@ -105,7 +105,7 @@ class VerdictCasesTest {
     @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        aged-static                  | --strict --expect-voters 1,2,3 | The voters were 1, 2, 3.
+        aged-static                  | --expect-voters 1,2,3          | The voters were 1, 2, 3.
         static-after-retention       | ''                             | The voters were 1, 2, 3.
         static-leader-list-ignored   | --until 23:58:00               | Outside the period: A change of controller
         static-change-unlisted       | ''                             | 1 voter change: 1 committed.
@@ -120,7 +120,7 @@ class VerdictCasesTest {
         index-newer-than-segment     | --accept unwitnessed=known     | No record is damaged
         retry-after-period           | --since 00:10:30 --until 00:11:20 | at 2027-01-01 00:11:32Z, outside the period
         cut-text-logs-pass           | --accept unwitnessed=known     | statements by the operator
-        voter-changes                | --strict                       | was repeated successfully
+        voter-changes                | ''                             | was repeated successfully
         static-shrunk                | --since 2026-12-30T13:17:01Z   | Outside the period: The log of node1
         standalone-in-text-log       | --until 12:07:00               | Outside the period: Controller 1 led a second
         aged-log-wiped               | --since 2027-01-01T07:31:03Z   | Outside the period: Unless a clock was set back

@@ -66,21 +66,19 @@ final class VerdictLaws {
         }
         leftOut.addAll(random.nextBoolean() ? someOf(copies.textLogs()) : List.of());
         Path some = copies.without(leftOut);
-        Map<String, String> strict = random.nextInt(3) == 0 ? Map.of("--strict", "") : Map.of();
         JsonNode audit = run("audit", whole, Map.of(), "--format", "json").json();
         agreesWithAudit(whole, audit, cluster);
         if (!period.isEmpty() && isHealthy(whole, audit)) {
-            moreCopies(whole, both(period, strict));
+            moreCopies(whole, period);
             oneMoreCopy();
         }
         Map<String, String> asked = new TreeMap<>(period);
         asked.keySet().removeIf(bound -> random.nextInt(3) == 0);
-        asked.putAll(strict);
         asked.putAll(random.nextInt(3) == 0 ? votersAtEnd(whole, asked) : Map.of());
         for (Path folder : List.of(some, destroyedFile(leftOut, asked))) {
             nextStep(folder, asked);
             if (!period.isEmpty()) {
-                halves(folder, points, strict);
+                halves(folder, points);
             }
             if (random.nextBoolean() && run("check", folder, asked).code() != ExitCode.INPUT) {
                 viewsAgree(folder, asked);
@@ -91,12 +89,6 @@ final class VerdictLaws {
 
     private List<Path> someOf(List<Path> all) {
         return all.stream().filter(any -> random.nextInt(4) == 0).collect(Collectors.toCollection(ArrayList::new));
-    }
-
-    private static Map<String, String> both(Map<String, String> options, Map<String, String> more) {
-        Map<String, String> all = new TreeMap<>(options);
-        all.putAll(more);
-        return all;
     }
 
     /** The expectation that is most likely to pass. */
@@ -167,8 +159,7 @@ final class VerdictLaws {
             List<Integer> expected = Stream.ofNullable(period.get("--expect-voters")).flatMap(ids -> Stream.of(ids.split(",")))
                 .map(Integer::valueOf).toList();
             ComplianceRequest request = new ComplianceRequest(Optional.ofNullable(period.get("--since")).map(Moment::parse),
-                Optional.ofNullable(period.get("--until")).map(Moment::parse), expected, Optional.empty())
-                .withStrict(period.containsKey("--strict"));
+                Optional.ofNullable(period.get("--until")).map(Moment::parse), expected, Optional.empty());
             views.put("library", library.check(request).stream().flatMap(cluster -> cluster.controls().stream())
                 .map(control -> control.result().name()).toList());
         }
@@ -229,12 +220,12 @@ final class VerdictLaws {
         }
     }
 
-    private void halves(Path folder, List<String> points, Map<String, String> options) {
+    private void halves(Path folder, List<String> points) {
         List<Map<String, String>> periods = Stream.of(List.of(0, 3), List.of(0, 1), List.of(2, 3))
-            .map(ends -> both(options, Map.of("--since", points.get(ends.get(0)), "--until", points.get(ends.get(1))))).toList();
+            .map(ends -> Map.of("--since", points.get(ends.get(0)), "--until", points.get(ends.get(1)))).toList();
         List<Boolean> passed = periods.stream().map(period -> passes(folder, period)).toList();
         expect(Law.HALVES, passed.get(0) == (passed.get(1) && passed.get(2)),
-            () -> folder + " " + options + points + " " + passed
+            () -> folder + " " + points + " " + passed
                 + run("check", folder, periods.get(passed.indexOf(false))).out());
     }
 

@@ -230,12 +230,11 @@ class WitnessesTest {
     }
 
     @Test
-    void aStrictCheckOnlyTakesAStatementThatNamesTheMoment() {
+    void aStatementCanNameItsMoment() {
         String copies = WrittenCopies.write(folder, DYNAMIC + "lead 2 epoch 2 by 2 3; noop 5", "123").toString();
 
-        SeriesChecks.assertVerdict("INCOMPLETE", "--accept election-at-10=REASON",
-            Ran.run("check", copies, "--strict", "--accept", STATEMENT));
-        SeriesChecks.assertVerdict("PASS", "1 statement", Ran.run("check", copies, "--strict", "--accept", "election-at-10=812"));
+        SeriesChecks.assertVerdict("INCOMPLETE", "--accept election-at-10=REASON", Ran.run("check", copies));
+        SeriesChecks.assertVerdict("PASS", "1 statement", Ran.run("check", copies, "--accept", "election-at-10=812"));
         assertEquals(2, Ran.run("check", copies, "--accept", "election-at-11=812").code());
     }
 

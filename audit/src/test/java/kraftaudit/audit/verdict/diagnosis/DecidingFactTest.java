@@ -260,7 +260,7 @@ class DecidingFactTest {
                 }
             }
         }
-        assertEquals(0, Ran.run("check", "--strict", folder.toString()).code());
+        assertEquals(0, Ran.run("check", folder.toString()).code());
         assertFalse(Ran.run("voters", "--changes", folder.toString()).flat().contains("gap"));
         for (Path file : ofOneHour) {
             Files.delete(file);

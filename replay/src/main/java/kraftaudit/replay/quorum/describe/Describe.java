@@ -139,20 +139,20 @@ public final class Describe {
         return current(branch, watermarks.evenIfLost(highWatermark).orElseThrow().lastAppended(highWatermark));
     }
 
-    /** The high watermark is the upper bound of its range. While a change may have taken effect, the old voters are listed. */
+    /** The high watermark is the lower bound of its range. While a change may have taken effect, the old voters are listed. */
     private Description atTime(long time, QuorumAnswer then) throws IOException {
         long logEnd = then.highWatermark().logEnd();
         long atLeast = then.highWatermark().atLeast();
         boolean isOpen = then.committed().candidates().size() > 1 && span(atLeast).flatMap(VoterSpan::voters).isPresent();
-        long highWatermark = then.highWatermark().atMost();
-        Description.Current current = currentAt(Math.max(logEnd, highWatermark));
+        long atMost = then.highWatermark().atMost();
+        Description.Current current = currentAt(Math.max(logEnd, atMost));
         if (current.voters().isPresent() && then.currentVoters().isEmpty()) {
             current = new Description.Current(Optional.empty(), false, Reason.Plain.CLOCKS_DIFFER);
         } else if (then.change().filter(change -> change.state() == QuorumAnswer.Change.State.LOST).isPresent()) {
             current = lost(current, then.change().get().to());
         }
-        Description plain = description(OptionalLong.of(highWatermark), highWatermark, branch.held().epochAt(logEnd - 1),
-            committed(isOpen ? atLeast : highWatermark), current, OptionalLong.empty());
+        Description plain = description(OptionalLong.of(atLeast), atLeast, branch.held().epochAt(logEnd - 1),
+            committed(isOpen ? atLeast : atMost), current, OptionalLong.empty());
         if (then.leader().isEmpty()) {
             return withoutHighWatermark(plain, OptionalInt.empty(), Reason.Plain.NO_WORKING_LEADER);
         }
@@ -165,7 +165,7 @@ public final class Describe {
         }
         Optional<Branch> tail = watermarks.tail(logEnd);
         if (tail.isPresent()) {
-            return description(plain.asked(), highWatermark, epoch, plain.committed(),
+            return description(plain.asked(), atLeast, epoch, plain.committed(),
                 current(tail.get(), new LogEnds(history, tail.get()).at(time) - 1), OptionalLong.empty());
         }
         return plain;
