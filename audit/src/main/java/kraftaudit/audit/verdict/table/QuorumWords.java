@@ -85,7 +85,12 @@ public final class QuorumWords {
     }
 
     /** A clause if the proof of a high watermark needs what no file can confirm. */
-    public static Optional<String> assumes(VoterAnswer answer, long highWatermark) {
+    private static Optional<String> assumes(VoterAnswer answer, long highWatermark) {
+        return assumes(answer, highWatermark, "high watermark " + highWatermark);
+    }
+
+    /** @param proven what the reader was told to be proven by it */
+    public static Optional<String> assumes(VoterAnswer answer, long highWatermark, String proven) {
         // A record that no leader exposed is proven by counting the voters that hold it.
         Stream<Assumption> ofCount = answer.branch().proofsOf(Math.max(0, highWatermark - 1)).stream()
             .filter(proof -> answer.isOnlyDurable())
@@ -93,8 +98,7 @@ public final class QuorumWords {
         List<String> assumptions = Stream.concat(answer.assumptions(highWatermark).stream(), ofCount).map(ProofNames::of)
             .toList();
         return assumptions.isEmpty() ? Optional.empty()
-            : Optional.of("the proof of high watermark " + highWatermark + " assumes that "
-                + String.join(", and that ", assumptions));
+            : Optional.of("the proof of " + proven + " assumes that " + String.join(", and that ", assumptions));
     }
 
     private static String whyVotersAreOpen(VoterAnswer answer) {

@@ -205,7 +205,7 @@ public final class QuorumText {
                 + Names.number(asked) + ".");
         }
         Stream<String> ofProof = Watermarks.at(table.cluster().analysis().quorum(), asked).stream()
-            .flatMap(one -> QuorumWords.assumes(one, asked).stream())
+            .flatMap(one -> QuorumWords.assumes(one, asked, "these voters").stream())
             .map(clause -> English.sentences(List.of(clause)) + ".");
         Stream.concat(askedFor.answers(table.cluster()).stream().flatMap(one -> AnswerWords.assumptions(one).stream()), ofProof)
             .distinct()
