@@ -13,7 +13,6 @@
 #
 #   kubectl exec POD -c kraft-collect -- kraft-audit collect --status /evidence
 #
-# The collector was run beside real Kafka, but not on Kubernetes.
 - name: kraft-collect
   image: IMAGE
   restartPolicy: Always

@@ -1,5 +1,4 @@
 # Alerts on the metrics that kraft-collect.cron exports. They suit a collector with --follow, and one that runs daily.
-# They are tested with `promtool test rules`, but were not run in a server.
 groups:
   - name: kraft-collect
     rules:

@@ -8,7 +8,7 @@
 # With Kafka's defaults, daily captures miss up to a day of every week: all nodes start a new segment after 7 days, and a large
 # cluster deletes the old one within an hour. Set metadata.max.retention.bytes=-1 on the controllers to keep it for another week,
 # which takes room for two segments and 168 checkpoints. Do not audit with --stopped if some captures are plain copies of running
-# nodes. This script was tested only with mocks of ssh and kubectl.
+# nodes.
 set -u; umask 077
 folder=$1; shift
 stamp=$(date -u +%Y-%m-%dT%H%M%S); result=0

@@ -36,10 +36,6 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares the verdict of {@code check} on simulated captures with what really happened. A campaign prints the counts.
- *
- * <p>Result: all 2,770 high watermarks of 277 passing captures were true, and 106 of those captures were aged by the retention
- * rules of Kafka. No split (39), lost change (11) or missing record (293) passed, and no healthy history failed. Many captures
- * are too sparse to pass.
  */
 class SimulatedVerdictsTest {
     private final List<String> faults = new ArrayList<>();

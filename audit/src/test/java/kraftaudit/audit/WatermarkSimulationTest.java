@@ -42,9 +42,6 @@ import org.junit.jupiter.api.Test;
 /**
  * Compares the answer for every high watermark of every branch, and for times before, within and after the copies, with what
  * happened. {@code -Dhistories=N -Dseed=FIRST} turns it into a campaign, which prints its counts.
- *
- * <p>Result, with changing static quorums: 3 of 1,753 captures had a wrong answer, each under an assumption that no file can
- * confirm.
  */
 class WatermarkSimulationTest {
     private final List<String> faults = new ArrayList<>();

@@ -11,9 +11,6 @@ import tools.jackson.databind.ObjectMapper;
  * Compares {@code voters} and {@code describe} with the live quorum, on the histories of {@code aged-campaign breaks}: with the
  * later copies, with both captures, and with the collected folders. None may be wrong, at most 5% may be undecided, and
  * {@code check} must not pass across lost commits if it has the earlier records.
- *
- * <p>Result: all 60 cases from 20 histories on Kafka 3.6, 3.9 and 4.4 agreed with the live quorum. These clusters have no
- * brokers.
  */
 public final class PresentJudge {
     private PresentJudge() {

@@ -26,9 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Applies {@link PresentLaws} to captured and to simulated clusters.
- *
- * <p>Result: none of 262 simulated histories had a wrong PASS. In two, a clone with the addresses of the original was taken for a
- * restore, and so the leader was wrong.
  */
 class PresentLawsTest {
     private final PresentLaws laws = new PresentLaws();

@@ -22,9 +22,6 @@ import kraftaudit.simulation.restart.RestartCampaign;
 
 /**
  * Gives the simulation of restarts the product's own planner, which merges, orders and drops the steps, and its gate.
- *
- * <p>Result: the plans for 50,000 crashes all pass. Compaction gaps in every complete replica can keep a partition offline. A
- * copy that is recommended for a recovery can lack records, and the plan says so.
  */
 public final class PlannedRestarts implements Advisor, RepairSteps.Calls {
     /** Takes the first seed and the number of histories. */
