@@ -52,7 +52,7 @@ public final class CommandLineTool {
             "Times are UTC unless you give --zone. A time without a date, such as 02:13, means the last such",
             "time in the log.",
             "An argument @FILE stands for the arguments in that file; write a PATH that begins with @ as ./@x.", "",
-            "Exit codes: 0 no finding as severe as --fail-on, 1 findings, 2 wrong usage or Java does not start,",
+            "Exit codes: 0 nothing serious enough to fail (see --fail-on), 1 findings, 2 wrong usage or Java does not start,",
             "3 input unreadable, nothing found or output not written, 70 a bug in kraft-audit.", "",
             "Examples:",
             "  kraft-audit audit /captures/incident-42                   what is wrong, and what to do",

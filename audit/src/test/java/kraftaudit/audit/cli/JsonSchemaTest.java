@@ -49,7 +49,8 @@ class JsonSchemaTest {
         for (Map.Entry<String, Class<?>> document : CommandLineTool.documents().entrySet()) {
             JsonNode schema = JSON.readTree(published(document.getKey()).toFile());
             if (document.getValue().isRecord()) {
-                assertEquals(JsonSchemas.of(document.getKey(), document.getValue()), schema, document.getKey());
+                assertEquals(JsonSchemas.of(document.getKey(), document.getValue()), schema,
+                    document.getKey() + "; -Dgolden.rewrite=true writes the schema again");
             }
         }
     }

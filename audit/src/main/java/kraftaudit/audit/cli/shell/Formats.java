@@ -28,8 +28,8 @@ public record Formats(List<String> columns, Map<String, Class<?>> documents, Lis
     public List<String> help(String command) {
         List<String> paragraphs = new ArrayList<>();
         if (!columns().isEmpty()) {
-            paragraphs.add("CSV, version 1: RFC 4180 in UTF-8 with a header row and CRLF; times in ISO 8601, UTC; new columns "
-                + "are only added at the end. Text that begins with = + - @, tab or CR gets a leading ', numbers never; "
+            paragraphs.add("CSV, version 1: RFC 4180 in UTF-8 with a header row and CRLF; times in ISO 8601, UTC; columns "
+                + "can be added, so read them by name. Text that begins with = + - @, tab or CR gets a leading ', numbers never; "
                 + "--csv-raw turns that off.");
             paragraphs.add("Its columns: " + String.join(", ", columns()));
         }

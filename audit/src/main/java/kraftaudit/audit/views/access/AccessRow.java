@@ -33,7 +33,7 @@ public record AccessRow(
     @Means("The high watermark at which it ended.") OptionalLong untilHighWatermark,
     Optional<Status> status,
     @Means("What decides it, as a code such as SUPER_USER.") Ruling.Reason reason,
-    @Means("What else the answer depends on. The command `explain conditions` describes each code.")
+    @Means("What else the answer depends on. The manual describes each code, in docs/compliance.md.")
     List<Ruling.Condition> conditions,
     List<DecidingAcl> acls,
     @Means(COMMITTED) boolean committed) {

@@ -122,7 +122,7 @@ class GlossaryTest {
                 section = term.section();
                 page.append("\n## ").append(section).append("\n\n| term | meaning |\n|---|---|\n");
             }
-            page.append("| ").append(String.join(", ", term.names())).append(" | ").append(GeneratedPage.cell(term.meaning()))
+            page.append("| ").append(String.join(", ", term.names())).append(" | ").append(withLink(term.meaning()))
                 .append(" |\n");
         }
         page.append("\n## Explained elsewhere\n\n`explain` also knows Kafka's own terms, the other labels of a report, "
@@ -130,6 +130,10 @@ class GlossaryTest {
             + "| terms | see |\n|---|---|\n");
         ELSEWHERE.forEach(place -> page.append("| %s | %s |\n".formatted(String.join(", ", place.terms()), place.page())));
         GeneratedPage.check("glossary.md", page.toString());
+    }
+
+    private static String withLink(String meaning) {
+        return GeneratedPage.cell(meaning).replaceFirst("See docs/(\\S+)\\.$", "[More]($1)");
     }
 
     /** Terms that the manual's glossary only names, because another page explains them. */
