@@ -37,7 +37,7 @@ public final class SettingValues {
         .flatMap(one -> Stream.concat(one.defaultValue().stream(), one.limit("in").stream())).flatMap(SettingValues::entries)
         .filter(entry -> !entry.matches("[0-9]*")).map(entry -> entry.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
     /** The name of a setting, or of a variable that holds one. A long number is more likely a part of a password. */
-    private static final Pattern KEY = Pattern.compile("(?!.*(?<![0-9])(?!256|512)[0-9]{3})"
+    private static final Pattern KEY = Pattern.compile("(?!.*(?<![0-9])(?!256|512)[0-9]{3}|.*[._][0-9]{2}$)"
         + "(?:[a-z][\\w-]*+(?:\\.[\\w-]++){1,20}+|[A-Z][A-Z0-9]*+(?:_++[A-Z0-9]++){1,20}+)");
     /** For the endings of the keys whose values the operator chooses, what an entry has to look like. */
     private static final List<Form> FORMS = List.of(

@@ -42,7 +42,7 @@ final class Placeholders implements KnownText.Hider {
         }
 
         OfRun alsoHiding(Map<String, Removed> values) {
-            return new OfRun(words, removals, early,
+            return new OfRun(words, removals, Replacements.of(values, (text, _) -> !words.cover(text)),
                 Replacements.of(values, (_, removed) -> removed.secret().reach() == Secret.Reach.EXCEPTIONS),
                 Replacements.of(values, (_, removed) -> removed.secret().reach() == Secret.Reach.EVERYWHERE));
         }
@@ -77,7 +77,7 @@ final class Placeholders implements KnownText.Hider {
     public String value(String key, String value) {
         return run.removals().placeholderOf(value).orElseGet(() -> {
             awaitEarlierFiles.run();
-            return run.removals().removeFromLog(key, value, words, file + ":" + line);
+            return run.removals().removeFromLog(key, value, words, file, line);
         });
     }
 

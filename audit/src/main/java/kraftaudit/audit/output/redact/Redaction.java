@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.KafkaJars;
@@ -132,7 +133,8 @@ public final class Redaction {
         FinalSearch search = new FinalSearch(folder.unfinished(), removals, summary.alsoNames, progress::read);
         Set<String> searched = new TreeSet<>(copy.names());
         searched.removeAll(marks);
-        List<String> withValues = search.logsWithValues(List.copyOf(searched), logs.keySet(), words);
+        List<String> withValues = Stream.concat(search.logsWithValues(List.copyOf(searched), logs.keySet(), words).stream(),
+            logs.keySet().stream().filter(name -> removals.hasPhraseFrom(logs.get(name).name()))).distinct().sorted().toList();
         if (!withValues.isEmpty()) {
             new TextLogCopy(copy, editing.alsoHiding(search.hidden()))
                 .copyAll(withValues.stream().map(logs::get).toList(), settings.threads(), bytes -> { });

@@ -45,6 +45,7 @@ final class Removals {
     private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
     private final Map<Subject, Tally> tallies = new LinkedHashMap<>();
     private final Map<String, Removed> spellings = new LinkedHashMap<>();
+    private final Set<String> logsWithPhrases = new HashSet<>();
     private final Set<String> clusterIds;
 
     /** @param clusterIds those in meta.properties, which are unusual and yet no secrets */
@@ -154,14 +155,27 @@ final class Removals {
             .map(known -> PREFIX + known);
     }
 
-    String removeFromLog(String key, String value, KnownWords words, String place) {
+    String removeFromLog(String key, String value, KnownWords words, String file, long line) {
         if (numbers.size() >= MOST_VALUES || placeholderOf(value).isPresent()) {
             return placeholderOf(value).orElse(PREFIX + 0);
         }
         Kind kind = kindOf(key, value);
         Subject subject = new Subject(kind == Kind.POSSIBLE && words.cover(value) ? Kind.SETTING : kind,
             key.isEmpty() ? "a value that Kafka has refused" : shownKey(key));
-        return removeText(value, subject, place, () -> SecretPlaces.secretsOf(key, value));
+        List<Secret> secrets = SecretPlaces.secretsOf(key, value);
+        if (secrets.stream().anyMatch(one -> !knows(one.text()) && isPartlyKnown(one.text(), words))) {
+            logsWithPhrases.add(file);
+        }
+        return removeText(value, subject, file + ":" + line, () -> secrets);
+    }
+
+    private static boolean isPartlyKnown(String text, KnownWords words) {
+        return !words.cover(text) && words.hideOthers(text, _ -> "").chars().anyMatch(Character::isLetterOrDigit);
+    }
+
+    /** Whether a text log has given away a secret that its other lines can have kept in part, which no search would find. */
+    boolean hasPhraseFrom(String log) {
+        return logsWithPhrases.contains(log);
     }
 
     /** How the summary names a key. The known words of a plug-in's key are enough to find it in the original. */

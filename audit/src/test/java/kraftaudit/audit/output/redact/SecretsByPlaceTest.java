@@ -10,10 +10,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import kraftaudit.reader.text.KnownWords;
 import kraftaudit.written.Batches;
 import kraftaudit.written.DataValues;
+import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Slow;
 import org.apache.kafka.common.Uuid;
@@ -41,13 +42,16 @@ class SecretsByPlaceTest {
     /** @param thrown the exceptions of a failed start, separated by {@code <<} */
     private Path node(String settings, String thrown, byte[]... records) {
         hasRecords = records.length > 0;
-        String log = PlantedNode.line("[BrokerServer id=1] Starting broker") + (thrown.isEmpty() ? ""
+        int id = ++nodes;
+        String log = PlantedNode.line("[BrokerServer id=" + id + "] Starting broker") + (thrown.isEmpty() ? ""
             : FATAL + (thrown + "<<").replace("<<", "\n\tat kafka.Kafka.main(Kafka.scala)\nCaused by: ")
                 .replaceAll("Caused by: $", ""));
-        return PlantedNode.empty().segment(0, Batches.data(0, 1, PlantedNode.TIME,
+        return new NodeDirectory().identity("MkU3OEVBNTcwNTJENDM2Qg", id, new Uuid(7, id))
+            .segment(0, Batches.data(0, 1, PlantedNode.TIME,
                 Stream.concat(Stream.of(DataValues.noOp()), Stream.of(records)).toArray(byte[][]::new)))
-            .file("server.properties", NodeFiles.utf8("node.id=1\nprocess.roles=broker\n" + settings.replace("<<", "\n") + "\n"))
-            .file("server.log", NodeFiles.utf8(log)).write(folder.resolve("node" + ++nodes));
+            .file("server.properties", NodeFiles.utf8("node.id=" + id + "\nprocess.roles=broker\n"
+                + settings.replace("<<", "\n") + "\n"))
+            .file("server.log", NodeFiles.utf8(log)).write(folder.resolve("node" + id));
     }
 
     private String copyOf(Path original) throws IOException {
@@ -56,15 +60,29 @@ class SecretsByPlaceTest {
     }
 
     private String reportsOf(Path original) {
-        return Stream.of(hasRecords ? "dump" : "logs --details", "audit --details")
+        return Stream.of("logs --details", hasRecords ? "dump" : "audit --details")
             .map(command -> Run.of(Stream.concat(Stream.of(command.split(" ")), Stream.of(original)).toArray()).words()).toList()
             .toString();
     }
 
-    private void assertGone(String secret, Path original) throws IOException {
-        for (String output : List.of(copyOf(original), reportsOf(original))) {
-            assertFalse(output.toLowerCase(Locale.ROOT).contains(secret.toLowerCase(Locale.ROOT)), secret + " in " + output);
+    /** One capture, with a node for each secret. */
+    private Path nodes(List<String> secrets, Function<String, Path> node) throws IOException {
+        Path capture = Files.createDirectory(folder.resolve("capture" + ++nodes));
+        for (String secret : secrets) {
+            Path written = node.apply(secret);
+            Files.move(written, capture.resolve(written.getFileName()));
         }
+        return capture;
+    }
+
+    private void assertGone(List<String> secrets, Function<String, Path> node) throws IOException {
+        Path original = nodes(secrets, node);
+        String output = (copyOf(original) + reportsOf(original)).toLowerCase(Locale.ROOT);
+        assertEquals(List.of(), secrets.stream().filter(output::contains).toList(), output);
+    }
+
+    private void assertGone(String secret, Path original) throws IOException {
+        assertGone(List.of(secret), _ -> original);
     }
 
     private static byte[] broker(String rack) {
@@ -73,9 +91,10 @@ class SecretsByPlaceTest {
 
     @Test
     void theirWordsAloneWouldKeepTheSecrets() throws IOException {
-        for (String secret : SECRETS) {
-            Path original = node("", "java.io.IOException: rejected " + secret);
-            assertTrue(KnownWords.areKafkas(secret) && copyOf(original).contains(secret) && reportsOf(original).contains(secret));
+        Path original = nodes(SECRETS, secret -> node("", "java.io.IOException: rejected " + secret));
+
+        for (String output : List.of(copyOf(original), reportsOf(original))) {
+            assertEquals(SECRETS, SECRETS.stream().filter(output::contains).toList(), output);
         }
     }
 
@@ -86,37 +105,46 @@ class SecretsByPlaceTest {
         "sasl.jaas.config=a.Module required pin=\"%s\";", "authorizer.class.name=%s", "super.users=User:admin:%s",
         "advertised.listeners=PLAINTEXT://svc:%s@kafka-1:9092", "listeners=PLAINTEXT://kafka-1:9092:%s"})
     void whatASettingGivesAwayIsHiddenInTheLogs(String setting) throws IOException {
-        for (String secret : SECRETS) {
-            assertGone(secret, node(setting.formatted(secret), "java.io.IOException: rejected " + secret));
-        }
+        assertGone(SECRETS, secret -> node(setting.formatted(secret), "java.io.IOException: rejected " + secret));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"java.net.URISyntaxException: Illegal character in authority at index 28: https://svc:%1$s @idp/push",
-        "java.net.MalformedURLException: unknown protocol: svc:%2$s@idp/token",
+        "java.net.MalformedURLException: unknown protocol: svc:%1$s@idp/token",
         "java.nio.file.NoSuchFileException: %1$s", "java.lang.ClassNotFoundException: %1$s",
         "org.apache.kafka.common.KafkaException: Failed to load SSL keystore /etc/k.p12 of type %1$s"
             + "<<java.security.KeyStoreException: %1$s not found",
         "org.apache.kafka.common.config.ConfigException: Invalid value %1$s for configuration log.cleaner.enable: Expected",
+        "java.lang.IllegalArgumentException: Could not find or load main class %1$s",
         "java.lang.IllegalArgumentException: Value not specified for key '%1$s' in JAAS config",
         "javax.security.auth.login.LoginException: No LoginModule found for %1$s",
         "java.lang.IllegalArgumentException: expected a string in format principalType:principalName but got %1$s",
         "org.apache.kafka.common.errors.InvalidConfigurationException: Unknown topic config name: %1$s"})
     void whatOnlyALogGivesAwayIsHidden(String thrown) throws IOException {
-        for (String secret : SECRETS) {
-            assertGone(thrown.contains("%2") ? secret.replace(' ', '.') : secret,
-                node("", thrown.formatted(secret, secret.replace(' ', '.'))));
-        }
+        List<String> secrets = SECRETS.stream().map(one -> thrown.contains("protocol") ? one.replace(' ', '.') : one).toList();
+        assertGone(secrets, secret -> node("", thrown.formatted(secret)));
     }
 
     @Test
     void whatARecordGivesAwayIsHidden() throws IOException {
-        for (String secret : SECRETS) {
-            String thrown = "java.io.IOException: rejected " + secret;
-            assertGone(secret, node("", thrown, PlantedNode.config(secret, "x")));
-            assertGone(secret, node("", thrown, PlantedNode.config("ssl.keystore.password", secret)));
-            assertGone(secret, node("broker.rack=eu-1a # vpn " + secret, "", broker("eu-1a # vpn " + secret)));
-        }
+        String thrown = "java.io.IOException: rejected ";
+        assertGone(SECRETS, secret -> node("", thrown + secret, PlantedNode.config(secret, "x")));
+        assertGone(SECRETS, secret -> node("", thrown + secret, PlantedNode.config("ssl.keystore.password", secret)));
+        assertGone(SECRETS, secret -> node("broker.rack=eu-1a # vpn " + secret, "", broker("eu-1a # vpn " + secret)));
+    }
+
+    @Test
+    void aPassphraseThatOnlyALogGivesAwayLeavesNoneOfItsKnownWords() throws IOException {
+        assertGone("yellow", node("", "org.apache.kafka.common.KafkaException: Failed to load SSL keystore /etc/k.p12 of type "
+            + "zqhorse yellow<<java.security.KeyStoreException: zqhorse yellow not found"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Failed authentication with /10.0.0.1 (Unsupported SASL mechanism PLAIN)",
+        "Failed to load SSL keystore /etc/k.p12 of type JKS for configuration Invalid dynamic configuration",
+        "Principal User:admin@EXAMPLE.COM of 1@kafka:9093 got kafka.server.KafkaConfig@16235860"})
+    void whatHasItsFormStays(String message) throws IOException {
+        assertTrue(copyOf(node("", "java.io.IOException: " + message)).contains(message));
     }
 
     @Test

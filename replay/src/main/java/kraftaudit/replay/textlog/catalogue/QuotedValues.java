@@ -18,6 +18,8 @@ final class QuotedValues {
     /** No form makes it harmless. */
     private static final String ANY = "";
     private static final String VALUE = "(?<value>.{1,1000}?)";
+    /** Up to the end of the sentence, which another message can have wrapped. */
+    private static final String REST = "(?<value>.+?)(?=[).]{0,3}(?: for configuration |$))";
     private static final String KEY = "(?<key>" + DOTTED + ")";
     private static final String LOCATION = "ssl.keystore.location";
     private static final String CLASS = "principal.builder.class";
@@ -26,43 +28,48 @@ final class QuotedValues {
 
     private static final List<Sentence> SENTENCES = List.of(
         new Sentence("Invalid value ", "(?<value>(?:(?!Invalid value ).){1,1000}?) for configuration " + KEY, NAMED),
-        new Sentence("set configuration ", KEY + " to (?<value>.+)", NAMED),
+        new Sentence("set configuration ", KEY + " to " + REST, NAMED),
         new Sentence("name='", KEY + "', (?:configOperation=[0-9], )?value='" + VALUE + "'[,)]", NAMED),
         new Sentence("configProps {", "", "(?:\\{|, )" + KEY + "=" + VALUE + "(?=, [\\w.-]++=|}(?: |$))", NAMED),
         new Sentence("new configuration : ", "", "(?:: |,)" + KEY + " -> " + VALUE + "(?=,[\\w.-]++ -> |$)", NAMED),
         new Sentence("new configuration : ", "", "(?:: |,)(?<value>[^,:]{1,200}?) -> ", AS_KEY),
         new Sentence(" from entry ", VALUE + " for the configuration " + KEY, NAMED),
         new Sentence("Invalid security protocol `", VALUE + "` defined in", "security.inter.broker.protocol"),
-        new Sentence("SecurityProtocol.", "No enum constant ", "[\\w.]{1,100}SecurityProtocol\\.(?<value>.+)",
+        new Sentence("SecurityProtocol.", "No enum constant ", "[\\w.]{1,100}SecurityProtocol\\." + REST,
             "security.inter.broker.protocol"),
         new Sentence("broker listeners from '", VALUE + "': ", "listeners"),
         new Sentence("Unable to parse ", VALUE + " to a broker endpoint", "listeners"),
-        new Sentence("Invalid url in bootstrap.servers: ", "(?<value>.+)", "controller.quorum.bootstrap.servers"),
-        new Sentence("principalType:principalName but got ", "(?<value>.+)", "super.users"),
+        new Sentence("Invalid url in bootstrap.servers: ", REST, "controller.quorum.bootstrap.servers"),
+        new Sentence("principalType:principalName but got ", REST, "super.users"),
         new Sentence("SSL keystore ", VALUE + " of type ", LOCATION),
-        new Sentence("SSL keystore ", ".{1,1000}? of type (?<value>.+)", "ssl.keystore.type"),
-        new Sentence("key store could not be obtained: ", "(?<value>.+)", LOCATION),
+        new Sentence("SSL keystore ", ".{1,1000}? of type " + REST, "ssl.keystore.type"),
+        new Sentence("key store could not be obtained: ", REST, LOCATION),
         new Sentence("PEM key store ", "(?<value>\\S++)$", LOCATION),
         new Sentence(" not available", "(?:^|: )", "(?<value>[^:]{1,200}?) (?:KeyStore|SSLContext|SecureRandom|KeyManagerFactory"
             + "|TrustManagerFactory) not available", "ssl.protocol"),
-        new Sentence("no such provider: ", "(?<value>.+)", "ssl.provider"),
-        new Sentence("Unsupported CipherSuite: ", "(?<value>.+)", "ssl.cipher.suites"),
-        new Sentence("Unsupported protocol: ", "(?<value>.+)", "ssl.protocol"),
-        new Sentence("Unsupported SASL mechanism ", "(?<value>.+)", "sasl.enabled.mechanisms"),
+        new Sentence("no such provider: ", REST, "ssl.provider"),
+        new Sentence("Unsupported CipherSuite: ", REST, "ssl.cipher.suites"),
+        new Sentence("Unsupported protocol: ", REST, "ssl.protocol"),
+        new Sentence("Unsupported SASL mechanism ", REST, "sasl.enabled.mechanisms"),
         new Sentence("Class ", VALUE + " (?:could not|cannot) be found", CLASS),
-        new Sentence("No LoginModule found for ", "(?<value>.+)", CLASS),
+        new Sentence("No LoginModule found for ", REST, CLASS),
         new Sentence("contains a URL (", VALUE + "\\) that ", "sasl.oauthbearer.token.endpoint.url"),
         new Sentence("For input string: \"", "(?<value>.{1,1000})\"", "log.cleaner.min.cleanable.ratio"),
         new Sentence("?", "https?://[^\\s?]{1,500}+\\?", "(?<value>[^\\s)\"']++)", ANY),
-        new Sentence("Invalid rule: ", "(?<value>.+)", ANY),
+        new Sentence("Invalid rule: ", REST, ANY),
         new Sentence("Value not specified for key '", "(?!password'|username')" + VALUE + "' in JAAS", ANY),
         new Sentence("module control flag '", VALUE + "' in JAAS", ANY),
         new Sentence("], found [", VALUE + "]$", ANY),
+        new Sentence("message format: ", "Invalid SCRAM [a-z ]{1,20} message format: ", REST, ANY),
+        new Sentence("load main class ", "(?![\\w$]+\\.[\\w.$]+$)" + REST, CLASS),
+        new Sentence("Unrecognized VM option '", "(?![+-]?[A-Z]\\w*(?:=\\w{0,5})?')" + VALUE + "'", ANY),
+        new Sentence("agent library ", "(?![A-Za-z][A-Za-z0-9]* |\\S*/)" + VALUE + " on the library path", ANY),
         new Sentence("Malformed JWT provided (", VALUE + "\\); ", PASSWORD),
         new Sentence("Bearer ", "(?<value>[\\w.~+/=-]*[0-9._-][\\w.~+/=-]*\\w=*)", PASSWORD),
         new Sentence("pass", "(?:(?<!\\S)--?[a-z-]{0,20}pass(?:word)? |password ['\"])", "(?<value>[^\\s'\"]++)", PASSWORD),
-        new Sentence(" config name: ", "(?<value>.+)", AS_KEY),
+        new Sentence(" config name: ", REST, AS_KEY),
         new Sentence("set configuration ", VALUE + " to ", AS_KEY),
+        new Sentence("These configurations '[", "", "(?:'\\[|, )(?<value>[^,]{1,200}?)(?=, |]')", AS_KEY),
         new Sentence("Config(name='", VALUE + "', (?:configOperation|value)=", AS_KEY));
 
     /**

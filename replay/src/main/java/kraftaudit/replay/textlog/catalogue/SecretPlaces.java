@@ -30,6 +30,8 @@ public final class SecretPlaces {
     private static final String REFUSED = "configProps {";
     private static final String NAME_OF_PAIR = "name='";
     private static final int LONGEST_KEY = 250;
+    /** A longer value probably has the rest of a message. */
+    private static final int LONGEST_MISPLACED = 300;
     /** Programs make these, so if two words of a sentence follow such a label, it only says what the sentence is about. */
     private static final Pattern GENERATED = Pattern.compile("(?i).*(?:token|credentials?|authorization|license|cookie)");
     private static final Pattern SENTENCE = Pattern.compile(" ([A-Za-z]++ [A-Za-z]++)(?![\\w-])");
@@ -116,8 +118,8 @@ public final class SecretPlaces {
      */
     public static List<Secret> secretsOf(String key, String value) {
         if (!SettingSecrets.isPassword(key, value)) {
-            return SettingSecrets.of(key, value).stream()
-                .filter(one -> one.isPassword() || SettingValues.isHarmless(key) || key.isEmpty()).map(SecretPlaces::ofLog)
+            boolean isMisplaced = value.length() <= LONGEST_MISPLACED && (SettingValues.isHarmless(key) || key.isEmpty());
+            return SettingSecrets.of(key, value).stream().filter(one -> one.isPassword() || isMisplaced).map(SecretPlaces::ofLog)
                 .toList();
         }
         String first = Stream.of(value.split("[\\s,;\"'(){}\\[\\]\\\\]+", 3)).filter(word -> !word.isEmpty())
