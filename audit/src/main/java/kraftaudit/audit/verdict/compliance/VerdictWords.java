@@ -147,7 +147,8 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, List<
         String covered = ". The copies cover " + CoverageSentences.share(coverage) + " of the period, and Kafka's rules "
             + "exclude a change in the rest.";
         if (coverage.isComplete()) {
-            covered = coverage.period().equals(AskedPeriod.UNBOUNDED) ? " for the time that the copies hold."
+            covered = coverage.period().equals(AskedPeriod.UNBOUNDED)
+                ? " for the time that the copies hold" + Times.ifKnown(", which begins at ", coverage.from()) + "."
                 : ", and the copies cover the whole period.";
         }
         Optional<String> part = CoverageSentences.judgedPart(coverage);

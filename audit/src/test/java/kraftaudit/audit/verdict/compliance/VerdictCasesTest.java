@@ -251,8 +251,9 @@ class VerdictCasesTest {
         assertEquals("PASS", result("voters-known", "", folder));
         Files.createFile(folder.resolve("node1/data/" + LOG + "00000000000000001030.snapshot"));
         assertEquals("INCOMPLETE", result("voters-known", "", folder));
-        assertSays("PASS Every control that applies passed for the time that the copies hold. This relies on 1 statement",
-            run("check --static-voters 1,2,3", folder));
+        Ran stated = run("check --static-voters 1,2,3", folder);
+        assertSays("PASS Every control that applies passed for the time that the copies hold, which begins at 20", stated);
+        assertSays("This relies on 1 statement", stated);
         assertSays("1, 2, 3 (stated by the operator)", run("voters --static-voters 1,2,3", folder));
     }
 
