@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import kraftaudit.reader.batch.Batches;
+import kraftaudit.reader.batch.Fingerprints;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
@@ -115,12 +116,14 @@ public final class CaptureSecrets {
             .filter(secret -> secret.reach() != Secret.Reach.NOWHERE).toList();
     }
 
-    /** Those of the dynamic settings. Only the files that have any are read again. */
+    /** Those of the dynamic settings. Only the files that have any are read again, and of equal ones only the first. */
     static Set<Secret> inRecords(List<Scan> scans, Schemas schemas) {
         Set<Secret> secrets = new HashSet<>();
         Decoder decoder = new Decoder(schemas, false);
         DecodedRecord fields = new DecodedRecord();
-        for (Scan scan : scans.stream().filter(one -> one.recordCounts().containsKey(CONFIG)).toList()) {
+        Set<Fingerprints> read = new HashSet<>();
+        for (Scan scan : scans.stream().filter(one -> one.recordCounts().containsKey(CONFIG) && read.add(one.fingerprints()))
+                .toList()) {
             try {
                 long left = scan.recordCounts().get(CONFIG);
                 for (Batches batches = Batches.open(scan, 0, Long.MAX_VALUE).withoutNoOps(); left > 0 && batches.nextBatch();) {

@@ -26,16 +26,13 @@ public final class SettingValues {
     /** After the host come only a port and the groups of an IPv6 address. */
     private static final String ADDRESS = "(?:[^:]*+://)?[^:]*+"
         + "(?::-?(?:[0-9]{1,3}(?:\\.[0-9]{1,3}){3}|\\p{XDigit}{0,6})(?:%[\\w.-]+)?]?)*";
+    private static final Pattern NO_NAME = Pattern.compile("[0-9.-]*|true|false");
     /** Such as JKS, SCRAM-SHA-512 or SunJSSE. */
     private static final Pattern CONSTANT = Pattern.compile("(?!.*[0-9]{4}).*[A-Z]{2}.*");
     /** What any setting can have: a reference, a version, or the name of a mechanism or a format in any case. */
     private static final Pattern USUAL = Pattern.compile("(?i)|[0-9]{1,3}(?:\\.[0-9]{1,2}){0,3}(?:-IV[0-9])?|true|false"
         + "|kafka|plain|oauthbearer|scram(?:.?sha.?[0-9]{1,3})?|pkcs1[12]|p12|pem|jceks|bcfks|tls|debug|trace"
         + "|read_(?:un)?committed");
-    /** In lower case, the entries of all defaults and choices. */
-    private static final Set<String> OF_DEFINITIONS = Definitions.all().stream()
-        .flatMap(one -> Stream.concat(one.defaultValue().stream(), one.limit("in").stream())).flatMap(SettingValues::entries)
-        .filter(entry -> !entry.matches("[0-9]*")).map(entry -> entry.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
     /** The name of a setting, or of a variable that holds one. A long number is more likely a part of a password. */
     private static final Pattern KEY = Pattern.compile("(?!.*(?<![0-9])(?!256|512)[0-9]{3}|.*[._][0-9]{2}$)"
         + "(?:[a-z][\\w-]*+(?:\\.[\\w-]++){1,20}+|[A-Z][A-Z0-9]*+(?:_++[A-Z0-9]++){1,20}+)");
@@ -61,6 +58,15 @@ public final class SettingValues {
         Definitions.RELEASES.stream().flatMap(release -> Definitions.features(release).keySet().stream()))
         .flatMap(keys -> keys).collect(Collectors.toUnmodifiableSet());
 
+    /** Read at the first use. */
+    private static final class Defined {
+        /** In lower case, the entries of all defaults and choices that are no numbers. */
+        static final Set<String> WORDS = Definitions.all().stream()
+            .flatMap(one -> Stream.concat(one.defaultValue().stream(), one.limit("in").stream()))
+            .filter(text -> !text.isEmpty() && !Character.isDigit(text.charAt(0))).flatMap(SettingValues::entries)
+            .map(entry -> entry.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+    }
+
     private record Form(Pattern keys, Pattern entry) {
         Form(String endings, String entry) {
             this(Pattern.compile("(?:.*\\.)?(?:" + endings + ")"), Pattern.compile(entry, Pattern.DOTALL));
@@ -75,11 +81,11 @@ public final class SettingValues {
     }
 
     private static Stream<String> entries(String value) {
-        return Stream.of(value.split("[,;]")).map(String::strip);
+        return Stream.of(value.replace(';', ',').split(",")).map(String::strip);
     }
 
     private static boolean isUsual(String entry) {
-        return USUAL.matcher(entry).matches() || OF_DEFINITIONS.contains(entry.toLowerCase(Locale.ROOT));
+        return USUAL.matcher(entry).matches() || Defined.WORDS.contains(entry.toLowerCase(Locale.ROOT));
     }
 
     /** A password on a line of its own reads as a key. */
@@ -117,12 +123,12 @@ public final class SettingValues {
 
     /** Whether the value of a key is harmless among these settings, apart from the references in it. */
     public static boolean isShown(String key, Map<String, String> all) {
-        return isHarmless(key) && !Shape.isWithheld(kept(key, all));
+        return isHarmless(key) && (ComparableSettings.isDefault(key, all.get(key)) || !Shape.isWithheld(kept(key, all)));
     }
 
     /** The harmless values that can name something, such as a host or a folder. */
     public static List<String> namesIn(Map<String, String> settings) {
-        return settings.entrySet().stream().filter(one -> !one.getValue().matches("[0-9.-]*|true|false"))
+        return settings.entrySet().stream().filter(one -> !NO_NAME.matcher(one.getValue()).matches())
             .filter(one -> isHarmless(one.getKey(), one.getValue()) && !isStrayName(one.getKey(), settings))
             .map(Map.Entry::getValue).toList();
     }
