@@ -97,8 +97,11 @@ class WatermarkCasesTest {
     void aLaterProofSaysNothingOfAnEarlierTime(String time, long live, boolean open) throws Exception {
         String later = stalledRemoval("later").toString();
         JsonNode answer = Ran.run("describe", "--format=json", "--at", time, later).json().at("/clusters/0/answers/0");
-        assertTrue(answer.get("exposedEnd").asLong() <= live && live <= answer.get("highWatermark").asLong(), answer::toString);
-        assertFalse(answer.get("exposed").asBoolean());
+        long highWatermark = answer.get("highWatermark").asLong();
+        assertTrue(highWatermark <= live && live <= answer.at("/quorum/highWatermarkAtMost").asLong(), answer::toString);
+        assertEquals(answer.at("/quorum/highWatermarkAtLeast").asLong(), highWatermark);
+        assertTrue(answer.get("exposedEnd").asLong() <= highWatermark, answer::toString);
+        assertEquals(answer.get("exposedEnd").asLong() == highWatermark, answer.get("exposed").asBoolean());
         for (String command : List.of("voters", "describe")) {
             assertEquals(open, Ran.run(command, "--at", time, later).flat().contains("changing from 1, 2, 3 to 1, 3"), command);
         }
@@ -206,7 +209,7 @@ class WatermarkCasesTest {
 
     /** Leader 1 wrote the lost change at 20:06:59. In the split, leader 3 wrote nothing but its LeaderChange. */
     @ParameterizedTest
-    @CsvSource({"lost-voter-change, 20:06:59, 1, 52, 3, 4", "lost-voter-change, 20:07:30, null, null, 0, 4",
+    @CsvSource({"lost-voter-change, 20:06:59, 1, 47, 3, 4", "lost-voter-change, 20:07:30, null, null, 0, 4",
         "split-quorum, 07:48:45, 3, null, 0, 5"})
     void describeAtATime(String sample, String time, String leader, String highWatermark, int committed, int current)
         throws Exception {

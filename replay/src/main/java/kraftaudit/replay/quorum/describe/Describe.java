@@ -182,8 +182,10 @@ public final class Describe {
 
     /** What a later leader or a checkpoint proves may have been committed only after that time. */
     private Description byThen(Description ever, long time, long proven) {
-        return new Description(ever.branch(), ever.asked(), ever.highWatermark(), ever.status().map(later -> Status.UNPROVEN),
-            List.of(), ends(proven), ever.leaderEpoch(), ever.leader(), ever.committed(), ever.current(),
+        boolean wasProven = ever.highWatermark() <= proven;
+        return new Description(ever.branch(), ever.asked(), ever.highWatermark(),
+            ever.status().map(status -> wasProven ? status : Status.UNPROVEN), wasProven ? ever.proofs() : List.of(),
+            ends(proven), ever.leaderEpoch(), ever.leader(), ever.committed(), ever.current(),
             DescribedNodes.existingAt(time, ever.nodes(), history), ever.logEndOffset(), ever.pending());
     }
 
