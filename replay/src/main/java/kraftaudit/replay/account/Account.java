@@ -9,6 +9,8 @@ import kraftaudit.replay.account.facts.Loss;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.QuorumSpell;
 import kraftaudit.replay.account.facts.ReleaseMove;
+import kraftaudit.replay.account.facts.Span;
+import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.faults.Faults;
 import kraftaudit.replay.account.faults.Leadership;
 import kraftaudit.replay.account.faults.RecordClock;
@@ -24,6 +26,7 @@ import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.timing.CommitTimes;
 import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Origin;
 
 /**
  * The account of one cluster. Each layer follows from those before it.
@@ -57,13 +60,17 @@ public record Account(List<Fault> faults, List<QuorumSpell> quorum, List<Partiti
                            List<Absence> absences, List<NodeEnd> ends, List<Loss> counted) {
     }
 
-    /** The faults for which the replay has to note the partitions, because they may leave no record. */
+    /**
+     * The faults for which the replay has to note the partitions, because they may leave no record. An orderly stop leaves none
+     * if no leader of the quorum answers it.
+     */
     public static List<Dependencies.Suspicion> suspicions(QuorumEvidence quorum) {
         if (quorum.textLogs().nodes().isEmpty()) {
             return List.of();
         }
-        return new Faults(quorum.cluster(), Leaders.of(quorum, List.of()), quorum.textLogs(), new RecordClock(quorum.cluster()),
-            filesEnd(quorum)).logged().stream().filter(fault -> !fault.mayBeOrderly())
+        Leadership leadership = Leaders.of(quorum, List.of());
+        return new Faults(quorum.cluster(), leadership, quorum.textLogs(), new RecordClock(quorum.cluster()), filesEnd(quorum))
+            .logged().stream().filter(fault -> !fault.mayBeOrderly() || !leadership.wroteAfter(fault.span().from().earliest()))
             .flatMap(fault -> fault.nodes().stream().map(node -> new Dependencies.Suspicion(node, fault.span().from().latest())))
             .toList();
     }
@@ -80,15 +87,27 @@ public record Account(List<Fault> faults, List<QuorumSpell> quorum, List<Partiti
                 replayed.ends())
             .stream().filter(fault -> isOfThisLog(fault, replayed.coverage())).map(fault -> withSkew(fault, quorum)).toList();
         FaultIndex index = new FaultIndex(faults);
-        List<QuorumSpell> spells = new QuorumSpells(quorum, leadership, index, times, filesEnd).all(waits, recorded);
+        List<QuorumSpell> spells = new QuorumSpells(quorum, leadership, index, times, filesEnd).all(waits, recorded).stream()
+            .flatMap(spell -> asFarAsShown(spell.span(), quorum, replayed.coverage()).map(spell::during).stream()).toList();
         List<PartitionSpell> partitions =
-            new PartitionSpells(quorum, replayed, leadership, timeouts, index, recorded, filesEnd).all();
+            new PartitionSpells(quorum, replayed, leadership, timeouts, index, recorded, filesEnd).all().stream()
+                .flatMap(spell -> asFarAsShown(spell.span(), quorum, replayed.coverage()).map(spell::during).stream()).toList();
         List<Loss> losses = new Losses(quorum, replayed, index).all();
         List<IncidentAccount> incidents =
             new Grouping(new Causes(leadership, index), leadership, replayed.health(), recorded, quorum, filesEnd).of(faults,
                 spells, partitions, losses);
         return new Account(faults, spells, partitions, losses, incidents, ReleaseMove.in(Faults.dated(quorum.textLogs())),
             filesEnd);
+    }
+
+    /** A log that a restore or a wipe has replaced shows nothing about the time after its last record. */
+    private static Optional<Span> asFarAsShown(Span span, QuorumEvidence quorum, Coverage coverage) {
+        if (quorum.generation().endedBy().filter(end -> end.kind().isSuccession()).isEmpty()) {
+            return Optional.of(span);
+        }
+        long last = coverage.until().map(Origin::timestamp).orElse(When.LONG_AGO);
+        return span.from().latest() >= last ? Optional.empty()
+            : Optional.of(span.end().earliest() > last ? Span.of(span.from(), When.after(last)) : span);
     }
 
     /** A node's text log can go back to a time before this metadata log was begun. */

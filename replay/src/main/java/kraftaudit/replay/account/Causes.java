@@ -16,6 +16,7 @@ import kraftaudit.replay.account.facts.Loss;
 import kraftaudit.replay.account.facts.NodeState;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.QuorumSpell;
+import kraftaudit.replay.account.facts.TopicImpact;
 import kraftaudit.replay.account.facts.Trigger;
 import kraftaudit.replay.account.facts.VoterStep;
 import kraftaudit.replay.account.facts.When;
@@ -63,23 +64,28 @@ final class Causes {
         }
     }
 
-    /** Of the worst trouble that has a known cause. All lists have the worst first. */
-    Explanation of(List<PartitionSpell> partitions, List<Loss> losses, List<QuorumSpell> heldUp, List<Fault> own, long filesEnd) {
-        Stream<Supplier<Stream<Explanation>>> byRank =
-            Stream.of(() -> losses.stream().filter(Loss::isSerious).map(loss -> of(loss.fault().stream().toList())),
-                () -> partitions.stream().filter(PartitionSpell::isCertain).map(spell -> of(spell.faults())),
-                () -> heldUp.stream().map(this::of), () -> partitions.stream().map(spell -> of(spell.faults())),
-                () -> Stream.of(ofFirst(own)));
+    /**
+     * Of the worst trouble that has a known cause. All lists have the worst first.
+     *
+     * @param impact its first entry is the outage that people are told of
+     */
+    Explanation of(List<TopicImpact> impact, List<PartitionSpell> partitions, List<Loss> losses, List<QuorumSpell> heldUp,
+                   List<Fault> own, long filesEnd) {
+        Optional<TopicImpact> worst = impact.stream().findFirst().filter(TopicImpact::isCertain);
+        Stream<Supplier<Stream<Explanation>>> byRank = Stream.of(
+            () -> worst.stream().flatMap(topic -> partitions.stream().filter(spell -> begins(spell, topic)))
+                .map(spell -> of(spell.faults())),
+            () -> partitions.stream().filter(PartitionSpell::isCertain).map(spell -> of(spell.faults())),
+            () -> heldUp.stream().map(this::of), () -> partitions.stream().map(spell -> of(spell.faults())),
+            () -> Stream.of(ofFirst(own)));
         // What came after the worst trouble had begun did not cause it.
-        long began =
-            Stream
-                .concat(partitions.stream().filter(PartitionSpell::isCertain).map(PartitionSpell::span),
-                    heldUp.stream().map(QuorumSpell::span))
-                .mapToLong(span -> span.from().latest()).findFirst().orElse(When.NEVER);
-        Explanation main = byRank.flatMap(Supplier::get)
-            .filter(one -> !one.triggers().isEmpty() && Trigger.faults(one.triggers()).stream()
-                .allMatch(fault -> fault.span().from().earliest() <= began + TOGETHER_MS))
-            .findFirst().orElseGet(() -> heldUp.stream().map(this::of).findFirst().orElse(Explanation.NONE));
+        long began = Stream.concat(worst.stream().map(TopicImpact::longest), heldUp.stream().map(QuorumSpell::span))
+            .mapToLong(span -> span.from().latest()).findFirst().orElse(When.NEVER);
+        Stream<Explanation> ofOutages = byRank.flatMap(Supplier::get).filter(one -> Trigger.faults(one.triggers()).stream()
+            .allMatch(fault -> fault.span().from().earliest() <= began + TOGETHER_MS));
+        Explanation main =
+            Stream.concat(losses.stream().filter(Loss::isSerious).map(loss -> of(loss.fault().stream().toList())), ofOutages)
+                .filter(one -> !one.triggers().isEmpty()).findFirst().orElse(Explanation.NONE);
         for (QuorumSpell spell : heldUp) {
             Explanation ofQuorum = of(spell);
             if (spell.state() == QuorumSpell.State.NO_COMMITS && spell.span().atMost(filesEnd) >= HOLDS_UP_MS
@@ -97,6 +103,12 @@ final class Causes {
             heldUp.stream().flatMap(spell -> of(spell).faults()));
         return main.with(Stream.concat(own.stream(), harmful).filter(fault -> !named.contains(fault)).distinct()
             .<Factor>map(Factor.OtherFault::new).toList());
+    }
+
+    /** Whether the longest outage of a topic began with a spell. */
+    private static boolean begins(PartitionSpell spell, TopicImpact topic) {
+        return spell.isCertain() && spell.span().from().latest() == topic.longest().from().latest()
+            && spell.partitions().stream().anyMatch(partition -> partition.topic().equals(topic.topic()));
     }
 
     private static boolean isAbout(Factor factor, Set<Fault> faults) {

@@ -190,7 +190,8 @@ final class Grouping {
     private IncidentAccount incident(Group group, TimeIndex<QuorumSpell> margins) {
         group.partitions.sort(Comparator.comparingLong(spell -> spell.span().from().latest()));
         group.losses.sort(Loss.WORST_FIRST);
-        Causes.Explanation why = causes.of(
+        List<TopicImpact> impact = Impacts.of(group.partitions, filesEnd);
+        Causes.Explanation why = causes.of(impact,
             group.partitions.stream().sorted(Comparator.comparingLong(spell -> -length(spell.span()) * spell.partitions().size()))
                 .toList(),
             group.losses, group.quorum.stream().sorted(Comparator.comparingLong(spell -> -length(spell.span()))).toList(),
@@ -206,7 +207,7 @@ final class Grouping {
         Set<Integer> nodes = faults.stream().flatMap(fault -> fault.nodes().stream()).collect(Collectors.toSet());
         List<Milestone> own = milestones.subMap(told.first(), true, Math.max(told.first(), last), true).values().stream()
             .flatMap(List::stream).filter(one -> one.kind() == Milestone.Kind.ELECTED || nodes.contains(one.node())).toList();
-        return new IncidentAccount(span(group), group.time, why.triggers(), why.factors(), Impacts.of(group.partitions, filesEnd),
+        return new IncidentAccount(span(group), group.time, why.triggers(), why.factors(), impact,
             group.losses, faults, quorum, group.partitions, leadership.changes(new Interval(told.first(), last)), own,
             unseen(faults));
     }

@@ -155,7 +155,7 @@ final class PartitionSpells {
         Optional<When> until = until(fault, role, fault.hasEnded() || cameBackNew);
         if (fault.states().equals(Set.of(NodeState.STOPPED))) {
             return Optional.of(new Kind(state, true, new Span(span.from(), until)))
-                .filter(kind -> relieved.isPresent() && kind.span().atLeast(filesEnd) > EFFECT_MS);
+                .filter(kind -> (relieved.isPresent() || !span.lasts()) && kind.span().atLeast(filesEnd) > EFFECT_MS);
         }
         if (fault.isDown() && !fault.mayBeOrderly() || cameBackNew) {
             return Optional.of(new Kind(state, true, new Span(span.from(), until)));
@@ -166,7 +166,9 @@ final class PartitionSpells {
     /** A broker that may have run only held up writes for certain if replication is seen to have failed. */
     private Optional<Kind> whileRunning(Fault fault, Role role, PartitionSpell.State state, Optional<When> until) {
         Span span = fault.span();
-        Optional<Span> unreplicated = fault.reach().replication().filter(_ -> role.hasPartner())
+        // If the leader may have been dead, nothing shows that writes waited for its followers.
+        boolean waited = role.hasPartner() && !(role.led() && fault.states().contains(NodeState.DEAD));
+        Optional<Span> unreplicated = fault.reach().replication().filter(_ -> waited)
             .map(replication -> new Span(replication.from(), until)).filter(time -> time.atLeast(filesEnd) > EFFECT_MS);
         if (unreplicated.isPresent()) {
             return Optional.of(new Kind(PartitionSpell.State.WAITS, true, unreplicated.get()));

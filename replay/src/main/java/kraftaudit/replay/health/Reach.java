@@ -1,7 +1,9 @@
 package kraftaudit.replay.health;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,17 +52,14 @@ public record Reach(int partitions, int lasting, List<Topic> topics, long millis
         if (episodes.isEmpty()) {
             return NONE;
         }
-        Set<Entity> partitions = new HashSet<>(2 * episodes.size());
+        Set<Entity> partitions = new LinkedHashSet<>(2 * episodes.size());
         Set<Entity> lasting = new HashSet<>();
-        Map<Entity, Integer> topics = new LinkedHashMap<>();
         long sum = 0;
         long longest = 0;
         Origin until = episodes.get(0).until(end);
         for (Episode episode : episodes) {
             Entity partition = episode.partition().orElseThrow();
-            if (partitions.add(partition)) {
-                topics.merge(partition.topic(), 1, Integer::sum);
-            }
+            partitions.add(partition);
             if (episode.lasts()) {
                 lasting.add(partition);
             }
@@ -70,11 +69,17 @@ public record Reach(int partitions, int lasting, List<Topic> topics, long millis
             longest = Math.max(longest, lasted);
             until = ended.offset() > until.offset() ? ended : until;
         }
-        List<Topic> ranked = topics.entrySet().stream()
+        return new Reach(partitions.size(), lasting.size(), topics(partitions), sum, longest, Optional.of(episodes.get(0).from()),
+            Optional.of(until));
+    }
+
+    /** The topics of distinct partitions, the one with the most of them first. */
+    public static List<Topic> topics(Collection<Entity> partitions) {
+        Map<Entity, Integer> topics = new LinkedHashMap<>();
+        partitions.forEach(partition -> topics.merge(partition.topic(), 1, Integer::sum));
+        return topics.entrySet().stream()
             .map(one -> new Rank(one.getKey().isNamed(), one.getKey().name(), new Topic(one.getKey(), one.getValue())))
             .sorted().map(Rank::topic).toList();
-        return new Reach(partitions.size(), lasting.size(), ranked, sum, longest, Optional.of(episodes.get(0).from()),
-            Optional.of(until));
     }
 
     public boolean isEmpty() {

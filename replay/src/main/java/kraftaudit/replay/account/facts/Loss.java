@@ -15,9 +15,11 @@ import java.util.OptionalLong;
  * @param leader     the node under which they were written
  * @param time       when they were discarded, or their leader was replaced
  * @param fault      what had happened to that leader
+ * @param committed  how many of them were certainly committed, if that is only a part
  */
 public record Loss(Kind kind, boolean isCertain, List<String> partitions, OptionalLong first, OptionalLong count,
-                   OptionalInt leader, When written, long time, Optional<Fault> fault, Evidence evidence) {
+                   OptionalInt leader, When written, long time, Optional<Fault> fault, Evidence evidence,
+                   OptionalLong committed) {
     /** Certain before possible, then by kind, and then the largest. */
     public static final Comparator<Loss> WORST_FIRST = Comparator.comparing((Loss loss) -> !loss.isCertain)
         .thenComparing(Loss::kind).thenComparingLong(loss -> -loss.count.orElse(0)).thenComparingLong(Loss::time);
@@ -26,6 +28,11 @@ public record Loss(Kind kind, boolean isCertain, List<String> partitions, Option
 
     public Loss {
         partitions = List.copyOf(partitions);
+    }
+
+    public Loss(Kind kind, boolean isCertain, List<String> partitions, OptionalLong first, OptionalLong count, OptionalInt leader,
+                When written, long time, Optional<Fault> fault, Evidence evidence) {
+        this(kind, isCertain, partitions, first, count, leader, written, time, fault, evidence, OptionalLong.empty());
     }
 
     /** The worst comes first. */

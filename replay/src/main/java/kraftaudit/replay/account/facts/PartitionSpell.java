@@ -20,6 +20,15 @@ public record PartitionSpell(List<Entity> partitions, State state, boolean isCer
         faults = List.copyOf(faults);
     }
 
+    public PartitionSpell during(Span other) {
+        return new PartitionSpell(partitions, state, isCertain, other, evidence, faults, endedBy, isRoutine);
+    }
+
+    /** The same for some of its partitions. */
+    public PartitionSpell of(List<Entity> some) {
+        return new PartitionSpell(some, state, isCertain, span, evidence, faults, endedBy, isRoutine);
+    }
+
     /** The worst comes first. */
     public enum State {
         /** The metadata names no leader. */

@@ -20,6 +20,10 @@ public record QuorumSpell(State state, Span span, Evidence evidence, Optional<Vo
         this(state, span, evidence, Optional.empty());
     }
 
+    public QuorumSpell during(Span other) {
+        return new QuorumSpell(state, other, evidence, stalled);
+    }
+
     /** Whether admin requests, fencings and ISR changes had to wait. */
     public boolean holdsUpWrites() {
         return state != State.NONE_TO_SPARE;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,10 +123,11 @@ public final class Faults {
         TimeIndex<Absence> stated = new TimeIndex<>();
         absences.stream().filter(absence -> !STATES.contains(absence.blame().kind()))
             .forEach(absence -> stated.add(absence, absence.extent()));
-        return faults
-            .stream().map(fault -> withReason(fault, stated)).sorted(Comparator
-                .comparingLong((Fault fault) -> fault.span().from().latest()).thenComparing(fault -> fault.nodes().getFirst()))
-            .toList();
+        faults.sort(Comparator.comparingLong((Fault fault) -> fault.span().from().latest())
+            .thenComparing(fault -> fault.nodes().getFirst()));
+        Set<Notice> explained = new HashSet<>();
+        faults.replaceAll(fault -> withReason(fault, stated, explained));
+        return List.copyOf(faults);
     }
 
     private static Fault paused(Notice.Pause pause, Absence fenced) {
@@ -135,11 +137,13 @@ public final class Faults {
             Evidence.proven(fenced.notice().at().offset()).by(Inference.STOOD_STILL), Optional.empty());
     }
 
-    private static Fault withReason(Fault fault, TimeIndex<Absence> stated) {
+    /** A reason belongs to the first fault of an absence, and not to the stop with which somebody repaired that. */
+    private static Fault withReason(Fault fault, TimeIndex<Absence> stated, Set<Notice> explained) {
         Interval time = fault.span().core();
         return stated.near(time).filter(absence -> fault.isOf(absence.node()) && !absence.isCausedByLeader())
             .filter(absence -> new Interval(absence.from(), absence.notice().back().orElse(When.NEVER)).overlaps(time))
-            .findFirst().map(absence -> fault.because(absence.blame().kind())).orElse(fault);
+            .findFirst().filter(absence -> explained.add(absence.notice()) || !fault.mayBeOrderly())
+            .map(absence -> fault.because(absence.blame().kind())).orElse(fault);
     }
 
     /** A node that is away at the end went away after the last record that it fetched. */

@@ -88,6 +88,11 @@ public final class Leadership {
         return earliest;
     }
 
+    /** Whether the leader at a time wrote anything later. */
+    public boolean wroteAfter(long time) {
+        return at(time).filter(term -> term.last() > time).isPresent();
+    }
+
     /** Whether a node led from before a time, and kept its majority for longer than it can without one. */
     boolean ledThrough(int node, long time) {
         return at(time).filter(term -> term.leader() == node && term.last() - time > PATIENCE_MS).isPresent();

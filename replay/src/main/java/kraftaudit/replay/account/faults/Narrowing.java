@@ -75,8 +75,18 @@ final class Narrowing {
             // Its ports stayed open for a while, so it can have been frozen before it was killed.
             states.add(NodeState.FROZEN);
         }
-        return new Fault(known.nodes(), states, known.reason(), known.reach(), known.span().beginning(from), known.evidence(),
-            known.back());
+        Span span = known.span().beginning(from);
+        if (isOnlyGoneAtEnd(known, later)) {
+            states.addAll(Set.of(NodeState.FROZEN, NodeState.CUT_OFF, NodeState.SLOW));
+            return new Fault(known.nodes(), states, known.reason(), reach(suspect, span), span, known.evidence(), known.back());
+        }
+        return new Fault(known.nodes(), states, known.reason(), known.reach(), span, known.evidence(), known.back());
+    }
+
+    /** That a node was down when it was copied does not say why it had fallen silent before. */
+    private static boolean isOnlyGoneAtEnd(Fault known, List<Silence> silences) {
+        return known.evidence().source() instanceof Evidence.Copy && known.mayBeOrderly() && !silences.isEmpty()
+            && silences.stream().noneMatch(silence -> silence.sign() == Silence.Sign.REFUSED && known.isOf(silence.peer()));
     }
 
     private Fault blamed(Suspect suspect) {
@@ -98,8 +108,11 @@ final class Narrowing {
         int node = suspect.node();
         When from = Suspect.start(suspect.silences);
         Optional<When> until = Suspect.end(suspect.silences);
-        if (suspect.nodes.size() > 1 || suspect.on(Silence.Channel.QUORUM).findAny().isEmpty()) {
+        if (suspect.on(Silence.Channel.QUORUM).findAny().isEmpty()) {
             return new Span(from, until);
+        }
+        if (suspect.nodes.size() > 1) {
+            return new Span(from, until.or(() -> bothHeard(suspect)));
         }
         When since =
             mayBeNewProcess(suspect) ? from : from.notBefore(signs.lastHeard(node, from.latest() - MOMENT_MS) - MOMENT_MS);
@@ -111,6 +124,14 @@ final class Narrowing {
             return Span.since(since);
         }
         return Span.of(since, lastComplaint(node, from.latest(), new When(earliest, latest)));
+    }
+
+    /** Two nodes that are both in touch with the quorum after their last failed call no longer need that link. */
+    private Optional<When> bothHeard(Suspect link) {
+        long last = link.silences.stream().mapToLong(silence -> silence.seen().last()).max().orElseThrow();
+        boolean areHeard = link.on(Silence.Channel.REPLICATION).findAny().isEmpty()
+            && link.nodes.stream().allMatch(node -> signs.nextHeard(node, last + MOMENT_MS).isPresent());
+        return areHeard ? Optional.of(When.after(last - LoggedSilences.REPEATED_WITHIN_MS)) : Optional.empty();
     }
 
     /** The next process of a node can vote long before the session of the last one has expired. */
@@ -210,7 +231,7 @@ final class Narrowing {
 
     private boolean ranDuring(int node, Span span) {
         long from = span.from().latest() + MOMENT_MS;
-        long until = Math.min(filesEnd, span.end().earliest()) - MOMENT_MS;
+        long until = Math.min(filesEnd + MOMENT_MS + 1, span.end().earliest()) - MOMENT_MS;
         return signs.nextAlive(node, from) < until || records.filter(all -> all.keptSession(node, from, until)).isPresent();
     }
 
@@ -222,7 +243,7 @@ final class Narrowing {
             return false;
         }
         long from = Suspect.start(ofQuorum).latest();
-        long until = Suspect.end(ofQuorum).map(When::earliest).orElse(filesEnd) - MOMENT_MS;
+        long until = Suspect.end(ofQuorum).map(end -> end.earliest() - MOMENT_MS).orElse(filesEnd + 1);
         boolean led = leadership.at(from - MOMENT_MS).filter(term -> term.leader() == node).isPresent();
         return until - from >= (led ? LEADER_COMPLAINS_MS : LoggedSilences.REPEATED_WITHIN_MS)
             && signs.nextAlive(node, from + MOMENT_MS) >= until

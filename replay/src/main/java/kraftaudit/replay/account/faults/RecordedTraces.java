@@ -177,7 +177,8 @@ final class RecordedTraces {
     }
 
     /** Whether a broker was online throughout a period that is longer than its session, in which it could have been fenced. */
-    boolean keptSession(int broker, long from, long until) {
+    boolean keptSession(int broker, long from, long asked) {
+        long until = Math.min(asked, leadership.at(When.NEVER).map(Term::last).orElse(When.LONG_AGO));
         NavigableMap<Long, Health.BrokerPhase> own = phases.getOrDefault(broker, Collections.emptyNavigableMap());
         Map.Entry<Long, Health.BrokerPhase> last = own.floorEntry(until);
         return last != null && last.getKey() <= from && last.getValue().phase() == Broker.Phase.ONLINE
