@@ -39,6 +39,8 @@ import kraftaudit.audit.views.changes.ClusterChanges;
 import kraftaudit.audit.views.changes.KnownMoment;
 import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.audit.views.check.Checked;
+import kraftaudit.audit.views.incidents.ChosenIncidents;
+import kraftaudit.audit.views.incidents.PostMortemMarkdown;
 import kraftaudit.reader.ArchiveRefused;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.archive.ArchiveLimits;
@@ -287,6 +289,15 @@ public final class KraftAudit implements AutoCloseable {
      */
     public List<Incident> incidents(CaptureHistory cluster) throws IOException {
         return capture().analysis(cluster).orThrow().incidents();
+    }
+
+    /**
+     * The post-mortem of each incident in a cluster, worst first, as Markdown.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public String postMortems(CaptureHistory cluster) throws IOException {
+        return PostMortemMarkdown.render(List.of(ChosenIncidents.of(capture().analysis(cluster).orThrow())));
     }
 
     /**

@@ -54,7 +54,10 @@ public final class Names {
 
     /** Such as {@code orders and 7 more topics}. */
     public static String topics(Reach reach) {
-        List<Reach.Topic> topics = reach.topics();
+        return topics(reach.topics());
+    }
+
+    public static String topics(List<Reach.Topic> topics) {
         return topic(topics.get(0).topic()) + switch (topics.size()) {
             case 1 -> "";
             case 2 -> " and " + topic(topics.get(1).topic());
@@ -64,8 +67,12 @@ public final class Names {
 
     /** Such as {@code orders 12, payments 3, and 7 more topics}. */
     public static String byTopic(Reach reach, int most) {
-        int more = reach.topics().size() - most;
-        return reach.topics().stream().limit(most).map(one -> topic(one.topic()) + " (" + one.partitions() + ")")
+        return byTopic(reach.topics(), most);
+    }
+
+    public static String byTopic(List<Reach.Topic> topics, int most) {
+        int more = topics.size() - most;
+        return topics.stream().limit(most).map(one -> topic(one.topic()) + " (" + one.partitions() + ")")
             .collect(Collectors.joining(", ")) + (more > 0 ? " and " + count(more, "more topic") : "");
     }
 

@@ -50,7 +50,7 @@ class FirstScreenTest {
         pauses | audit --details | for at least > the processes kept running | went down
         power-loss-after | audit --details | 19 partitions were offline for up to 53 s | for up to 4 s
         power-loss-after | incidents | 19 partitions | truncates its log
-        short-tail-after | incidents | broker 3 stopped sending heartbeats | rolling restart
+        short-tail-after | incidents | node 3 went down, froze or was cut off | rolling restart
         short-tail-before | audit | ACT NOW > If it had crashed, the quorum has no leader > Also | It is over
         stale-survivor-gone-back | audit | DOWN > orders-1 > later leader epoch > kraft-audit recover | No problem
         power-loss-collected | audit | Do not start nodes 1, 2 and 3 yet > Leave Kafka stopped > kraft-audit collect | Start node

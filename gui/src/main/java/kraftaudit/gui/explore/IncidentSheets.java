@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.account.IncidentFactSheet;
 import kraftaudit.audit.facts.history.ClientOutages;
-import kraftaudit.audit.facts.words.IncidentFactSheet;
 import kraftaudit.replay.health.Incident;
 
 /** The facts of each incident, as the details show them. Those of a large one take too long to work out after a click. */

@@ -79,11 +79,6 @@ public final class Accounts {
         return incident.impact().stream().anyMatch(TopicImpact::isCertain) || !incident.heldUp().isEmpty();
     }
 
-    /** Whether the list of the metadata log lacks the most important thing about it. */
-    public static boolean goesBeyondRecords(IncidentAccount incident) {
-        return !acknowledgedByLeader(incident).isEmpty() || ofReplication(incident).isPresent();
-    }
-
     /** The writes that a replaced leader may have acknowledged with acks=1; none unless one of its losses is serious. */
     public static List<Loss> acknowledgedByLeader(IncidentAccount incident) {
         List<Loss> losses = incident.losses().stream().filter(loss -> loss.costsMessages() && loss.leader().isPresent()).toList();
@@ -155,9 +150,11 @@ public final class Accounts {
         long time = election.began().time();
         return loss.holder().stream().filter(holder -> holder.discard().orElseThrow().losesCommitted()).map(holder -> {
             Replica.Discard lost = holder.discard().orElseThrow();
+            long committed = lost.messages().all().isPresent() ? lost.messages().committed() : lost.highWatermark() - lost.from();
             return new Loss(Loss.Kind.COMMITTED, true, List.of(holder.partition()), OptionalLong.of(lost.from()),
                 OptionalLong.of(lost.end() - lost.from()), OptionalInt.empty(), When.by(time), time, Optional.empty(),
-                Evidence.ofCopy(holder.broker(), Inference.FOLDERS_DIFFER));
+                Evidence.ofCopy(holder.broker(), Inference.FOLDERS_DIFFER),
+                committed < lost.end() - lost.from() ? OptionalLong.of(committed) : OptionalLong.empty());
         });
     }
 

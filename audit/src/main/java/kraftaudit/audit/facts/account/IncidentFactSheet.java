@@ -1,11 +1,14 @@
-package kraftaudit.audit.facts.words;
+package kraftaudit.audit.facts.account;
 
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.history.DiscardedWrites;
+import kraftaudit.audit.facts.words.ClockWords;
+import kraftaudit.audit.facts.words.DiscardWords;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Episode;
@@ -23,7 +26,7 @@ public final class IncidentFactSheet {
         List<List<String>> facts = new ArrayList<>();
         CommonClock clock = CommonClock.at(analysis, incident.began());
         facts.add(List.of("Began", began(incident, clock)));
-        facts.addAll(ClientWords.facts(ClientOutages.of(analysis).during(incident.absences()), analysis.last(), most));
+        facts.addAll(UnnoticedWords.facts(Unnoticed.of(incident, analysis), most));
         outage(facts, "Offline", incident, incident.offline(), Episode.Type.OFFLINE, most);
         outage(facts, "Below min ISR", incident, incident.belowMinIsr(), Episode.Type.BELOW_MIN_ISR, most);
         reach(facts, "Unclean leader", incident.unclean(), most);
@@ -38,7 +41,7 @@ public final class IncidentFactSheet {
                 + " came back and was elected again. Kafka calls that an unclean election, but only messages that were not yet "
                 + "on disk can be lost"));
         }
-        String lasted = Times.lasted(incident.lasted()) + (IncidentParts.isIntermittent(incident) ? " (on and off)" : "");
+        String lasted = Times.lasted(incident.lasted()) + (IncidentWords.isIntermittent(incident) ? " (on and off)" : "");
         // A single record, such as a new registration, does not show how long the node was away.
         String after = incident.lasted() == 0 ? ""
             : ", after " + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + lasted;
@@ -47,15 +50,21 @@ public final class IncidentFactSheet {
             + IncidentWords.end(incident)));
         DiscardedWrites.of(analysis).in(incident).forEach(lost -> facts.add(List.of("Discarded", DiscardWords.clause(lost))));
         ClockWords.at(analysis, incident.began()).ifPresent(sentence -> facts.add(List.of("Clocks", sentence)));
-        List<String> all = IncidentWords.before(incident, clock, Integer.MAX_VALUE);
-        List<String> before = new ArrayList<>(all.subList(0, Math.min(most, all.size())));
-        if (all.size() > most) {
-            before.add("and " + Names.count(all.size() - most, "more change"));
-        }
+        List<String> before = changedBefore(incident, analysis, most);
         for (int i = 0; i < before.size(); i++) {
             facts.add(List.of(i == 0 ? "Changed before" : "", before.get(i)));
         }
         return facts;
+    }
+
+    /** What people changed shortly before it, the most closely related first. */
+    public static List<String> changedBefore(Incident incident, Analysis analysis, int most) {
+        List<String> all = IncidentWords.before(incident, CommonClock.at(analysis, incident.began()), Integer.MAX_VALUE);
+        List<String> before = new ArrayList<>(all.subList(0, Math.min(most, all.size())));
+        if (all.size() > most) {
+            before.add("and " + Names.count(all.size() - most, "more change"));
+        }
+        return before;
     }
 
     private static String began(Incident incident, CommonClock clock) {

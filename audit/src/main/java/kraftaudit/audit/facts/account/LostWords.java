@@ -2,6 +2,7 @@ package kraftaudit.audit.facts.account;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
@@ -12,7 +13,7 @@ import kraftaudit.replay.account.facts.When;
 
 /** What was lost. Clauses have no full stop. */
 public record LostWords(Nodes nodes, long named) {
-    static final List<String> HEADER = List.of("partition", "offsets", "count", "written", "leader", "kind");
+    private static final List<String> HEADER = List.of("partition", "offsets", "count", "written", "leader", "kind");
 
     /** The messages that are certainly gone; empty if there are none. */
     public static Optional<String> worst(List<Loss> losses) {
@@ -22,13 +23,20 @@ public record LostWords(Nodes nodes, long named) {
             String count = Names.count(same.stream().mapToLong(loss -> loss.count().orElse(0)).sum(), "message");
             List<String> all = same.stream().map(loss -> loss.partitions().getFirst()).distinct().toList();
             String names = (all.size() > 3 ? "" : all.size() == 1 ? "partition " : "partitions ") + ImpactWords.partitions(all);
+            if (same.stream().anyMatch(loss -> loss.committed().isPresent())) {
+                long least = same.stream().mapToLong(loss -> loss.committed().orElse(loss.count().orElse(0))).sum();
+                return names + " lost at least " + Names.count(least, "committed message");
+            }
             return worst.kind() == Loss.Kind.COMMITTED ? names + " lost " + count.replace(" message", " committed message")
                 : names + " lost " + count + " that had not been replicated";
         });
     }
 
-    /** For the losses that nobody has acknowledged for sure. */
+    /** For the losses that nobody has acknowledged for sure. After an unclean election, writes with acks=all can be gone too. */
     public static Optional<String> meaning(List<Loss> losses) {
+        if (losses.stream().anyMatch(loss -> loss.kind() == Loss.Kind.COMMITTED)) {
+            return Optional.empty();
+        }
         return losses.stream().filter(loss -> loss.costsMessages() && loss.kind() == Loss.Kind.UNREPLICATED).findFirst()
             .map(_ -> "Producers with acks=1 had been told that these writes succeeded. Those with acks=all had not.");
     }
@@ -48,8 +56,14 @@ public record LostWords(Nodes nodes, long named) {
             : loss.first().getAsLong() + (loss.count().getAsLong() == 1 ? "" : " to " + loss.last().getAsLong());
     }
 
+    /** A table with its header; empty if there are no losses. */
+    public List<List<String>> table(List<Loss> losses, int most) {
+        return losses.isEmpty() ? List.of()
+            : Stream.concat(Stream.of(HEADER), losses.stream().limit(most).map(this::row)).toList();
+    }
+
     /** The cells under {@link #HEADER}. */
-    List<String> row(Loss loss) {
+    private List<String> row(Loss loss) {
         When written = loss.written();
         String time = !When.isKnown(written.earliest()) || !When.isKnown(written.latest()) ? SpanWords.at(written, named)
             : Times.second(written.earliest(), named) + " to " + Times.second(written.latest(), named);
@@ -57,7 +71,8 @@ public record LostWords(Nodes nodes, long named) {
             When.isKnown(written.earliest()) || When.isKnown(written.latest()) ? time : "",
             loss.leader().isPresent() ? Integer.toString(loss.leader().getAsInt()) : "",
             (loss.isCertain() ? "" : "perhaps, ") + switch (loss.kind()) {
-                case COMMITTED -> "committed";
+                case COMMITTED -> loss.committed().isPresent()
+                    ? "at least " + Names.number(loss.committed().getAsLong()) + " committed" : "committed";
                 case UNREPLICATED -> "not replicated";
                 case HANDED_OVER -> "not replicated in a restart";
                 case COMMITTED_METADATA -> "committed";

@@ -35,15 +35,13 @@ public record PostMortem(String headline, String period, String cause, List<Stri
         WhyWords why = new WhyWords(faults, named, filesEnd);
         ImpactWords impact = new ImpactWords(filesEnd);
         LostWords lost = new LostWords(nodes, named);
-        List<List<String>> rows = incident.losses().isEmpty() ? List.of()
-            : Stream.concat(Stream.of(LostWords.HEADER), incident.losses().stream().limit(most).map(lost::row)).toList();
         return new PostMortem(headline(incident, analysis), SpanWords.period(incident.span()),
             why.cause(incident.triggers()).orElse("The files do not show it."),
             limited(factors(incident, analysis), most, "factor"),
             impact(incident, impact, analysis, most),
             lost.summary(incident) + (incident.losses().size() > most
                 ? " The table has the worst " + most + " of " + Names.number(incident.losses().size()) + " rows." : ""),
-            rows, Chronology.of(incident, nodes), questions(incident, faults, most));
+            lost.table(incident.losses(), most), Chronology.of(incident, nodes), questions(incident, faults, most));
     }
 
     /** The worst thing about it, as a sentence. */
@@ -68,6 +66,11 @@ public record PostMortem(String headline, String period, String cause, List<Stri
         WhyWords why = new WhyWords(new FaultWords(Nodes.of(analysis.whole())), SpanWords.listed(incident.span().from()),
             Accounts.of(analysis).filesEnd());
         return incident.factors().stream().map(why::factor).distinct().toList();
+    }
+
+    /** What happened to a node or a link, without a time. */
+    public static String clause(Fault fault, Analysis analysis) {
+        return new FaultWords(Nodes.of(analysis.whole())).clause(List.of(fault));
     }
 
     /** A sentence; empty if the files do not show the cause. */

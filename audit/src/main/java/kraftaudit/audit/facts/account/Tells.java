@@ -3,6 +3,9 @@ package kraftaudit.audit.facts.account;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.nodes.Absence;
@@ -20,18 +23,33 @@ public record Tells(IncidentAccount account) {
     private static final Set<CauseKind> STATES =
         EnumSet.of(CauseKind.KILLED, CauseKind.FROZEN, CauseKind.CUT_OFF, CauseKind.SLOW_NETWORK, CauseKind.NOT_SHOWN);
 
+    public static Interval during(Incident incident) {
+        return new Interval(incident.began(), incident.lasts() ? When.NEVER : incident.until().timestamp());
+    }
+
+    /** When the first node of an incident that it tells went away, as the chronology lists that. */
+    public long began(Incident incident, Analysis analysis) {
+        Stream<Fault> away = account.faults().stream()
+            .filter(fault -> incident.absences().stream().anyMatch(absence -> Unnoticed.isSame(fault, absence)));
+        Stream<Fault> dropped = Unnoticed.of(incident, analysis).spells().stream().map(Unnoticed::fault);
+        return Stream.concat(away, dropped).mapToLong(fault -> SpanWords.listed(fault.span().from())).min()
+            .orElseGet(incident::began);
+    }
+
     /** What the records of the metadata log show. */
     public boolean recorded(Incident incident) {
-        Interval time = new Interval(incident.began(), incident.lasts() ? When.NEVER : incident.until().timestamp());
-        return OF_FAULTS.contains(incident.type()) && account.time().overlaps(time) && (!incident.lasts() || lasts())
+        return OF_FAULTS.contains(incident.type()) && account.time().overlaps(during(incident)) && (!incident.lasts() || lasts())
             && incident.absences().stream().filter(Absence::isFault).allMatch(absence -> hasFaultOf(absence.culprit()));
     }
 
-    /** A fault of some nodes. One whose error is known is not included, because the account lacks the words of that error. */
-    public boolean fault(Blame blame, List<Integer> nodes, Interval time, boolean isOngoing) {
-        return STATES.contains(blame.kind()) && account.time().overlaps(time) && (!isOngoing || lasts())
-            && nodes.stream().allMatch(node -> account.faults().stream()
-                .anyMatch(own -> own.nodes().contains(node) && own.reason().isEmpty()));
+    /** A fault of some nodes. */
+    public boolean fault(List<Integer> nodes, Interval time, boolean isOngoing) {
+        return account.time().overlaps(time) && (!isOngoing || lasts()) && nodes.stream().allMatch(this::hasFaultOf);
+    }
+
+    /** Whether the account's states are all that is known of a fault. It lacks the words of an error. */
+    public static boolean isOnlyState(Blame blame) {
+        return STATES.contains(blame.kind());
     }
 
     /** Whether a line or a disk says why one of its nodes failed. */

@@ -144,7 +144,7 @@ public final class IncidentWords {
     }
 
     /** For how long the partitions of an outage were in it; empty if no time passed. */
-    static String length(Incident incident, Reach outage, Episode.Type type) {
+    public static String length(Incident incident, Reach outage, Episode.Type type) {
         OutageLength length = OutageLength.of(incident, counted(incident, outage, type));
         if (length.millis() == 0) {
             return "";
@@ -233,7 +233,11 @@ public final class IncidentWords {
         return incident.lasts() ? "ONGOING" : Times.lasted(incident.lasted()) + (mayBeLonger(incident) ? "+" : "");
     }
 
-    static boolean mayBeLonger(Incident incident) {
+    public static boolean isIntermittent(Incident incident) {
+        return IncidentParts.isIntermittent(incident);
+    }
+
+    public static boolean mayBeLonger(Incident incident) {
         return isCut(incident) || incident.from().checkpoint() || incident.beganEarlier();
     }
 

@@ -26,8 +26,9 @@ import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
 import kraftaudit.audit.views.timeline.lanes.EarlierLogs;
 
 /**
- * The audit as one HTML file to read, print and keep with a case. Page one stands alone, and the rest backs it up. The file has
- * no scripts and loads nothing, and colours only repeat what the words say.
+ * The audit as one HTML file to read, print and keep with a case. The post-mortem of the worst outage and the page of the verdict
+ * each stand alone, and the rest backs them up. The file has no scripts and loads nothing, and colours only repeat what the
+ * words say.
  */
 public final class AuditHtml {
     /** Wide enough for the labels of the timeline, narrow enough to read them on paper. */
@@ -79,11 +80,13 @@ public final class AuditHtml {
         String ids = String.join(", ", clusters.stream().map(cluster -> PageOneHtml.name(cluster.report())).toList());
         page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft audit of " + ids,
             "Audit of " + ids + caseFile.date().map(date -> ", " + date).orElse(""));
+        PostMortemHtml postMortems = new PostMortemHtml(page, clusters.stream().map(one -> one.report().analysis()).toList());
+        postMortems.writeWorst();
         PageOneHtml pageOne = new PageOneHtml(page, answers, clusters);
         pageOne.write(caseFile, !files.isEmpty(), evidence, quorumPicture(timelines));
         int contents = page.mark();
 
-        PostMortemHtml.write(page, clusters.stream().map(cluster -> cluster.report().analysis()).toList());
+        postMortems.writeRest();
         TriageHtml.write(page, answers.triage(), answers.nodeFacts());
         pageOne.writeRest();
         HistoryHtml history = new HistoryHtml(page, answers, clusters);

@@ -8,10 +8,12 @@ import java.util.Locale;
 import java.util.Set;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.facts.account.LostWords;
 import kraftaudit.audit.facts.lineage.BreakWords;
+import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.voters.EffectWords;
 import kraftaudit.audit.facts.voters.FateWords;
-import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.print.HtmlPage;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
@@ -24,8 +26,8 @@ import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.audit.views.audit.Words;
-import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.account.facts.Loss;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.quorum.changes.QuorumChange;
 
 /** The sections of the HTML report about what happened in the period. */
@@ -119,12 +121,20 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
         for (ClusterCase cluster : clusters) {
             heading(cluster);
             Analysis analysis = cluster.report().analysis();
-            List<List<String>> losses = losses(cluster, analysis);
-            if (losses.isEmpty()) {
+            List<Loss> counted = Accounts.of(analysis).losses().stream()
+                .filter(loss -> !loss.partitions().isEmpty() && Interval.at(loss.time()).overlaps(analysis.times())).toList();
+            List<List<String>> losses = diagnosed(cluster, counted);
+            if (!counted.isEmpty()) {
+                page.table(new LostWords(Nodes.of(analysis.whole()), -1).table(counted, LOSSES), List.of());
+                more(counted.size() - LOSSES, "`kraft-audit incidents --format json` lists all");
+                LostWords.meaning(counted).ifPresent(meaning -> page.element("p", meaning));
+            } else if (losses.isEmpty()) {
                 page.element("p", analysis.replicas().areExamined()
                     ? "The metadata log and the copied partition folders show no loss of messages."
                     : "The metadata log shows no event that is known to have lost messages. The partition folders, which hold "
                         + "the messages, were not examined.");
+            }
+            if (losses.isEmpty()) {
                 continue;
             }
             List<List<String>> rows = new ArrayList<>(List.of(List.of("partition", "when", "cause", "messages")));
@@ -135,20 +145,11 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
         page.close("section");
     }
 
-    /** The unclean elections, and then the other partitions that a diagnosis of loss or of imminent loss names. */
-    private List<List<String>> losses(ClusterCase cluster, Analysis analysis) {
+    /** The other partitions that a diagnosis of loss or of imminent loss names, such as after a power loss. */
+    private List<List<String>> diagnosed(ClusterCase cluster, List<Loss> counted) {
         List<List<String>> rows = new ArrayList<>();
         Set<String> listed = new HashSet<>();
-        for (Incident incident : analysis.incidents()) {
-            for (Episode election : incident.of(Episode.Type.UNCLEAN_ELECTION)) {
-                String partition = election.partition().orElseThrow().name();
-                listed.add(partition);
-                String messages = analysis.replicas().areExamined() ? LossWords.of(List.of(election), analysis.replicas())
-                    : "unknown without the partition folders";
-                rows.add(List.of(partition, Times.ifKnown(election.from().timestamp()),
-                    "unclean election of broker " + election.node(), messages));
-            }
-        }
+        counted.stream().filter(Loss::isCertain).forEach(loss -> listed.addAll(loss.partitions()));
         for (Diagnosis diagnosis : answers.triage().diagnoses()) {
             boolean lost = diagnosis.urgency() == Urgency.LOST;
             if ((lost || diagnosis.urgency() == Urgency.ACT_NOW) && diagnosis.clusterId().equals(cluster.report().clusterId())) {

@@ -1,6 +1,7 @@
 package kraftaudit.audit.output.casefile;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
@@ -20,22 +21,44 @@ final class PostMortemHtml {
     private static final int PAGES = 3;
     private static final int LISTED = 8;
 
-    private PostMortemHtml() {
+    private final HtmlPage page;
+    private final int clusters;
+    private final List<ChosenIncidents> troubled;
+    /** The incident with which the report begins. */
+    private final Optional<IncidentAccount> worst;
+
+    PostMortemHtml(HtmlPage page, List<Analysis> clusters) {
+        this.page = page;
+        this.clusters = clusters.size();
+        troubled = clusters.stream().filter(cluster -> !Accounts.incidents(cluster).isEmpty()).map(ChosenIncidents::of)
+            .filter(chosen -> !chosen.accounts().isEmpty()).toList();
+        worst = troubled.stream().limit(1).map(chosen -> chosen.accounts().getFirst())
+            .filter(account -> account.hasSeriousLoss() || Accounts.didHarm(account)).findFirst();
     }
 
-    /** Nothing if the account has no incident. */
-    static void write(HtmlPage page, List<Analysis> clusters) {
-        List<ChosenIncidents> troubled =
-            clusters.stream().filter(cluster -> !Accounts.incidents(cluster).isEmpty()).map(ChosenIncidents::of).toList();
-        if (troubled.isEmpty()) {
+    /** Nothing unless an incident did harm. */
+    void writeWorst() {
+        worst.ifPresent(account -> {
+            page.open("section", "first", "post-mortem").element("h1", "Post-mortem");
+            page.element("p", Words.cluster(troubled.getFirst().cluster()) + ". The verdict of the audit follows this incident.");
+            incident(account, troubled.getFirst());
+            page.close("section");
+        });
+    }
+
+    /** Nothing if the account has no other incident. */
+    void writeRest() {
+        if (troubled.stream().mapToInt(chosen -> chosen.accounts().size()).sum() == worst.stream().count()) {
             return;
         }
-        page.section("post-mortems", "Post-mortems");
+        page.section("post-mortems", worst.isPresent() ? "Further post-mortems" : "Post-mortems");
         for (ChosenIncidents chosen : troubled) {
-            if (clusters.size() > 1) {
+            List<IncidentAccount> rest =
+                chosen.accounts().stream().limit(PAGES).filter(account -> worst.filter(account::equals).isEmpty()).toList();
+            if (clusters > 1 && !rest.isEmpty()) {
                 page.element("h3", Words.cluster(chosen.cluster()));
             }
-            chosen.accounts().stream().limit(PAGES).forEach(account -> incident(page, account, chosen));
+            rest.forEach(account -> incident(account, chosen));
             if (chosen.accounts().size() > PAGES) {
                 page.element("p",
                     "post-mortems.md has all " + Names.count(chosen.accounts().size(), "incident") + ", worst first.");
@@ -44,7 +67,7 @@ final class PostMortemHtml {
         page.close("section");
     }
 
-    private static void incident(HtmlPage page, IncidentAccount account, ChosenIncidents chosen) {
+    private void incident(IncidentAccount account, ChosenIncidents chosen) {
         PostMortem report = PostMortem.of(account, chosen.analysis(), LISTED);
         page.open("article", account.span().lasts() ? "lasts" : "").element("h3", report.headline());
         page.facts(rows(Stream.concat(report.fields().stream(), new Told(account).further(chosen, LISTED).stream())));

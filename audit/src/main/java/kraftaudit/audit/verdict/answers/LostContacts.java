@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.account.BriefContacts;
 import kraftaudit.audit.facts.trouble.LogWords;
-import kraftaudit.audit.facts.words.ClientWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
@@ -24,11 +23,11 @@ final class LostContacts {
     }
 
     static Optional<Assessment> of(Analysis analysis) {
-        List<Absence> all = ClientOutages.of(analysis).lostContacts(analysis.times());
+        List<Absence> all = BriefContacts.of(analysis);
         List<Integer> brokers = all.stream().map(Absence::node).distinct().sorted().toList();
         return all.stream().min(Comparator.comparingLong(Absence::from)).map(first -> Assessment.of(Urgency.OVER,
                 all.stream().<RootCause>map(RootCause.OfFault::new).toList(),
-                IncidentWords.sentence(all.size() == 1 ? ClientWords.lostContact(first) : Names.nodes("broker", brokers)
+                IncidentWords.sentence(all.size() == 1 ? BriefContacts.clause(first) : Names.nodes("broker", brokers)
                     + " briefly lost contact with the quorum " + LogWords.times(all.size()) + ", first at "
                     + Times.second(first.from())))
             .as(Assessment.Role.CONSEQUENCE).at(first.from()).about(brokers)

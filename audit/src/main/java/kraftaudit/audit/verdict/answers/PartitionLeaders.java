@@ -5,12 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.ClientImpact;
-import kraftaudit.audit.facts.history.ClientOutage;
-import kraftaudit.audit.facts.history.ClientOutages;
-import kraftaudit.audit.facts.words.ClientWords;
+import kraftaudit.audit.facts.account.Unnoticed;
+import kraftaudit.audit.facts.account.UnnoticedWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Times;
+import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -72,17 +71,18 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
         if (!routine.isEmpty()) {
             clauses.add("during routine operations, " + IncidentWords.ended(routine, analysis.last(), " offline"));
         }
-        ClientImpact down = ClientOutages.of(analysis).within(analysis.times()).leadersDown();
-        ClientImpact certain = new ClientImpact(down.outages().stream().filter(ClientOutage::isCertain).toList());
+        Unnoticed down = Unnoticed.of(analysis).leadersDown()
+            .only(spell -> !spell.isRoutine() && spell.span().core().overlaps(analysis.times()));
+        Unnoticed certain = down.only(PartitionSpell::isCertain);
         if (clauses.isEmpty()) {
-            ClientWords.clause(certain, analysis.last()).ifPresent(clauses::add);
+            UnnoticedWords.clause(certain).ifPresent(clauses::add);
         }
         Coverage coverage = analysis.coverage();
         if (!clauses.isEmpty()) {
             return new PartitionLeaders(State.MISSING, String.join("; ", clauses),
-                lasting.isEmpty() && certain.episodes().stream().noneMatch(Episode::lasts));
+                lasting.isEmpty() && !certain.lasts());
         } else if (!down.isEmpty()) {
-            return new PartitionLeaders(State.UNKNOWN, ClientWords.clause(down, analysis.last()).orElseThrow(), false);
+            return new PartitionLeaders(State.UNKNOWN, UnnoticedWords.clause(down).orElseThrow(), false);
         } else if (!coverage.isComplete()) {
             return new PartitionLeaders(State.UNKNOWN, coverage.from().isEmpty() ? "no log could be examined"
                 : "no partition lost its leader in the records that could be examined" + shutdown, false);

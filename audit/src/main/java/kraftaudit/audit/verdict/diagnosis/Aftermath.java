@@ -6,11 +6,10 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.ClientImpact;
-import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.account.Unnoticed;
+import kraftaudit.audit.facts.account.UnnoticedWords;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.DiscardedWrites;
-import kraftaudit.audit.facts.words.ClientWords;
 import kraftaudit.audit.facts.words.ClockWords;
 import kraftaudit.audit.facts.words.DiscardWords;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -26,25 +25,25 @@ import kraftaudit.replay.health.Incident;
  * @param wentOffline whether partitions went offline, which the summary says already
  * @param isOver      whether the summary is about the past. Otherwise the present outage has it to itself
  */
-record Aftermath(Analysis analysis, List<Incident> incidents, List<Absence> faults, ClientImpact impact, boolean wentOffline,
+record Aftermath(Analysis analysis, List<Incident> incidents, List<Absence> faults, Unnoticed impact, boolean wentOffline,
     boolean isOver) {
     static Aftermath of(Analysis analysis, List<Assessment> assessments) {
         List<Incident> incidents = assessments.stream().flatMap(one -> one.incident().stream()).distinct().toList();
         Stream<Absence> unrecorded = assessments.stream().flatMap(one -> one.rootCauses().stream())
             .filter(RootCause.OfFault.class::isInstance).map(root -> ((RootCause.OfFault) root).fault());
         List<Absence> absences = Stream.concat(incidents.stream().flatMap(one -> one.absences().stream()), unrecorded).toList();
-        ClientImpact impact = absences.isEmpty() ? new ClientImpact(List.of()) : ClientOutages.of(analysis).during(absences);
+        Unnoticed impact = Unnoticed.of(incidents, absences, analysis);
         return new Aftermath(analysis, incidents, absences, impact, incidents.stream().anyMatch(one -> !one.offline().isEmpty()),
             assessments.get(0).urgency() == Urgency.OVER);
     }
 
     /** A sentence to follow the summary. */
     Optional<String> inSummary() {
-        return wentOffline ? beforeOffline().filter(any -> isOver) : ClientWords.sentence(impact, analysis.last());
+        return wentOffline ? beforeOffline().filter(any -> isOver) : UnnoticedWords.clause(impact).map(IncidentWords::sentence);
     }
 
     private Optional<String> beforeOffline() {
-        return ClientWords.clause(impact, analysis.last()).map(clause -> "Before Kafka noticed, " + clause + ".");
+        return UnnoticedWords.clause(impact).map(clause -> "Before Kafka noticed, " + clause + ".");
     }
 
     /** What does not belong to the cause: the time before partitions went offline, discarded changes, and the clocks. */

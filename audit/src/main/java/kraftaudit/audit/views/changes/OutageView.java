@@ -11,12 +11,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.LoggedChange;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.ClientImpact;
-import kraftaudit.audit.facts.history.ClientOutage;
-import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.account.Unnoticed;
+import kraftaudit.audit.facts.account.UnnoticedWords;
 import kraftaudit.audit.facts.words.CauseWords;
-import kraftaudit.audit.facts.words.ClientWords;
-import kraftaudit.audit.print.Times;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -34,10 +31,10 @@ record OutageView(Analysis analysis, long to) {
         OutageView view = new OutageView(analysis, to);
         Predicate<Episode> isChosen = episode -> episode.from().offset() < to && view.endOffset(episode) >= from
             && episode.partition().filter(wanted::wants).isPresent();
-        ClientImpact felt = new ClientImpact(ClientOutages.of(analysis).all()).only(isChosen);
+        UnnoticedRows rows = new UnnoticedRows(analysis, from, to);
+        Unnoticed felt = Unnoticed.of(analysis).only(rows::isInPeriod).ofPartitions(wanted::wants);
         List<Episode> chosen = analysis.health().episodes().stream().filter(isChosen).toList();
-        Stream.concat(felt.outages().stream().flatMap(one -> one.episodes().stream().map(episode -> view.felt(episode, one))),
-            chosen.stream().filter(Episode::isOutage).map(view::outage))
+        Stream.concat(felt.spells().stream().flatMap(rows::of), chosen.stream().filter(Episode::isOutage).map(view::outage))
             .sorted(Comparator.comparingLong(outage -> outage.to().map(Origin::offset).orElse(Long.MAX_VALUE))).forEach(listener);
         List<Spell> spells = new ArrayList<>();
         view.spells(Episode.only(Episode.Type.OFFLINE, chosen), spells);
@@ -50,7 +47,7 @@ record OutageView(Analysis analysis, long to) {
         return new ClusterChanges.Outages(spells, Episode.only(Episode.Type.UNCLEAN_ELECTION, chosen).stream()
             .map(election -> election.partition().orElseThrow().name()).distinct().sorted().toList(),
             partitions || !felt.isEmpty(), !analysis.coverage().within(from, to).isComplete(),
-            ClientWords.clause(felt, analysis.last()));
+            UnnoticedWords.clause(felt));
     }
 
     private Optional<Cause> end(Episode episode) {
@@ -62,20 +59,7 @@ record OutageView(Analysis analysis, long to) {
     }
 
     private static Outage.Problem problem(Episode episode) {
-        return switch (episode.type()) {
-            case OFFLINE -> Outage.Problem.NO_LEADER;
-            case LEADER_DOWN -> Outage.Problem.LEADER_DOWN;
-            case REPLICA_DOWN -> Outage.Problem.REPLICA_DOWN;
-            default -> Outage.Problem.BELOW_MIN_ISR;
-        };
-    }
-
-    private Outage felt(Episode episode, ClientOutage outage) {
-        String earlier = episode.amount() < 1000 ? "" : ", then or up to " + Times.lasted(episode.amount()) + " earlier";
-        String began = "broker " + episode.node() + (outage.isCertain() ? " went down"
-            : outage.restsOnTimeouts() ? " lost contact with the quorum" : " stopped sending heartbeats") + earlier;
-        return new Outage(episode.partition().orElseThrow().name(), problem(episode), episode.from(), end(episode).map(Cause::at),
-            false, began, end(episode).map(OutageView::words).orElse(""), episode.amount());
+        return episode.type() == Episode.Type.OFFLINE ? Outage.Problem.NO_LEADER : Outage.Problem.BELOW_MIN_ISR;
     }
 
     private Outage outage(Episode episode) {

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.Accounts;
@@ -105,14 +104,15 @@ public record AccountDocument(List<NodeFact> nodes, List<LinkFact> links, List<Q
      * @param certain   false if the loss is only possible
      * @param count     of offsets; null if it is not known
      * @param leader    the node under which they were written
+     * @param committedAtLeast how many were certainly committed, if that is only a part of them
      */
     public record LossFact(List<String> partitions, Loss.Kind kind, boolean certain, OptionalLong firstOffset,
                            OptionalLong lastOffset, OptionalLong count, OptionalInt leader, Between written, Evidence.Basis basis,
-                           String source, Optional<Inference> rule) {
+                           String source, Optional<Inference> rule, OptionalLong committedAtLeast) {
         static LossFact of(Loss loss) {
             return new LossFact(loss.partitions(), loss.kind(), loss.isCertain(), loss.first(), loss.last(), loss.count(),
                 loss.leader(), Between.of(loss.written()), loss.evidence().basis(), Chronology.source(loss.evidence()),
-                loss.evidence().rule());
+                loss.evidence().rule(), loss.committed());
         }
     }
 
@@ -157,7 +157,7 @@ public record AccountDocument(List<NodeFact> nodes, List<LinkFact> links, List<Q
                                   List<Reason> factors) {
     }
 
-    static AccountDocument of(ChosenIncidents chosen) {
+    static AccountDocument of(ChosenIncidents chosen, IncidentPages pages) {
         Analysis analysis = chosen.analysis();
         Account account = Accounts.of(analysis);
         Predicate<Span> isInPeriod = span -> span.core().overlaps(analysis.times());
@@ -169,7 +169,7 @@ public record AccountDocument(List<NodeFact> nodes, List<LinkFact> links, List<Q
             account.partitions().stream().filter(spell -> isInPeriod.test(spell.span())).map(PartitionFact::of).toList(),
             account.losses().stream().filter(loss -> Interval.at(loss.time()).overlaps(analysis.times())).map(LossFact::of)
                 .toList(),
-            IntStream.range(0, incidents.size()).mapToObj(i -> summary(i + 1, incidents.get(i), analysis)).toList());
+            incidents.stream().map(incident -> summary(pages.numberOf(incident).orElseThrow(), incident, analysis)).toList());
     }
 
     private static IncidentSummary summary(int number, IncidentAccount incident, Analysis analysis) {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.facts.account.Tells;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.facts.history.Histories;
@@ -34,6 +35,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -58,6 +60,7 @@ import kraftaudit.replay.state.Change;
  * @param late       the times in which it committed late or not at all
  * @param endedBy    the restore or wipe that replaced this log
  * @param accounts   the incidents of the account, worst first
+ * @param byTime     finds the incidents that are near a time
  * @param discards   the writes that were discarded, beyond the usual end of a term
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
@@ -65,7 +68,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
                               Map<Incident, List<String>> lostMajorities, long truncatedChanges,
                               Map<Break, List<String>> breaks, List<Stall> stalls, List<LateSpell> late,
                                       Optional<Break> endedBy, List<Discard> discards, List<IncidentAccount> accounts,
-                                      Analysis analysis) {
+                                      Analysis analysis, TimeIndex<Incident> byTime, TimeIndex<Unrecorded> unrecordedByTime) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -101,19 +104,26 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         List<Unrecorded> unrecorded =
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList();
         List<LateSpell> late = filter.wants(FaultFilter.Own.LATE_COMMITS) ? StallOutages.late(period) : List.of();
+        TimeIndex<Incident> byTime = new TimeIndex<>();
+        incidents.forEach(incident -> byTime.add(incident, Tells.during(incident)));
+        TimeIndex<Unrecorded> unrecordedByTime = new TimeIndex<>();
+        unrecorded.forEach(fault -> unrecordedByTime.add(fault, fault.during()));
+        Map<Break, List<String>> breaks = breaks(period, incidents, filter);
         // These three are chosen whatever they did to the partitions that were asked for.
         Predicate<Told> tellsOthers = page -> filter.things().name().isEmpty() && (unrecorded.stream().anyMatch(page::tells)
             || stalls.stream().anyMatch(page::tells) || late.stream().anyMatch(page::tells));
         List<IncidentAccount> accounts = Accounts.incidents(period).stream().map(Told::new)
-            .filter(page -> filter.wants(page.account()) || incidents.stream().anyMatch(page::tells) || tellsOthers.test(page))
+            .filter(page -> filter.wants(page.account()) || byTime.near(page.account().time()).anyMatch(page::tells)
+                || tellsOthers.test(page))
+            .filter(page -> page.account().hasSeriousLoss() || !isToldAsBreak(page, byTime, breaks.keySet()))
             .map(Told::account).toList();
         return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents, unrecorded,
             period.journal().changes().stream().filter(filter::wants).toList(), Nodes.of(period).brokers(),
-            Collections.unmodifiableMap(lostMajorities), truncatedChanges(period), breaks(period, incidents, filter), stalls,
+            Collections.unmodifiableMap(lostMajorities), truncatedChanges(period), breaks, stalls,
             late, Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()),
             DiscardedWrites.of(period).all().stream().filter(lost -> lost.isNotable()
                 && filter.wants(FaultFilter.Own.DISCARDED_WRITES) && Interval.at(lost.from()).overlaps(period.times())).toList(),
-            accounts, period);
+            accounts, period, byTime, unrecordedByTime);
     }
 
     private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents, FaultFilter filter) {
@@ -129,10 +139,8 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
     }
 
     /** The faults that have an entry of their own. The worst come first, in the order of these lists. */
-    record WorstFirst(List<Break> breaks, List<Incident> worse, List<Stall> stalls, List<LateSpell> late, List<Incident> lesser) {
-        int count() {
-            return breaks.size() + worse.size() + stalls.size() + late.size() + lesser.size();
-        }
+    public record WorstFirst(List<Break> breaks, List<Incident> worse, List<Stall> stalls, List<LateSpell> late,
+                             List<Incident> lesser) {
     }
 
     WorstFirst worstFirst() {
@@ -145,16 +153,6 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             .toList();
         return new WorstFirst(List.copyOf(breaks.keySet()), worse, stallsByThemselves(), late,
             own.subList(worse.size(), own.size()));
-    }
-
-    /** The rank of each fault. Those of {@link #worstFirst} are followed by the other incidents, and then by the rest. */
-    Map<Object, Integer> ranks() {
-        Map<Object, Integer> ranks = new IdentityHashMap<>();
-        WorstFirst first = worstFirst();
-        Stream.of(first.breaks, first.worse, first.stalls, first.late, first.lesser, incidents, unrecorded, stalls, discards)
-            .flatMap(List::stream)
-            .forEach(fault -> ranks.putIfAbsent(fault, ranks.size() + 1));
-        return ranks;
     }
 
     /** The faults of followers during a time of late commits. */
@@ -171,7 +169,16 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     /** The restarts for a restore or a wipe are the same event. A fault during a split keeps its own entry. */
     boolean isToldAsBreak(Incident incident) {
-        return breaks.keySet().stream().filter(event -> event.cause().isSuccession())
+        return isToldAsBreak(incident, breaks.keySet());
+    }
+
+    private static boolean isToldAsBreak(Told page, TimeIndex<Incident> byTime, Set<Break> breaks) {
+        List<Incident> told = breaks.isEmpty() ? List.of() : byTime.near(page.account().time()).filter(page::tells).toList();
+        return !told.isEmpty() && told.stream().allMatch(incident -> isToldAsBreak(incident, breaks));
+    }
+
+    private static boolean isToldAsBreak(Incident incident, Set<Break> breaks) {
+        return breaks.stream().filter(event -> event.cause().isSuccession())
             .anyMatch(event -> BreakIncidents.isReturnFrom(event, incident));
     }
 

@@ -1,14 +1,14 @@
 package kraftaudit.audit.views.incidents;
 
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.account.Unnoticed;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.replay.account.facts.IncidentAccount;
@@ -61,11 +61,13 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
 
     boolean wants(Incident incident, Analysis analysis) {
         Wanted named = named(OptionalInt.empty());
-        List<Episode> felt = ClientOutages.of(analysis).during(incident.absences()).episodes();
-        return things.broker().stream().allMatch(node -> concerns(incident, node))
-            && Stream.concat(incident.episodes().stream(), felt.stream())
-            .filter(episode -> named.isAll() || episode.partition().filter(named::wants).isPresent())
+        Predicate<Entity> isWanted = partition -> named.isAll() || named.wants(partition);
+        boolean isRecorded = incident.episodes().stream()
+            .filter(episode -> named.isAll() || episode.partition().filter(isWanted).isPresent())
             .anyMatch(episode -> wantsKind(incident.type(), kinds(episode)));
+        return things.broker().stream().allMatch(node -> concerns(incident, node))
+            && (isRecorded || wantsKind(incident.type(), Set.of(Kind.PARTITION, Kind.TOPIC))
+            && Unnoticed.of(incident, analysis).partitions().stream().anyMatch(isWanted));
     }
 
     /** No record says which partitions it has reached, so it counts for all that its nodes hold. */

@@ -1,12 +1,13 @@
 package kraftaudit.audit.views.incidents;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.audit.facts.history.ClientImpact;
-import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.account.Tells;
+import kraftaudit.audit.facts.account.Unnoticed;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.trouble.StatedCause;
 import kraftaudit.audit.facts.words.ChangeSentences;
@@ -40,15 +41,16 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
         Optional<List<StallEntry>> stalls, Optional<List<LateEntry>> lateCommits, Optional<List<DiscardEntry>> discarded,
         Optional<AccountDocument> account) {
         public static ClusterIncidents of(ChosenIncidents cluster) {
+            IncidentPages pages = new IncidentPages(cluster);
             return new ClusterIncidents(Words.clusterId(cluster.cluster()), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
-                cluster.assumedMinIsr(), entries(cluster),
-                Optional.of(cluster.unrecorded().stream().map(UnrecordedFault::of).toList()),
+                cluster.assumedMinIsr(), entries(cluster, pages),
+                Optional.of(pages.unrecordedRows().stream().map(Map.Entry::getValue).map(UnrecordedFault::of).toList()),
                 Optional.of(cluster.breaks().keySet().stream().map(one -> BreakEntry.of(Words.clusterId(cluster.cluster()), one))
                         .toList()),
                 Optional.of(cluster.stalls().stream().map(StallEntry::of).toList()),
                 Optional.of(cluster.late().stream().map(LateEntry::of).toList()),
                 Optional.of(cluster.discards().stream().map(DiscardEntry::of).toList()),
-                Optional.of(AccountDocument.of(cluster)));
+                Optional.of(AccountDocument.of(cluster, pages)));
         }
     }
 
@@ -117,6 +119,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
      * @param waiting        other partitions, whose writes with acks=all waited for a replica that was down
      * @param longestClientOutageMs the longest of those times, with the time offline that followed it, at least; null if there is
      * none
+     * @param number         of its incident in the text and in the account, which several entries can share; null for routine
+     * @param messagesLost   how many are known to be lost in that incident; only in its first entry
      * @param lastedMs       from {@code began} to {@code until}; null if it is ongoing
      */
     public record IncidentEntry(int rank, Incident.Type kind, boolean planned, Optional<String> from, Optional<String> until,
@@ -127,7 +131,7 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
         List<TopicReach> belowMinIsr,
         List<TopicReach> unclean, List<EarlierChange> before, Optional<String> messages, List<LoggedCause> causes,
         Optional<String> began, List<TopicReach> leaderDown, List<TopicReach> waiting, OptionalLong longestClientOutageMs,
-        OptionalLong lastedMs) {
+        OptionalLong lastedMs, OptionalInt number, long messagesLost) {
     }
 
     /** @param topic null if no copy has the name */
@@ -146,37 +150,42 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
         return new IncidentsDocument(Product.SCHEMA_VERSION, clusters);
     }
 
-    static List<IncidentEntry> entries(ChosenIncidents cluster) {
-        Map<Object, Integer> ranks = cluster.ranks();
-        return cluster.incidents().stream().map(incident -> entry(ranks.get(incident), incident, cluster)).toList();
+    static List<IncidentEntry> entries(ChosenIncidents cluster, IncidentPages pages) {
+        return cluster.incidents().stream().map(incident -> entry(incident, cluster, pages))
+            .sorted(Comparator.comparingInt(IncidentEntry::rank)).toList();
     }
 
-    private static IncidentEntry entry(int rank, Incident incident, ChosenIncidents cluster) {
+    private static IncidentEntry entry(Incident incident, ChosenIncidents cluster, IncidentPages pages) {
+        long began =
+            pages.pageOf(incident).map(page -> new Tells(page).began(incident, cluster.analysis())).orElseGet(incident::began);
         Optional<Origin> until = incident.lasts() ? Optional.empty() : Optional.of(incident.until());
-        ClientImpact felt = ClientOutages.of(cluster.analysis()).during(incident.absences());
+        Unnoticed felt = Unnoticed.of(incident, cluster.analysis());
         Origin end = cluster.analysis().last();
-        return new IncidentEntry(rank, incident.type(), incident.planned(), Times.iso(incident.from().timestamp()),
+        return new IncidentEntry(pages.rankOf(incident), incident.type(), incident.planned(),
+            Times.iso(incident.from().timestamp()),
             until.flatMap(at -> Times.iso(at.timestamp())), incident.from().offset(),
             until.stream().mapToLong(Origin::offset).findFirst(), incident.status(), incident.brokers(),
             incident.offline().partitions(), incident.belowMinIsr().partitions(), incident.unclean().partitions(),
             IncidentWords.summary(incident), incident.reach(Episode.Type.LAST_LEADER_RETURNED).partitions(),
             until.map(at -> IncidentWords.end(incident)), incident.planned() ? Optional.empty()
             : Optional.of(IncidentWords.trigger(incident)),
-            topics(incident.offline()), topics(incident.belowMinIsr()), topics(incident.unclean()),
+            topics(incident.offline().topics()), topics(incident.belowMinIsr().topics()), topics(incident.unclean().topics()),
             incident.before().stream().map(change -> new EarlierChange(Times.iso(change.at().timestamp()), change.at().offset(),
             ChangeSentences.of(change))).toList(),
             incident.unclean().isEmpty() ? Optional.empty()
                     : Optional.of(LossWords.of(incident.of(Episode.Type.UNCLEAN_ELECTION), cluster.analysis().replicas())),
             StatedCause.of(incident).stream().map(cause -> new LoggedCause(cause.node(),
                 Times.iso(cause.time().millis()), cause.summary(), cause.line().file(), cause.line().number())).toList(),
-            Times.iso(incident.began()), topics(Reach.of(felt.leadersDown().episodes(), end)),
-            topics(Reach.of(felt.waiting().episodes(), end)),
-            felt.longest(incident, end),
-            incident.lasts() ? OptionalLong.empty() : OptionalLong.of(incident.lasted()));
+            Times.iso(began), topics(Reach.topics(felt.leadersDown().partitions())),
+            topics(Reach.topics(felt.waiting().partitions())),
+            felt.longestIn(incident, end),
+            incident.lasts() ? OptionalLong.empty()
+                : OptionalLong.of(began < 0 ? 0 : Math.max(0, incident.until().timestamp() - began)),
+            pages.numberOf(incident), pages.messagesLost(incident));
     }
 
-    private static List<TopicReach> topics(Reach reach) {
-        return reach.topics().stream().map(one -> new TopicReach(Optional.of(one.topic()).filter(Entity::isNamed)
+    private static List<TopicReach> topics(List<Reach.Topic> topics) {
+        return topics.stream().map(one -> new TopicReach(Optional.of(one.topic()).filter(Entity::isNamed)
             .map(Entity::name),
             one.topic().id().orElseThrow().toString(), one.partitions())).toList();
     }

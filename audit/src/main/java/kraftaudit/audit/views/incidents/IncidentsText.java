@@ -3,13 +3,12 @@ package kraftaudit.audit.views.incidents;
 import java.util.List;
 import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
-import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.facts.account.IncidentFactSheet;
 import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.trouble.StatedCause;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.DiscardWords;
-import kraftaudit.audit.facts.words.IncidentFactSheet;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.StallWords;
@@ -38,22 +37,18 @@ public final class IncidentsText {
 
     /**
      * @param chosenBy   words for a period or a filter, to follow "No incident"; empty if there is none
-     * @param details    whether to print the post-mortem of each incident, and to list the routine
+     * @param details    whether to print the chronology of each incident, and to list the routine
      */
     public static void write(Page page, ChosenIncidents chosen, String chosenBy, boolean details) {
-        List<IncidentAccount> pages = details ? chosen.accounts() : List.of();
-        Untold others = Untold.of(chosen, pages);
-        List<String> unrecorded = others.unrecorded().stream().map(fault -> IncidentWords.sentence(fault.clause())).toList();
-        List<IncidentAccount> beyond = details ? List.of()
-            : chosen.accounts().stream().filter(Accounts::goesBeyondRecords).toList();
-        List<String> causes = details ? List.of() : causes(chosen);
-        ChosenIncidents.WorstFirst faults = others.numbered();
+        IncidentPages pages = new IncidentPages(chosen);
+        List<String> unrecorded = pages.unrecorded().stream().map(fault -> IncidentWords.sentence(fault.clause())).toList();
+        ChosenIncidents.WorstFirst faults = pages.untold();
         page.line(0, 2, title(chosen));
         String none = "The metadata log records no incident, but other files do";
-        if (unrecorded.isEmpty() && beyond.isEmpty() && causes.isEmpty()) {
+        if (unrecorded.isEmpty()) {
             none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";
         }
-        int count = pages.size() + faults.count();
+        int count = pages.count();
         page.line(0, 2, (count == 0 ? none : English.count(count, "incident")) + chosenBy + (count > 1 ? ", worst first." : "."));
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
         List<Interval> bursts = LateCommits.unobserved(chosen.analysis().quorum()).stream()
@@ -64,48 +59,32 @@ public final class IncidentsText {
         }
         PrimitiveIterator.OfInt ranks = IntStream.rangeClosed(1, count).iterator();
         faults.breaks().forEach(event -> historyBreak(page, ranks.next(), event, chosen));
-        pages.forEach(account -> PostMortemText.write(page, ranks.next(),
-            PostMortem.of(account, chosen.analysis(), NAMED_IN_DETAIL), new Told(account).further(chosen, NAMED_IN_DETAIL)));
+        int named = details ? NAMED_IN_DETAIL : NAMED;
+        for (IncidentAccount account : chosen.accounts()) {
+            PostMortem report = PostMortem.of(account, chosen.analysis(), named);
+            PostMortemText.writeTop(page, ranks.next(), report, new Told(account).further(chosen, named),
+                details || account.hasSeriousLoss());
+            if (details) {
+                PostMortemText.writeCourse(page, report);
+            }
+        }
         faults.worse().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
         faults.stalls().forEach(stall -> stall(page, ranks.next(), stall));
         faults.late().forEach(spell -> late(page, ranks.next(), spell, chosen));
         faults.lesser().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
-        if (!causes.isEmpty()) {
-            page.heading("Causes of the outages");
-            causes.forEach(cause -> page.line(2, 4, cause));
-        }
-        if (!beyond.isEmpty()) {
-            page.heading("Lost messages and faults of replication");
-            for (IncidentAccount account : beyond) {
-                String cause = PostMortem.cause(account, chosen.analysis()).map(sentence -> sentence + " ").orElse("");
-                page.line(2, 4, cause + PostMortem.headline(account, chosen.analysis()));
-            }
-            page.line(2, 4, "--details has the post-mortem of each.");
-        }
         if (!unrecorded.isEmpty()) {
             page.heading("Not recorded in the metadata log");
             unrecorded.forEach(line -> page.line(2, 4, line));
         }
-        if (!others.discards().isEmpty()) {
+        if (!pages.discards().isEmpty()) {
             page.heading("Discarded writes");
-            others.discards().forEach(lost -> page.line(2, 4, IncidentWords.sentence(DiscardWords.clause(lost))));
+            pages.discards().forEach(lost -> page.line(2, 4, IncidentWords.sentence(DiscardWords.clause(lost))));
         }
         if (chosen.truncatedChanges() > 0) {
             page.blank().line(0, 2, "The text logs also show " + English.count(chosen.truncatedChanges(), "lost voter change")
                 + ". See `kraft-audit voters --changes`.");
         }
         RoutineText.write(page, chosen, details);
-    }
-
-    /**
-     * The list dates an outage by its records. Its cause came earlier, and is worded as on the first screen of an audit. A log
-     * that has been replaced cannot show whether an outage goes on.
-     */
-    private static List<String> causes(ChosenIncidents chosen) {
-        return chosen.accounts().stream()
-            .filter(account -> Accounts.didHarm(account) && !account.triggers().isEmpty() && !Accounts.goesBeyondRecords(account))
-            .filter(account -> chosen.endedBy().isEmpty() || !account.span().lasts())
-            .map(account -> PostMortem.summary(account, chosen.analysis())).toList();
     }
 
     static String title(ChosenIncidents chosen) {

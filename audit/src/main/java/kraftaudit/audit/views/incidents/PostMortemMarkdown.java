@@ -32,7 +32,7 @@ public final class PostMortemMarkdown {
             IncidentAccount account = chosen.accounts().get(i);
             page(i + 1, PostMortem.of(account, chosen.analysis(), LISTED), new Told(account).further(chosen, LISTED));
         }
-        List<String> others = Untold.of(chosen, chosen.accounts()).sentences();
+        List<String> others = new IncidentPages(chosen).others();
         if (!others.isEmpty()) {
             text.append("## Other events\n\n");
             list(others);

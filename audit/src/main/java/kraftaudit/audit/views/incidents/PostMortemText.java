@@ -14,11 +14,15 @@ final class PostMortemText {
     private PostMortemText() {
     }
 
-    static void write(Page page, int number, PostMortem report, List<PostMortem.Field> further) {
+    static void writeTop(Page page, int number, PostMortem report, List<PostMortem.Field> further, boolean withLosses) {
         page.blank().line(0, INDENT, number + "  " + report.headline());
         report.fields().forEach(field -> field(page, field));
-        page.table(INDENT + 2, report.losses());
+        page.table(INDENT + 2, withLosses ? report.losses() : List.of());
         further.forEach(field -> field(page, field));
+    }
+
+    /** The chronology and the open questions. */
+    static void writeCourse(Page page, PostMortem report) {
         page.blank();
         long first = report.chronology().stream().mapToLong(Chronology.Entry::time).findFirst().orElse(0);
         for (Chronology.Entry entry : report.chronology()) {

@@ -3,13 +3,9 @@ package kraftaudit.audit.views.incidents;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.ClientOutage;
-import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.DiscardedWrites;
@@ -21,7 +17,6 @@ import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.quorum.timing.Skew;
 import kraftaudit.replay.textlog.Ending;
 import kraftaudit.replay.textlog.KafkaProcess;
@@ -53,7 +48,6 @@ final class RecordedCourse {
             .forEach(absence -> all.add(all.clock.of(absence), AbsenceWords.clauses(List.of(absence)).get(0)
                 + (absence.isMissedLate() ? ", then or earlier" : "")));
         CourseWords.of(incident).forEach(step -> all.add(all.clock.of(step.at()), step.words()));
-        ClientOutages.of(analysis).during(incident.absences()).outages().forEach(all::addReliefs);
         for (Discard lost : DiscardedWrites.of(analysis).in(incident)) {
             lost.until().ifPresent(time -> all.add(time, "the old leader's term ended, with " + Names.count(lost.count(),
                     "record")
@@ -66,20 +60,6 @@ final class RecordedCourse {
 
     private void add(long time, String words) {
         entries.add(new Entry(time, words));
-    }
-
-    /** A partition that went offline was not relieved, and has entries of its own. */
-    private void addReliefs(ClientOutage outage) {
-        Set<String> offline = incident.of(Episode.Type.OFFLINE).stream().map(one -> one.partition().orElseThrow().name())
-            .collect(Collectors.toSet());
-        for (Episode.Type type : List.of(Episode.Type.REPLICA_DOWN, Episode.Type.LEADER_DOWN)) {
-            Reach ended = Reach.of(Episode.only(type, outage.episodes()).stream()
-                .filter(one -> !one.lasts() && !offline.contains(one.partition().orElseThrow().name())).toList(),
-                        analysis.last());
-            ended.until().ifPresent(at -> add(clock.of(at), Names.count(ended.partitions(), "partition")
-                + " no longer depended on broker " + outage.absence().node()
-                + (type == Episode.Type.LEADER_DOWN ? " as the leader" : " as a replica")));
-        }
     }
 
     /** The lines of a node are on its own clock, which can differ from that of the records. */

@@ -8,12 +8,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.account.IncidentFactSheet;
 import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.account.Tells;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.StallOutages;
 import kraftaudit.audit.facts.trouble.StatedCause;
-import kraftaudit.audit.facts.words.IncidentFactSheet;
+import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.replay.account.facts.IncidentAccount;
@@ -23,18 +24,24 @@ import kraftaudit.replay.quorum.watermark.Stall;
 
 /** Which entries of the metadata log's own list an incident of the account tells, and what only they can add to its page. */
 public record Told(IncidentAccount account) {
-    private static final String CHANGED_BEFORE = "Changed before";
+    /** Changes are no proof of a cause, so a page has room only for the most closely related. */
+    private static final int CHANGES = 3;
     /** The rows of an {@link IncidentFactSheet} that the account has no fact for. */
     private static final Set<String> FURTHER = Set.of("Unclean leader", "Messages", "Out of sync", "Moving", "Re-elected",
-        "Discarded", "Clocks", CHANGED_BEFORE, "Text log");
+        "Discarded", "Clocks", "Text log");
 
     boolean tells(Incident incident) {
         return new Tells(account).recorded(incident);
     }
 
+    /** The entries that it tells, the worst first. */
+    List<Incident> incidents(ChosenIncidents chosen) {
+        return chosen.byTime().near(account.time()).filter(this::tells).toList();
+    }
+
     boolean tells(Unrecorded fault) {
         return fault.nodes().isEmpty() ? account.heldUp().stream().anyMatch(spell -> spell.span().lasts())
-            : new Tells(account).fault(fault.blame(), fault.nodes(), fault.during(), fault.lasts());
+            : new Tells(account).fault(fault.nodes(), fault.during(), fault.lasts());
     }
 
     boolean tells(Stall stall) {
@@ -54,19 +61,23 @@ public record Told(IncidentAccount account) {
     public List<PostMortem.Field> further(ChosenIncidents chosen, int most) {
         Map<String, List<String>> fields = new LinkedHashMap<>();
         BiConsumer<String, String> add = (name, line) -> fields.computeIfAbsent(name, _ -> new ArrayList<>()).add(line);
-        for (Incident incident : chosen.incidents().stream().filter(this::tells).toList()) {
+        for (Incident incident : incidents(chosen)) {
             String name = "";
-            // The changes before a later entry are those of the first one again.
-            boolean hasChanges = fields.containsKey(CHANGED_BEFORE);
             for (List<String> row : Stream.concat(IncidentFactSheet.of(incident, chosen.analysis(), most).stream(),
                 StatedCause.facts(incident, most).stream()).toList()) {
                 name = row.getFirst().isEmpty() ? name : row.getFirst();
-                if (FURTHER.contains(name) && !(hasChanges && name.equals(CHANGED_BEFORE))) {
+                if (FURTHER.contains(name)) {
                     add.accept(name, row.get(1));
                 }
             }
             chosen.lostMajorities().getOrDefault(incident, List.of()).forEach(sentence -> add.accept("The quorum", sentence));
         }
+        chosen.unrecordedByTime().near(account.time()).filter(this::tells)
+            .filter(fault -> fault.nodes().isEmpty() || !Tells.isOnlyState(fault.blame()) || new Tells(account).hasStatedReason())
+            .forEach(fault -> add.accept(fault.nodes().isEmpty() ? "The quorum" : "Also", IncidentWords.sentence(fault.event())));
+        // The changes before a later entry are those of the first one again.
+        incidents(chosen).stream().map(incident -> IncidentFactSheet.changedBefore(incident, chosen.analysis(), CHANGES))
+            .filter(changes -> !changes.isEmpty()).findFirst().ifPresent(changes -> fields.put("Changed before", changes));
         chosen.stallsByThemselves().stream().filter(this::tells).forEach(stall -> {
             add.accept("The quorum", StallWords.why(stall));
             add.accept("Evidence", StallWords.evidence(stall));

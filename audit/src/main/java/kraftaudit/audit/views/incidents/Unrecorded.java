@@ -3,11 +3,16 @@ package kraftaudit.audit.views.incidents;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.account.BriefContacts;
+import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.account.SpanWords;
+import kraftaudit.audit.facts.account.Unnoticed;
+import kraftaudit.audit.facts.account.UnnoticedWords;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
@@ -18,10 +23,11 @@ import kraftaudit.audit.facts.trouble.StatedCause;
 import kraftaudit.audit.facts.trouble.Stories;
 import kraftaudit.audit.facts.trouble.Troubles;
 import kraftaudit.audit.facts.words.AbsenceWords;
-import kraftaudit.audit.facts.words.ClientWords;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.rules.AwayAtEnd;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.Span;
 import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.Blame;
 import kraftaudit.replay.account.nodes.CauseKind;
@@ -35,9 +41,18 @@ import kraftaudit.replay.quorum.watermark.ChangeVerdicts;
  * A fault that left no record, so that it is in no incident or passes for routine.
  *
  * @param nodes  those that it struck; none if it is about the whole quorum
- * @param clause what happened
+ * @param event  a clause on what happened
+ * @param felt   a clause on what clients felt
  */
-public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, boolean lasts, String clause) {
+public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, boolean lasts, String event, Optional<String> felt) {
+    Unrecorded(Blame blame, List<Integer> nodes, Interval during, boolean lasts, String event) {
+        this(blame, nodes, during, lasts, event, Optional.empty());
+    }
+
+    public String clause() {
+        return event + felt.map(words -> "; " + words).orElse("");
+    }
+
     /**
      * The times when a node was away, the errors that it logged if their cause is known or they need action, and the nodes that
      * are down for no known fault. Only those that overlap the period of the analysis.
@@ -50,8 +65,8 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
             .map(fault -> new Unrecorded(fault.blame(), List.of(fault.node()), Histories.of(analysis).interval(fault),
                 fault.lasts(),
                 StatedCause.error(fault).map(StatedCause::words).orElseGet(() -> AbsenceWords.dated(fault, nodes::name))
-                    + (analysis.absences().endedWithRemoval(fault) ? ", and was later removed from the voters" : "")
-                    + felt(fault, analysis)));
+                    + (analysis.absences().endedWithRemoval(fault) ? ", and was later removed from the voters" : ""),
+                felt(fault, analysis)));
         Stream<Unrecorded> logged = Troubles.of(analysis).stream().filter(trouble -> standsAlone(trouble, chronicle))
             .filter(trouble -> !LogTrouble.isOutdated(analysis.cluster(), trouble.node()))
             .map(trouble -> new Unrecorded(trouble.blame(), List.of(trouble.node().nodeId().getAsInt()),
@@ -60,12 +75,22 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
         Stream<Unrecorded> down = ClusterEnd.of(analysis).nodes().stream().filter(new AwayAtEnd(analysis)::isDownUnnoticed)
             .map(end -> new Unrecorded(new Blame(end.cause(), List.of(end.id())), List.of(end.id()), Interval.since(end.since()),
                 true, nodes.name(List.of(end.id())) + " is down at the end"));
-        Stream<Unrecorded> brief = ClientOutages.of(analysis).lostContacts(analysis.times()).stream().map(lost ->
+        Stream<Unrecorded> brief = BriefContacts.of(analysis).stream().map(lost ->
             new Unrecorded(Blame.NONE, List.of(lost.node()), lost.extent(), false,
-                ClientWords.lostContact(lost) + felt(lost, analysis)));
+                BriefContacts.clause(lost), felt(lost, analysis)));
         return Stream.of(away, brief, logged, down).flatMap(faults -> faults)
                 .filter(fault -> fault.during.overlaps(analysis.times()))
             .toList();
+    }
+
+    /** An incident that only the account has. */
+    static Unrecorded of(IncidentAccount incident, Analysis analysis) {
+        Span span = incident.span();
+        long from = SpanWords.listed(span.from());
+        return new Unrecorded(Blame.NONE,
+            incident.faults().stream().flatMap(fault -> fault.nodes().stream()).distinct().sorted().toList(),
+            span.lasts() ? Interval.since(from) : new Interval(from, Math.max(from, SpanWords.listed(span.end()))), span.lasts(),
+            PostMortem.cause(incident, analysis).map(cause -> cause + " ").orElse("") + PostMortem.headline(incident, analysis));
     }
 
     private static boolean standsAlone(LogTrouble trouble, Chronicle chronicle) {
@@ -120,8 +145,7 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
         return lasts && isOpen && (nodes.isEmpty() || !Collections.disjoint(nodes, assessment.nodes()));
     }
 
-    private static String felt(Absence fault, Analysis analysis) {
-        return ClientWords.clause(ClientOutages.of(analysis).during(List.of(fault)), analysis.last())
-            .map(clause -> "; " + clause).orElse("");
+    private static Optional<String> felt(Absence fault, Analysis analysis) {
+        return UnnoticedWords.clause(Unnoticed.of(List.of(fault), analysis));
     }
 }

@@ -41,6 +41,6 @@ class AroundRestoreTest {
             "123 a in=day1; 123 b in=day2");
         Views views = new Views(List.of(folder));
         assertEquals(isListed, views.json("audit").path("diagnoses").size() > 1);
-        assertEquals(isListed, Ran.run("incidents", folder.toString()).flat().contains("Broker 5"));
+        assertEquals(isListed, Ran.run("incidents", folder.toString()).flat().matches(".*[Bb]roker 5 .*"));
     }
 }

@@ -106,8 +106,9 @@ class UnfinishedBreaksTest {
 
     @Test
     void aHaltIsNotDatedAtTheNextStart() {
-        assertSays("Began 2027-01-02 06:47:36Z", run("incidents", "standalone-repaired", "repaired"));
-        assertSays("Cause At 06:47:3", run("incidents --details", "standalone-repaired", "repaired"));
+        Ran incidents = run("incidents", "standalone-repaired", "repaired");
+        assertSays("node 3 halted at 2027-01-02 06:47:36Z", incidents);
+        assertSays("Cause At 06:47:3", incidents);
     }
 
     @Slow

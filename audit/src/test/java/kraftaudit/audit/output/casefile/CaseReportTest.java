@@ -187,8 +187,9 @@ class CaseReportTest {
             .stream().filter(row -> row.get("lost_at_least").matches("[1-9]\\d*")).toList();
         assertFalse(replicas.isEmpty());
         for (CSVRecord row : replicas) {
-            assertTrue(Pattern.compile(" " + row.get("partition") + " [^(]* " + row.get("lost_at_least") + " ").matcher(losses)
-                .find(), row + " in " + losses);
+            assertTrue(Pattern.compile(" " + row.get("partition") + " \\d+ to \\d+ (" + row.get("lost_at_least")
+                + " by \\S+ \\S+|\\d+ by \\S+ \\S+ at least " + row.get("lost_at_least") + ") committed").matcher(losses).find(),
+                row + " in " + losses);
         }
         Matcher counts = Pattern.compile("Findings: (.*)").matcher(Files.readString(written.resolve("report.txt")));
         assertTrue(counts.find() && controls(html).contains("Findings " + counts.group(1) + " "), controls(html));

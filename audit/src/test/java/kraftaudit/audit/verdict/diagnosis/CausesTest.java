@@ -5,6 +5,7 @@ import static kraftaudit.audit.verdict.diagnosis.Audits.audit;
 import static kraftaudit.audit.verdict.diagnosis.Audits.first;
 import static kraftaudit.audit.verdict.diagnosis.Audits.typedDiagnoses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,10 +75,12 @@ class CausesTest {
     @Slow
     @Test
     void auditAndIncidentsGiveOneAnswer() throws Exception {
-        for (String command : List.of("audit", "incidents")) {
-            assertHas(Ran.run(command, input("dead-after-restore")).flat(), "Nodes 1 and 2 were killed", "for up to 36 s",
-                "events-0 offsets 248 to 327", "clicks-0 offsets 248 to 327");
-        }
+        assertHas(Ran.run("audit", input("dead-after-restore")).flat(), "Nodes 1 and 2 were killed", "for up to 36 s",
+            "events-0 offsets 248 to 327", "clicks-0 offsets 248 to 327");
+        String incidents = Ran.run("incidents", input("dead-after-restore")).flat();
+        assertHas(incidents, "node 1 was killed", "node 2 was killed", "the worst for 36 s", "events-0 248 to 327",
+            "clicks-0 248 to 327");
+        assertFalse(incidents.contains("committed messages. Producers with acks=1"), incidents);
     }
 
     @Test

@@ -91,7 +91,7 @@ class EndStateTest {
     @Test
     void theFailureOfACombinedNodeIsOneIncident() throws Exception {
         assertHas(Ran.run("incidents", input("frozen-after-rolling-restart")).flat(), "1 incident.",
-            "Began 2026-12-28 06:51:29Z");
+            "At 06:51:29Z, node 1 went down, froze or was cut off.");
     }
 
     /**
@@ -104,8 +104,8 @@ class EndStateTest {
         JsonNode audit = audit(nodes);
         assertEquals("DOWN KILLED [1,2]", typedDiagnoses(audit).get(0));
         assertHas(first(audit, "summary"), "The quorum has no leader");
-        assertHas(Ran.run("incidents", nodes).flat(), "Began 2026-12-28 06:47:06Z", "after 19 s", "Began 2026-12-28 06:48:00Z",
-            "06:48:37Z, node 1 was killed", "06:48:37Z, node 2 was killed");
+        assertHas(Ran.run("incidents", nodes).flat(), "At 06:47:06Z, node 2 was killed", "At 06:48:00Z, node 1 froze",
+            "06:48:38Z, node 1 was killed", "06:48:38Z, node 2 was killed");
     }
 
     /** Kafka 3.9.1. Only the link from broker 11 to the controllers was cut, and controller 3 went on leading. */
@@ -116,6 +116,7 @@ class EndStateTest {
         assertEquals("DOWN CUT_OFF [11]", typedDiagnoses(audit).get(0));
         assertFalse(audit.get("plan").findValuesAsString("action").contains("START"), audit::toString);
         assertFalse(Ran.run("logs", nodes).flat().contains("is down"));
+        assertHas(Ran.run("incidents", nodes).flat(), "broker 11 lost contact with the quorum");
         assertHas(Ran.run("logs", nodes).flat(), "node 11 was cut off from the controllers");
         assertTrue(ofTextLogsAlone(nodes).startsWith("Node 11 is running, but its requests to the controllers fail."));
     }
@@ -135,8 +136,9 @@ class EndStateTest {
     void aKillIsNeitherRoutineNorPartOfEarlierTrouble() throws Exception {
         String nodes = input("idle-broker-killed");
         assertEquals("DOWN NOT_SHOWN [12]", typedDiagnoses(audit(nodes)).get(0));
-        assertHas(Ran.run("incidents", nodes).flat(), "Broker 12 lost a log directory. Began", "Node 3 was killed.",
-            "Node 12 was killed.", "node 12 failed to start at 2026-12-28 08:42:30Z");
+        assertHas(Ran.run("incidents", nodes).flat(), "08:41:47Z, broker 12 had a disk error", "controller 3 was killed",
+            "broker 12 was killed", "node 12 failed to start at 2026-12-28 08:42:30Z");
+        assertFalse(Ran.run("incidents", nodes).flat().contains("08:42:13Z, broker 12 had a disk error"));
     }
 
     /** Kafka 3.9.1, after SIGTERM for three controllers and two brokers. Only the brokers leave a file that says so. */

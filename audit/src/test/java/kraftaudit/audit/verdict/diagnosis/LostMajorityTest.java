@@ -23,7 +23,7 @@ class LostMajorityTest {
         audit     | causes/leader-and-voter-frozen | DOWN Controller 3 cannot find or elect a leader: controllers 1 and 2 do not
         incidents | causes/leader-and-voter-frozen | Controller 3 cannot find or elect a leader at the end
         incidents | causes/leader-and-voter-frozen | Controllers 1 and 3 were frozen.
-        incidents | causes/leader-and-voter-frozen | controller 3 froze for 21 s.
+        incidents | causes/leader-and-voter-frozen | At 07:34:53Z, controller 3 froze.
         incidents | causes/leader-lacked-majority  | Leader 2 needed 3 of the 4 voters
         incidents | causes/leader-lacked-majority  | Controller 1 was down; controller 3 was frozen.
         audit     | causes/leader-lacked-majority  | On controller 3: Separately, find out why Kafka froze

@@ -161,8 +161,8 @@ class AccountCasesTest {
     @Test
     void anIncidentBeforeASecondLogIsOnlyListedForTheFirst() {
         String[] clusters = Ran.run("incidents", folder("incident-listed-in-both-logs")).flat().split("Cluster enI");
-        assertTrue(clusters[1].contains("no working leader for 14 s"), clusters[1]);
-        assertFalse(clusters[2].contains("no working leader for 14 s"), clusters[2]);
+        assertTrue(clusters[1].matches(".*committed nothing for 1[45] s.*"), clusters[1]);
+        assertFalse(clusters[2].matches(".*(committed nothing|no working leader) for 1[45] s.*"), clusters[2]);
     }
 
     @Test

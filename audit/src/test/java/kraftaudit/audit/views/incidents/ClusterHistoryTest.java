@@ -42,7 +42,7 @@ class ClusterHistoryTest {
         no-checkpoint-at-start   | state --at 134 --kind topic | 0 | orders 3 partitions | Nothing
         unclean-without-gap      | audit | 1 | t-0 may have lost messages in an unclean leader election | No problem found
         unclean-without-gap      | audit | 1 | Kafka elected broker 12, which was not in sync | Before the election
-        three-days-offline       | incidents | 0 | it had lasted 3 d by the end of the log | No incident
+        three-days-offline       | incidents | 0 | for at least 3 d, until the files end | No incident
         jbod-removed             | audit | 1 | Partition orders-1 is offline after node 1 lost a log directory | always
         checkpoints-only         | audit --details | 3 | Partition leaders unknown | shows no partition without a leader
         changes-on-both-sides    | changes --kind topic,acl | 0 | topic billing created | Nothing
@@ -63,7 +63,8 @@ class ClusterHistoryTest {
 
     @Test
     void aReplicaThatFlapsIsOneOutage() throws Exception {
-        assertEquals(1, run("isr-flap", "changes --outages --format csv").csv().size());
+        assertEquals(1, run("isr-flap", "changes --outages --format csv").csv().stream()
+            .filter(row -> row.get("problem").equals("BELOW_MIN_ISR")).count());
     }
 
     @Test

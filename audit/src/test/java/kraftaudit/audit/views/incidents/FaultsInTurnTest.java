@@ -33,10 +33,12 @@ class FaultsInTurnTest {
             "offline for up to 36 s at a time, on and off from 2026-12-29 01:04:16Z");
     }
 
+    /** The partitions waited for the killed broker, and were then below min ISR. */
     @Test
-    void theListOfOutagesRoundsLikeTheIncidents() {
-        assertHas(Ran.run("incidents", MANY).flat(), "6 partitions, the longest for at least 1 min 43 s");
-        assertHas(Ran.run("changes", MANY, "--outages").flat(), "(1 min 43 s): 6 partitions");
+    void theListOfOutagesAddsUpToTheIncident() {
+        assertHas(Ran.run("incidents", MANY).flat(),
+            "orders: 6 of 6 partitions took no writes with acks=all, the worst for 1 min 50 s");
+        assertHas(Ran.run("changes", MANY, "--outages").flat(), "00:56:15Z (7 s): ", "(1 min 43 s): 6 partitions");
     }
 
     @Slow
@@ -49,7 +51,7 @@ class FaultsInTurnTest {
 
     @Test
     void aLeaderIsNotKilledBeforeItsLastLine() {
-        assertHas(Ran.run("incidents", ALL_NODES).flat(), "2 incidents", "unclean leader election. Began 2026-12-29 01:04:16Z");
+        assertHas(Ran.run("incidents", ALL_NODES).flat(), "2 incidents", "Between 01:04:16Z and 01:04:34Z, broker 4 was killed");
     }
 
     @Test

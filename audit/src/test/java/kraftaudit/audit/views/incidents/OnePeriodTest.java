@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
@@ -147,11 +149,16 @@ class OnePeriodTest {
         Ran text = run("incidents --fail-on note" + options);
         List<Fault> faults = faults(csv);
         assertTrue(unfiltered.containsAll(faults), options);
-        assertEquals(faults.stream().map(Fault::summary).toList(), json.json().get("clusters").valueStream()
+        assertEquals(faults.stream().map(Fault::summary).sorted().toList(), json.json().get("clusters").valueStream()
             .flatMap(cluster -> Stream.of("incidents", "unrecorded").flatMap(list -> cluster.get(list).valueStream()))
-            .map(fault -> fault.get("summary").asString()).toList());
+            .map(fault -> fault.get("summary").asString()).sorted().toList());
         List<Fault> unplanned = faults.stream().filter(fault -> !fault.planned()).toList();
-        unplanned.forEach(fault -> Audits.assertHas(text.flat(), fault.summary().substring(1)));
+        // A row that has a post-mortem is in the text under its number, in the words of the account.
+        Map<String, String> pages = json.json().at("/clusters/0/account/incidents").valueStream()
+            .collect(Collectors.toMap(page -> page.get("number").asString(), page -> page.get("summary").asString()));
+        csv.csv().stream().filter(row -> row.get("planned").equals("false")).forEach(row -> Audits.assertHas(text.flat(),
+            pages.containsKey(row.get("number")) ? row.get("number") + " " + pages.get(row.get("number"))
+                : row.get("summary").substring(1)));
         assertEquals(Collections.nCopies(3, unplanned.isEmpty() ? 0 : 1), List.of(csv.code(), json.code(), text.code()), options);
     }
 

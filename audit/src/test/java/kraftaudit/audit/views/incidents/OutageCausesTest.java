@@ -8,7 +8,7 @@ import kraftaudit.audit.cli.Ran;
 import kraftaudit.written.Captures;
 import org.junit.jupiter.api.Test;
 
-/** The causes below the list of incidents agree with the line above it. */
+/** The list of incidents has the outages of the account, whatever the records show. */
 class OutageCausesTest {
     private static String incidents(String archive) throws Exception {
         return Ran.onLoaded("incidents", Captures.unpacked(Path.of("src/test", archive)).toString()).flat();
@@ -18,7 +18,7 @@ class OutageCausesTest {
     void anOutageThatLeftNoRecordIsNoAllClear() throws Exception {
         String answer = incidents("screens/broker-stuck-on-bootstrap.tar.xz");
 
-        assertHas(answer, "The metadata log records no incident, but other files do.", "Causes of the outages");
+        assertHas(answer, "2 incidents", "brokers 11 and 12 lost contact with each other");
         assertFalse(answer.contains("No incident was found"), answer);
     }
 

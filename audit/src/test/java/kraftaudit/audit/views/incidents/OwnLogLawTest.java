@@ -11,8 +11,13 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.reader.NothingFound;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.TopicImpact;
+import kraftaudit.replay.account.facts.Trigger;
 import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.replay.health.Incident;
@@ -24,7 +29,7 @@ import kraftaudit.written.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What an account says of a node never contradicts that node's own text log. */
+/** What an account says of a node never contradicts that node's own text log, and no cause follows its outage. */
 class OwnLogLawTest {
     private static final long SLACK_MS = 3000;
 
@@ -44,6 +49,8 @@ class OwnLogLawTest {
         }
         List<String> contradictions = new ArrayList<>();
         for (Analysis analysis : capture.analyses()) {
+            Accounts.incidents(analysis).stream().filter(OwnLogLawTest::hasLateCause).forEach(
+                incident -> contradictions.add("its cause came later: " + PostMortem.headline(incident, analysis)));
             for (Incident incident : analysis.unplanned()) {
                 String summary = IncidentWords.summary(incident);
                 if (summary.contains("whether that was planned") && !incident.absences().isEmpty() && incident.absences().stream()
@@ -55,6 +62,13 @@ class OwnLogLawTest {
             }
         }
         assertEquals(List.of(), contradictions);
+    }
+
+    /** A loss has a cause of its own, which can come in the middle of an outage. */
+    private static boolean hasLateCause(IncidentAccount incident) {
+        return !incident.hasSeriousLoss() && incident.impact().stream().limit(1).filter(TopicImpact::isCertain)
+            .anyMatch(worst -> Trigger.faults(incident.triggers()).stream()
+                .anyMatch(fault -> fault.span().from().earliest() > worst.longest().from().latest() + SLACK_MS));
     }
 
     /** Whether a node is called killed at a time after which the same process logged. */

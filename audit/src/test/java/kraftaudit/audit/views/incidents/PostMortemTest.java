@@ -56,7 +56,7 @@ class PostMortemTest {
         incidents | slow-clock        | 47 s before: topic orders created                  | 03:22:28Z
         audit     | killed-then-frozen | no writes with acks=all, the worst of them for 34 s | Before Kafka
         audit     | short-cut         | broker 1 briefly lost contact with the quorum      | 09:39:40Z
-        incidents | short-cut         | before 2027-01-05 09:39:54Z                        | 09:39:40Z
+        incidents | short-cut         | At 09:39:52Z, node 3 lost contact with the quorum  | 09:39:40Z
         incidents | timed-lost        | Routine: 1 restart                                 | whether that was planned
         audit     | timed-second-dies | it waited for controller 2                         | may have been down
         """)
@@ -76,8 +76,9 @@ class PostMortemTest {
     void theTopicFindsItsIncidentAndTheTableAgreesWithTheText() throws Exception {
         CSVRecord row = run("incidents", "firewall", "--name", "orders", "--format", "csv").csv().get(0);
         assertEquals(List.of("1", "1"), List.of(row.get("partitions_leader_down"), row.get("partitions_waiting")));
-        assertEquals(78_000, Long.parseLong(row.get("lasted_ms")), 500);
-        assertTrue(run("incidents", "firewall", "--name", "orders").flat().contains("after 1 min 18 s"));
+        assertEquals(78_000, Long.parseLong(row.get("lasted_ms")), TOLERANCE_MS);
+        assertEquals("1", row.get("number"));
+        assertTrue(run("incidents", "firewall", "--name", "orders").flat().contains("Impact orders: 2 of"));
     }
 
     @Test

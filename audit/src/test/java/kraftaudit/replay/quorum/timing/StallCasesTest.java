@@ -107,7 +107,7 @@ class StallCasesTest {
     @Test
     void anOngoingStallLastsBeyondTheLastRecord() {
         String text = run("removal-stalls/stopped", "incidents").flat();
-        assertTrue(text.matches(".*has committed nothing for at least (4[5-9]|5[0-4]) s,.*"), text);
+        assertTrue(text.matches(".*quorum committed nothing for at least (4[5-9]|5[0-4]) s,.*"), text);
     }
 
     @Test

@@ -205,7 +205,8 @@ class StalledChangeTest {
             + "removal of controller 3 had stalled.";
         assertTrue(capture.equals("afterwards") ? summary.startsWith(headline) : summary.contains(cause), summary);
         String incidents = run(capture, "incidents", option).flat();
-        String expected = capture.equals("afterwards") ? cause : "the removal of controller 3 has stalled";
+        String expected = capture.equals("afterwards") ? cause
+            : "the leader wrote the voter change to remove controller 3, and";
         assertTrue(incidents.contains(expected), incidents);
     }
 
