@@ -69,8 +69,9 @@ final class Contradictions {
     }
 
     private boolean isSecondMachineGone() {
-        return !reduction.keepsCopies() && diagnoses(whole).flatMap(one -> one.path("rules").valueStream())
-            .anyMatch(rule -> OF_SECOND_MACHINE.contains(rule.asString()));
+        return !reduction.keepsCopies() && diagnoses(whole).anyMatch(
+            one -> one.path("rules").valueStream().anyMatch(rule -> OF_SECOND_MACHINE.contains(rule.asString()))
+                || one.path("summary").asString().startsWith("Two machines have acted as"));
     }
 
     private static boolean includes(JsonNode period, JsonNode other) {
@@ -123,6 +124,8 @@ final class Contradictions {
     private void losses() {
         diagnoses(part).filter(one -> is(one, "urgency", "LOST") || is(one, "urgency", "DOWN"))
             .filter(claim -> diagnoses(whole).noneMatch(other -> agree(claim, other)))
+            // A controller that was formatted for another cluster was wiped, even if no line names the new id.
+            .filter(claim -> !claim.path("rules").toString().equals("[\"R03\"]") || !whole.hadOtherLog(wholeLogs))
             // Without the real node, its twin is taken for it.
             .filter(claim -> !isSecondMachineGone() || !is(claim, "causeKind", "SETTING"))
             .forEach(claim -> found.add(claim.path("urgency").asString() + " " + claim.path("summary")));

@@ -56,9 +56,11 @@ public record PostMortem(String headline, String period, String cause, List<Stri
 
     /** Its cause and the worst thing about it, with the date. */
     public static String summary(IncidentAccount incident, Analysis analysis) {
-        String harm = new ImpactWords(Accounts.of(analysis).filesEnd()).worst(incident).orElseThrow();
-        return cause(incident, analysis).map(cause -> cause + " " + IncidentWords.sentence(harm))
-            .orElseGet(() -> IncidentWords.sentence(harm + ", starting " + SpanWords.at(incident.span().from(), -1)));
+        Optional<String> harm = LostWords.worst(incident.losses()).filter(_ -> incident.impact().isEmpty())
+            .or(() -> new ImpactWords(Accounts.of(analysis).filesEnd()).worst(incident));
+        return cause(incident, analysis).map(cause -> cause + harm.map(words -> " " + IncidentWords.sentence(words)).orElse(""))
+            .or(() -> harm.map(words -> IncidentWords.sentence(words + ", starting " + SpanWords.at(incident.span().from(), -1))))
+            .orElseGet(() -> headline(incident, analysis));
     }
 
     /** What made it worse, as sentences. */

@@ -191,7 +191,8 @@ final class LoggedTrouble {
     private Optional<Urgency> urgency(LogTrouble trouble, boolean outdated) {
         return switch (trouble.kind()) {
             case DOWN -> Optional.of(outdated ? Urgency.OVER : isRunning(trouble) ? Urgency.AT_RISK : Urgency.DOWN);
-            case BLOCKED -> Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN).filter(any -> !isSettledByRecovery(trouble));
+            case BLOCKED -> Optional.of(outdated || mayBeOfEarlierStart(trouble) ? Urgency.UNCERTAIN : Urgency.DOWN)
+                .filter(any -> !isSettledByRecovery(trouble));
             case ONGOING -> ofOngoing(trouble).filter(any -> !outdated && !sameEvent.isSymptom(trouble));
             case FAILED_EARLIER -> Optional.of(outdated || trouble.isRestarted() ? Urgency.OVER : Urgency.UNCERTAIN);
             case SURVIVED -> ofSurvived(trouble, outdated);
@@ -420,6 +421,12 @@ final class LoggedTrouble {
                 .map(means -> means.replaceFirst("\\.?$", "") + " (" + cause.line() + ").").orElse(citation)));
         return trouble.node().clusterId().isPresent() ? assessment
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");
+    }
+
+    /** Whether neither a time zone nor a cluster id ties a text log to the present of a node that has fetched records. */
+    private boolean mayBeOfEarlierStart(LogTrouble trouble) {
+        NodeLog log = trouble.node();
+        return log.clusterId().isEmpty() && log.last().utc().isEmpty() && log.coverage().ranUntil() > 0;
     }
 
     /** A usual reason says less than what has changed on a node since it last started well. */

@@ -90,7 +90,7 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
         return new Unrecorded(Blame.NONE,
             incident.faults().stream().flatMap(fault -> fault.nodes().stream()).distinct().sorted().toList(),
             span.lasts() ? Interval.since(from) : new Interval(from, Math.max(from, SpanWords.listed(span.end()))), span.lasts(),
-            PostMortem.cause(incident, analysis).map(cause -> cause + " ").orElse("") + PostMortem.headline(incident, analysis));
+            PostMortem.summary(incident, analysis));
     }
 
     private static boolean standsAlone(LogTrouble trouble, Chronicle chronicle) {

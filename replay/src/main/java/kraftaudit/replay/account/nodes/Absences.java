@@ -356,7 +356,10 @@ public final class Absences {
         long until = Math.min(calls.last().millis(), terms.electionOf(node, from));
         boolean fetchedSince = sightings.containsKey(node) && sightings.get(node).time() > until;
         boolean served = Ends.lastServing(log, from).filter(process -> process.last().millis() > until).isPresent();
-        if (!fetchedSince || !served) {
+        // Failed calls also seem to stop where a part of the log is missing.
+        boolean showsEnd = log.coverage().covers(Lines.CALLS, until,
+            Math.min(until + Contacts.REPEATED_WITHIN_MS, log.last().millis()));
+        if (!fetchedSince || !served || !showsEnd) {
             return Optional.empty();
         }
         // Its calls to the next leader can fail for the same reason.

@@ -23,6 +23,7 @@ import kraftaudit.replay.textlog.Startup;
 final class OpenProcess {
     /** From the first line of a start to that of its controller, its broker or its Raft client. */
     private static final long UNTIL_FIRST_PART = 30_000;
+    private static final int LINES_UNTIL_FIRST_PART = 10;
     private static final long AT_ONCE = 1_000;
     private static final int RETRIES_A_SECOND = 5;
     /** Other threads can still log while one halts the process. A later line shows that it did not end. */
@@ -135,7 +136,9 @@ final class OpenProcess {
 
     /** @param next the later process that has replaced it */
     KafkaProcess closeBefore(OpenProcess next) {
-        return close(Optional.of(next.first), Math.min(last.millis(), next.startedFrom()));
+        // If the first line of the next start is missing, so can be the shutdown before it.
+        boolean lacksLines = !next.has(Life.START) && (has(Life.START) || next.line.number() <= LINES_UNTIL_FIRST_PART);
+        return close(Optional.of(next.first), lacksLines ? Long.MIN_VALUE : Math.min(last.millis(), next.startedFrom()));
     }
 
     /** @param next when a later process has replaced it */
@@ -143,13 +146,14 @@ final class OpenProcess {
         return close(next, last.millis());
     }
 
-    /** @param ended from when on the log would have to show its end */
+    /** @param ended from when on the log would have to show its end; the least long if it cannot */
     private KafkaProcess close(Optional<LogTime> next, long ended) {
         boolean succeeded = next.isPresent();
         Optional<String> release = firstOf(Life.RELEASE).flatMap(event -> event.field(Field.RELEASE)).or(() -> jarRelease);
         Optional<Ending> ending = statedEnding();
         if (ending.isEmpty() && succeeded) {
-            Ending.Kind kind = coverage.covers(LogCoverage.Lines.LIFE, Math.max(first.millis(), ended), next.get().millis())
+            Ending.Kind kind = ended > Long.MIN_VALUE
+                && coverage.covers(LogCoverage.Lines.LIFE, Math.max(first.millis(), ended), next.get().millis())
                 && (startSeen() || ended >= first.millis()) ? Ending.Kind.VANISHED : Ending.Kind.NOT_SHOWN;
             ending = Optional.of(new Ending(kind, last, lastLine, Optional.empty(), Optional.empty()));
         }
