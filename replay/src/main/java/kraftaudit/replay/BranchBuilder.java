@@ -22,6 +22,7 @@ import kraftaudit.replay.proof.Proof;
 import kraftaudit.replay.proof.ProofFinder;
 import kraftaudit.replay.proof.ProofKind;
 import kraftaudit.replay.proof.ProofReach;
+import kraftaudit.replay.proof.SharedProofs;
 
 /** Builds the history of a cluster: its branches, each with its proofs and voters. */
 final class BranchBuilder {
@@ -35,10 +36,10 @@ final class BranchBuilder {
         List<Proof> proofs = ProofFinder.with(ProofFinder.proofs(copies, branches, options), known);
         boolean conflict = ProofReach.conflict(proofs) || ProofReach.conflictWithinEpoch(branches, proofs);
         Series series = new Series(copies, others.stream().map(CaptureHistory.OtherDirectory::scan).toList());
+        SharedProofs shared = new SharedProofs(branches, proofs);
         List<Branch> bare = new ArrayList<>();
         for (BranchRecords branch : branches) {
-            List<Proof> here = ProofFinder.with(ProofReach.applicable(branch, proofs),
-                ProofReach.shared(branch, branches, proofs));
+            List<Proof> here = ProofFinder.with(ProofReach.applicable(branch, proofs), shared.of(branch));
             if (branches.size() == 1 && !conflict) {
                 here = ProofFinder.with(here, checkpointsAhead(branch, here, proofs));
             }

@@ -68,6 +68,7 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
             return known;
         }
         return copies.stream().filter(r -> r.id().name().equals(name)).findFirst().or(() -> copies.stream()
+            .filter(r -> name.endsWith(r.id().label()))
             .filter(r -> name.equals("node" + r.id().nodeId().orElse(-1) + "@" + r.id().label())).findFirst());
     }
 

@@ -14,8 +14,14 @@ import kraftaudit.replay.cluster.TextLogs;
  * The generations of one cluster, the breaks between them, and the present. Every command reads this, and none decides it again.
  *
  * @param generations the oldest first, and the present last
+ * @param breaks      those of all generations, the oldest first
  */
-public record Lineage(List<Generation> generations) {
+public record Lineage(List<Generation> generations, List<Break> breaks) {
+    public Lineage(List<Generation> generations) {
+        this(generations, generations.stream().flatMap(one -> Stream.concat(one.breaks().stream(), one.endedBy().stream()))
+            .sorted(Comparator.comparingLong(Break::time)).toList());
+    }
+
     public Lineage {
         generations = List.copyOf(generations);
         for (int i = 0; i < generations.size(); i++) {
@@ -40,12 +46,6 @@ public record Lineage(List<Generation> generations) {
 
     public List<Generation> earlier() {
         return generations.subList(0, generations.size() - 1);
-    }
-
-    /** All of them, the oldest first. */
-    public List<Break> breaks() {
-        return generations.stream().flatMap(one -> Stream.concat(one.breaks().stream(), one.endedBy().stream()))
-            .sorted(Comparator.comparingLong(Break::time)).toList();
     }
 
     /** The restore or wipe with which the copies of one generation begin. */

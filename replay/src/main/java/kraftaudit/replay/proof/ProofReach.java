@@ -2,10 +2,8 @@ package kraftaudit.replay.proof;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,32 +35,6 @@ public final class ProofReach {
     }
 
     /**
-     * What other branches prove about the part that this branch shares with them, which ends where they diverge. A proof says
-     * nothing about the offsets below a contradiction.
-     */
-    public static List<Proof> shared(BranchRecords branch, List<BranchRecords> branches, List<Proof> proofs) {
-        List<Proof> shared = new ArrayList<>();
-        for (BranchRecords other : branches) {
-            long fork = other.held().divergence(branch.held()).orElse(0);
-            OptionalInt epoch = fork == 0 ? OptionalInt.empty() : branch.held().epochAt(fork - 1);
-            if (epoch.isPresent() && other.held().epochAt(fork - 1).equals(epoch)) {
-                long end = other.contradictions().stream().filter(at -> at >= fork).findFirst().orElse(Long.MAX_VALUE);
-                // They all end at the fork, so only the earliest of each kind is needed.
-                Map<List<Object>, Long> earliest = new HashMap<>();
-                for (Proof proof : proofs) {
-                    long covered = proof.endOffset() > fork ? heldOn(other, proof) : 0;
-                    if (covered > fork && covered <= end
-                        && earliest.merge(List.of(proof.kind(), proof.isFirm()), proof.shownAt(), Math::min) == proof.shownAt()) {
-                        shared.add(new Proof(proof.kind(), fork, epoch, proof.shownAt(), proof.timestamp(), proof.evidence(),
-                            proof.assumptions()));
-                    }
-                }
-            }
-        }
-        return shared;
-    }
-
-    /**
      * Exclusive end of what a proof covers on a branch, 0 if it does not apply. This is the end of the proof itself, unless
      * there are records of a later epoch below it: then the branch leaves the proven history there.
      */
@@ -85,7 +57,7 @@ public final class ProofReach {
      * it. An epoch has only one leader. So the branch's records that have the epoch of the proven record, at or below it,
      * belong to the same history.
      */
-    private static long heldOn(BranchRecords branch, Proof proof) {
+    static long heldOn(BranchRecords branch, Proof proof) {
         HeldOffsets held = branch.held();
         long offset = proof.endOffset() - 1;
         if (held.isEmpty() || held.startOffset() > offset) {

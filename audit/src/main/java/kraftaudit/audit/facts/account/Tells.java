@@ -38,6 +38,9 @@ public record Tells(IncidentAccount account) {
 
     /** What the records of the metadata log show. */
     public boolean recorded(Incident incident) {
+        if (incident.type() == Incident.Type.LOST_CHANGES) {
+            return delay(during(incident));
+        }
         return OF_FAULTS.contains(incident.type()) && account.time().overlaps(during(incident)) && (!incident.lasts() || lasts())
             && incident.absences().stream().filter(Absence::isFault).allMatch(absence -> hasFaultOf(absence.culprit()));
     }

@@ -62,6 +62,9 @@ public record Told(IncidentAccount account) {
         Map<String, List<String>> fields = new LinkedHashMap<>();
         BiConsumer<String, String> add = (name, line) -> fields.computeIfAbsent(name, _ -> new ArrayList<>()).add(line);
         for (Incident incident : incidents(chosen)) {
+            if (incident.type() == Incident.Type.LOST_CHANGES) {
+                add.accept("Never committed", IncidentWords.sentence(IncidentWords.summary(incident)));
+            }
             String name = "";
             for (List<String> row : Stream.concat(IncidentFactSheet.of(incident, chosen.analysis(), most).stream(),
                 StatedCause.facts(incident, most).stream()).toList()) {

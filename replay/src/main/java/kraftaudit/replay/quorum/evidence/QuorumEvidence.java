@@ -72,7 +72,8 @@ public final class QuorumEvidence {
     }
 
     public Generation generation() {
-        return lineage.generations().stream().filter(one -> one.history() == cluster).findFirst().orElseThrow();
+        return derived(Generation.class,
+            _ -> lineage.generations().stream().filter(one -> one.history() == cluster).findFirst().orElseThrow());
     }
 
     /** A conclusion that is drawn once, and then kept. Any number of threads can ask. */
