@@ -50,6 +50,15 @@ class MissingLinesTest {
         });
     }
 
+    /** Controller 5 skipped the record that added it, and the other copies begin later than its checkpoint. */
+    @Test
+    void theCheckpointOfANodeThatSkippedARecordProvesNoVoters() throws Exception {
+        Score score = new Score();
+        RaftJudge.judge(RaftHistory.play(1076, folder), score);
+        assertEquals(0, score.count(Score.Question.VOTERS_AT_A_TIME, Score.Logs.WHOLE, Result.WRONG, Result.WRONG_AS_ASSUMED));
+        assertTrue(score.count(Score.Question.VOTERS_AT_A_TIME, Score.Logs.WHOLE, Result.RIGHT) > 100);
+    }
+
     private Path logs() {
         return history.copies().resolve("node" + leader.id()).resolve("logs");
     }

@@ -17,6 +17,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.copy.traces.StaticList;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
@@ -43,11 +44,12 @@ public final class Watermarks {
     private final long firstVoters;
     private final ChangeVerdicts verdicts;
 
-    private Watermarks(CaptureHistory cluster, Branch branch, Rivalry rivalry) {
+    private Watermarks(CaptureHistory cluster, Branch branch, Rivalry rivalry, TextLogs logs) {
         this.rivalry = rivalry;
         this.cluster = cluster;
         this.branch = branch;
-        cluster.spansOf(branch).stream().filter(span -> span.from() <= span.to()).forEach(span -> spans.put(span.from(), span));
+        cluster.spansOf(branch).stream().filter(span -> span.from() <= span.to())
+            .map(new SkippedVoters(cluster, logs)::checked).forEach(span -> spans.put(span.from(), span));
         boolean wasStatic = spans.values().stream().anyMatch(span -> span.source() == VoterSource.STATIC);
         statuses = new RecordStatuses(cluster, branch);
         epochs = new EpochVoters(cluster, branch, wasStatic);
@@ -66,7 +68,8 @@ public final class Watermarks {
         boolean isSuccession = cluster.conflict() && quorum.lineage().behindConflict(cluster).isPresent();
         Rivalry successor = branch.isMain() ? Rivalry.LATER_LOG : Rivalry.EARLIER_LOG;
         return quorum.derived(ByBranch.class, self -> new ByBranch(new ConcurrentHashMap<>())).all()
-            .computeIfAbsent(branch, first -> new Watermarks(cluster, branch, isSuccession ? successor : Rivalry.SPLIT));
+            .computeIfAbsent(branch, first ->
+                new Watermarks(cluster, branch, isSuccession ? successor : Rivalry.SPLIT, quorum.textLogs()));
     }
 
     /** The lowest offset at which two branches differ. */
