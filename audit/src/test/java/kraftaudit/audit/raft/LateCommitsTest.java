@@ -92,7 +92,8 @@ class LateCommitsTest {
         String text = run("incidents", name);
         CSVRecord late = Ran.run("incidents", folder(name).toString(), "--format", "csv").csv().stream()
             .filter(row -> row.get("kind").equals("LATE_COMMITS")).findFirst().orElseThrow();
-        assertTrue(text.contains(" " + late.get("rank") + " " + late.get("summary")), text);
+        assertEquals("1", late.get("number"));
+        assertTrue(text.contains(" 1 The quorum committed late") && text.contains(late.get("summary")), text);
     }
 
     /** The removal was committed at 03:08:02.6 or a little later. */

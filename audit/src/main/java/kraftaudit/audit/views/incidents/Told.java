@@ -63,7 +63,7 @@ public record Told(IncidentAccount account) {
         BiConsumer<String, String> add = (name, line) -> fields.computeIfAbsent(name, _ -> new ArrayList<>()).add(line);
         for (Incident incident : incidents(chosen)) {
             if (incident.type() == Incident.Type.LOST_CHANGES) {
-                add.accept("Never committed", IncidentWords.sentence(IncidentWords.summary(incident)));
+                add.accept("Lost change", IncidentWords.sentence(IncidentWords.summary(incident)));
             }
             String name = "";
             for (List<String> row : Stream.concat(IncidentFactSheet.of(incident, chosen.analysis(), most).stream(),
@@ -87,6 +87,7 @@ public record Told(IncidentAccount account) {
         });
         chosen.late().stream().filter(this::tells).forEach(spell -> {
             add.accept("The quorum", LateWords.outage(spell));
+            add.accept("The quorum", String.join(" ", LateWords.why(spell)));
             add.accept("Evidence", LateWords.evidence(spell));
         });
         return fields.entrySet().stream()
