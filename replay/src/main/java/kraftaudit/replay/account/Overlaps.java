@@ -10,9 +10,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.Span;
+import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.state.Entity;
 
-/** A partition has one state at a time. Writes that already fail do not begin to wait when another replica fails too. */
+/**
+ * A partition has one state at a time. Writes that already fail do not begin to wait when another replica fails too, and a leader
+ * that is down neither refuses a write nor lets it wait.
+ */
 final class Overlaps {
     private Overlaps() {
     }
@@ -22,7 +26,7 @@ final class Overlaps {
         List<PartitionSpell> trimmed = new ArrayList<>();
         List<PartitionSpell> open = new ArrayList<>();
         Map<PartitionSpell, Set<Entity>> members = new IdentityHashMap<>();
-        for (PartitionSpell next : spells) {
+        for (PartitionSpell next : interruptedByDownLeaders(spells)) {
             long start = next.span().from().latest();
             open.removeIf(earlier -> earlier.span().end().earliest() <= start);
             List<Entity> rest = next.partitions();
@@ -31,11 +35,11 @@ final class Overlaps {
                 Map<Boolean, List<Entity>> isFailing = rest.stream().collect(Collectors.partitioningBy(failing::contains));
                 rest = isFailing.get(false);
                 if (!isFailing.get(true).isEmpty() && next.span().end().earliest() > earlier.span().end().latest()) {
-                    trimmed.add(with(next, isFailing.get(true), next.span().beginning(earlier.span().end())));
+                    trimmed.add(next.of(isFailing.get(true)).during(next.span().beginning(earlier.span().end())));
                 }
             }
             if (!rest.isEmpty()) {
-                trimmed.add(rest.size() == next.partitions().size() ? next : with(next, rest, next.span()));
+                trimmed.add(rest.size() == next.partitions().size() ? next : next.of(rest));
             }
             if (next.isCertain()) {
                 open.add(next);
@@ -45,8 +49,41 @@ final class Overlaps {
         return trimmed;
     }
 
-    private static PartitionSpell with(PartitionSpell spell, List<Entity> partitions, Span span) {
-        return new PartitionSpell(partitions, spell.state(), spell.isCertain(), span, spell.evidence(), spell.faults(),
-            spell.endedBy(), spell.isRoutine());
+    private static List<PartitionSpell> interruptedByDownLeaders(List<PartitionSpell> spells) {
+        TimeIndex<PartitionSpell> down = new TimeIndex<>();
+        spells.stream().filter(spell -> spell.isCertain() && spell.state() == PartitionSpell.State.LEADER_DOWN)
+            .forEach(spell -> down.add(spell, spell.span().core()));
+        List<PartitionSpell> all = new ArrayList<>();
+        for (PartitionSpell spell : spells) {
+            List<PartitionSpell> parts = List.of(spell);
+            if (!spell.state().stopsAllClients()) {
+                for (PartitionSpell worse : down.near(spell.span().core()).toList()) {
+                    parts = parts.stream().flatMap(part -> without(part, worse).stream()).toList();
+                }
+            }
+            all.addAll(parts);
+        }
+        all.sort(Comparator.comparingLong(spell -> spell.span().from().latest()));
+        return all;
+    }
+
+    /** What is left of a spell before and after a worse one, and for the other partitions. */
+    private static List<PartitionSpell> without(PartitionSpell spell, PartitionSpell worse) {
+        Span span = spell.span();
+        Span hole = worse.span();
+        if (Math.max(span.from().latest(), hole.from().latest()) >= Math.min(span.end().earliest(), hole.end().earliest())) {
+            return List.of(spell);
+        }
+        Set<Entity> struck = new HashSet<>(worse.partitions());
+        Map<Boolean, List<Entity>> isStruck = spell.partitions().stream().collect(Collectors.partitioningBy(struck::contains));
+        PartitionSpell own = spell.of(isStruck.get(true));
+        List<PartitionSpell> parts = new ArrayList<>(List.of(spell.of(isStruck.get(false))));
+        if (span.from().latest() < hole.from().earliest()) {
+            parts.add(own.interruptedAt(hole.from()));
+        }
+        if (hole.end().earliest() < span.end().earliest()) {
+            parts.add(own.during(span.beginning(hole.end())));
+        }
+        return parts.stream().filter(part -> !part.partitions().isEmpty()).toList();
     }
 }

@@ -87,7 +87,7 @@ public record Told(IncidentAccount account) {
         });
         chosen.late().stream().filter(this::tells).forEach(spell -> {
             add.accept("The quorum", LateWords.outage(spell));
-            add.accept("The quorum", String.join(" ", LateWords.why(spell)));
+            add.accept("The quorum", LateWords.why(spell).getFirst());
             add.accept("Evidence", LateWords.evidence(spell));
         });
         return fields.entrySet().stream()

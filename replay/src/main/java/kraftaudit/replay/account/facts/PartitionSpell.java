@@ -24,6 +24,12 @@ public record PartitionSpell(List<Entity> partitions, State state, boolean isCer
         return new PartitionSpell(partitions, state, isCertain, other, evidence, faults, endedBy, isRoutine);
     }
 
+    /** The part before something worse began. No record ended it. */
+    public PartitionSpell interruptedAt(When end) {
+        return new PartitionSpell(partitions, state, isCertain, Span.of(span.from(), end), evidence, faults, Optional.empty(),
+            isRoutine);
+    }
+
     /** The same for some of its partitions. */
     public PartitionSpell of(List<Entity> some) {
         return new PartitionSpell(some, state, isCertain, span, evidence, faults, endedBy, isRoutine);

@@ -67,7 +67,18 @@ public final class Faults {
                     start -> !When.isKnown(signs.lastHeard(log.nodeId().getAsInt(), log.processes().getFirst().first().millis())))
                 .ifPresent(start -> firstStarts.put(log.nodeId().getAsInt(), start));
         }
-        logs.forEach(log -> silences.addAll(log.all()));
+        List<Silence> logged = logs.stream().flatMap(log -> log.all().stream()).toList();
+        TimeIndex<Silence> timeouts = new TimeIndex<>();
+        logged.stream().filter(one -> one.sign() == Silence.Sign.TIMED_OUT).forEach(one -> timeouts.add(one, one.seen()));
+        logged.forEach(one -> silences.add(mayBeLate(one, timeouts) ? one.noticedLate() : one));
+    }
+
+    /** A node that has not answered since its last sign of life may have stood still, and meets a closed port when it goes on. */
+    private boolean mayBeLate(Silence refusal, TimeIndex<Silence> timeouts) {
+        long first = refusal.seen().first();
+        long alive = Math.max(signs.lastAlive(refusal.node(), first - FETCH_MS), first - Absences.SLACK_MS);
+        return refusal.sign() == Silence.Sign.REFUSED && timeouts.near(alive, first)
+            .anyMatch(call -> call.peer() == refusal.node() && call.seen().overlaps(new Interval(alive, first)));
     }
 
     public static List<NodeLog> dated(TextLogs logs) {

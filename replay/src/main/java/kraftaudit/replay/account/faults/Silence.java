@@ -42,6 +42,11 @@ record Silence(int node, int peer, Channel channel, Sign sign, Span span, Interv
         return new Silence(node, peer, channel, sign, new Span(from, span.until()), seen, evidence, back);
     }
 
+    /** The same, but it can have begun at any time before it was noticed. */
+    Silence noticedLate() {
+        return new Silence(node, peer, channel, sign, span.beginning(When.by(span.from().latest())), seen, evidence, back);
+    }
+
     boolean touches(int id) {
         return node == id || peer == id;
     }
