@@ -185,6 +185,7 @@ final class Causes {
         OptionalInt leader = leadership.at(Math.max(from.earliest(), from.latest() - 4 * NOTICED_MS) + Leadership.PATIENCE_MS)
             .filter(term -> term.elected() <= from.latest()).or(() -> leadership.at(from.earliest())).stream()
             .mapToInt(Term::leader).findFirst();
+        List<Fault> withOneBehind = List.of();
         for (int count = 1; count <= away.size(); count++) {
             List<Fault> soFar = away.subList(0, count);
             Fault last = soFar.getLast();
@@ -194,11 +195,13 @@ final class Causes {
             boolean isAtOnce = began.width() <= NOTICED_MS / 3 && began.widened(Leadership.PATIENCE_MS)
                 .overlaps(When.isKnown(from.earliest()) ? When.at(from.earliest()) : from);
             boolean tookLeader = leader.isPresent() && last.isOf(leader.getAsInt());
-            if (began.latest() >= from.earliest() - NOTICED_MS && (spare < 0 || tookLeader || spare == 0 && isAtOnce)) {
-                return away.stream().filter(fault -> areTogether(fault, last)).toList();
+            List<Fault> together = away.stream().filter(fault -> areTogether(fault, last)).toList();
+            if (began.latest() >= from.earliest() - NOTICED_MS && (spare < 0 || tookLeader)) {
+                return together;
             }
+            withOneBehind = withOneBehind.isEmpty() && spare == 0 && isAtOnce ? together : withOneBehind;
         }
-        return List.of();
+        return withOneBehind;
     }
 
     private List<Factor> margin(List<Fault> earlier, List<Fault> last, List<Integer> voters, When until) {

@@ -112,6 +112,14 @@ public final class Chronology {
             .ifPresent(end -> add(end, isLate ? "the late commits ended" : "the quorum committed again", spell.evidence()));
     }
 
+    /** If a spell is dated a little more closely than its fault, it is still not listed before that. */
+    private static Span afterItsFault(PartitionSpell spell) {
+        When from = spell.span().from();
+        return spell.faults().stream().map(fault -> fault.span().from())
+            .filter(began -> SpanWords.isExact(began) && began.overlaps(from) && SpanWords.listed(began) > SpanWords.listed(from))
+            .findFirst().map(spell.span()::beginning).orElse(spell.span());
+    }
+
     /** Partitions that changed within one second share an entry. */
     private void addPartitions(List<PartitionSpell> spells) {
         record Step(long second, PartitionSpell.State state, boolean isCertain) {
@@ -121,8 +129,9 @@ public final class Chronology {
                 Collectors
                     .groupingBy(spell -> new Step(SpanWords.listed(spell.span().from()) / 1000, spell.state(), spell.isCertain()),
                         LinkedHashMap::new, Collectors.toList()))
-            .forEach((step, same) -> addStart(same.getFirst().span(), ImpactWords.begins(step.state(), step.isCertain(),
-                names(same.stream().flatMap(spell -> spell.partitions().stream()))), same.getFirst().evidence()));
+            .forEach((step, same) -> addStart(afterItsFault(same.getFirst()), ImpactWords.begins(step.state(),
+                step.isCertain(), names(same.stream().flatMap(spell -> spell.partitions().stream()))),
+                same.getFirst().evidence()));
         Map<Long, Set<Entity>> continued = new HashMap<>();
         spells.forEach(
             spell -> continued.computeIfAbsent(spell.span().from().earliest(), _ -> new HashSet<>()).addAll(spell.partitions()));
