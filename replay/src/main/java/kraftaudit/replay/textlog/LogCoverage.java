@@ -56,6 +56,11 @@ public record LogCoverage(Map<Lines, List<Stretch>> stretches, long ranUntil) {
         return line.isKnown() && (line.utc().isPresent() || after < SMALLEST_ZONE_STEP_MS) ? after : 0;
     }
 
+    /** Whether the last stretch goes on until a time or later. The last line of a log can be in a file that extends none. */
+    public boolean reaches(Lines lines, long time) {
+        return !of(lines).isEmpty() && of(lines).getLast().until().millis() >= time;
+    }
+
     /** Whether no such line is missing between two times, which are given as {@link LogTime#millis}. */
     public boolean covers(Lines lines, long from, long until) {
         List<Stretch> all = of(lines);

@@ -17,7 +17,6 @@ import kraftaudit.replay.account.facts.Span;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.nodes.Sighting;
 import kraftaudit.replay.textlog.FailedCalls;
-import kraftaudit.replay.textlog.LogCoverage;
 import kraftaudit.replay.textlog.LogCoverage.Lines;
 import kraftaudit.replay.textlog.NodeLog;
 
@@ -258,10 +257,8 @@ final class Narrowing {
             || log.last().millis() < due && coversEnd(log, Lines.CALLS) && ranWhenCopied(log.nodeId().getAsInt(), due);
     }
 
-    /** The last line can be in another file than those that a coverage is about. */
     static boolean coversEnd(NodeLog log, Lines lines) {
-        List<LogCoverage.Stretch> all = log.coverage().of(lines);
-        return !all.isEmpty() && log.last().millis() - all.getLast().until().millis() <= LoggedSilences.REPEATED_WITHIN_MS;
+        return log.coverage().reaches(lines, log.last().millis() - LoggedSilences.REPEATED_WITHIN_MS);
     }
 
     private boolean ranWhenCopied(int node, long after) {

@@ -35,7 +35,7 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
     static Optional<Unanswered> of(int node, TextLogs logs) {
         Optional<NodeLog> own = logs.ofNode(node).stream().max(Comparator.comparing(NodeLog::last))
             .filter(log -> log.last().utc().isPresent() && log.current().filter(last -> last.ending().isEmpty()).isPresent())
-            .filter(Unanswered::wouldShowShutdown);
+            .filter(log -> log.coverage().reaches(Lines.LIFE, log.current().orElseThrow().first().millis()));
         if (own.isEmpty()) {
             return Optional.empty();
         }
@@ -53,12 +53,6 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
         }
         return calls.values().stream().findFirst().map(first -> new Unanswered(since,
             Math.max(since.millis(), first.first().millis()), List.copyOf(calls.keySet()), first.line()));
-    }
-
-    /** The last line of a process is often in controller.log, which has no such lines and so extends no stretch. */
-    private static boolean wouldShowShutdown(NodeLog log) {
-        long started = log.current().orElseThrow().first().millis();
-        return log.coverage().of(Lines.LIFE).stream().anyMatch(stretch -> stretch.until().millis() >= started);
     }
 
     /**

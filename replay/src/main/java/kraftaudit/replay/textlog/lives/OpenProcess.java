@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -138,23 +139,24 @@ final class OpenProcess {
     KafkaProcess closeBefore(OpenProcess next) {
         // If the first line of the next start is missing, so can be the shutdown before it.
         boolean lacksLines = !next.has(Life.START) && (has(Life.START) || next.line.number() <= LINES_UNTIL_FIRST_PART);
-        return close(Optional.of(next.first), lacksLines ? Long.MIN_VALUE : Math.min(last.millis(), next.startedFrom()));
+        return close(Optional.of(next.first),
+            lacksLines ? OptionalLong.empty() : OptionalLong.of(Math.min(last.millis(), next.startedFrom())));
     }
 
     /** @param next when a later process has replaced it */
     KafkaProcess close(Optional<LogTime> next) {
-        return close(next, last.millis());
+        return close(next, OptionalLong.of(last.millis()));
     }
 
-    /** @param ended from when on the log would have to show its end; the least long if it cannot */
-    private KafkaProcess close(Optional<LogTime> next, long ended) {
+    /** @param ended from when on the log would have to show its end; empty if it is known to lack lines */
+    private KafkaProcess close(Optional<LogTime> next, OptionalLong ended) {
         boolean succeeded = next.isPresent();
         Optional<String> release = firstOf(Life.RELEASE).flatMap(event -> event.field(Field.RELEASE)).or(() -> jarRelease);
         Optional<Ending> ending = statedEnding();
         if (ending.isEmpty() && succeeded) {
-            Ending.Kind kind = ended > Long.MIN_VALUE
-                && coverage.covers(LogCoverage.Lines.LIFE, Math.max(first.millis(), ended), next.get().millis())
-                && (startSeen() || ended >= first.millis()) ? Ending.Kind.VANISHED : Ending.Kind.NOT_SHOWN;
+            boolean wouldShowEnd = ended.stream().anyMatch(from -> (startSeen() || from >= first.millis())
+                && coverage.covers(LogCoverage.Lines.LIFE, Math.max(first.millis(), from), next.get().millis()));
+            Ending.Kind kind = wouldShowEnd ? Ending.Kind.VANISHED : Ending.Kind.NOT_SHOWN;
             ending = Optional.of(new Ending(kind, last, lastLine, Optional.empty(), Optional.empty()));
         }
         return new KafkaProcess(startSeen(), has(Life.CONTROLLER_STARTS), first, line, last,
