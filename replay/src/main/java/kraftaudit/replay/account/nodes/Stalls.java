@@ -153,15 +153,16 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
             .or(() -> contacts.delay(open.node(), leader, time, isStruggle(time) && !hasFollower(leader, time))
                 .map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls)))
             .or(() -> terms.at(term.elected() - 1).flatMap(former -> stranded(open, former, leader, time)))
-            .or(() -> contacts.isolation(open.node(), term, time).filter(calls -> showsRestarts(open, calls, time))
+            .or(() -> contacts.isolation(open.node(), term, time).filter(calls -> keptRunning(open, calls, time))
                 .map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
     }
 
     /** The calls of a node that is starting fail too, and it can have been restarted since it was missed. */
-    private boolean showsRestarts(Absence open, FailedCalls calls, long time) {
+    private boolean keptRunning(Absence open, FailedCalls calls, long time) {
         long shown = Math.min(time, calls.last().millis());
+        long missed = Math.min(open.notice().time(), shown);
         return logs.ofNode(open.node()).stream()
-            .anyMatch(log -> log.coverage().covers(Lines.LIFE, Math.min(open.notice().time(), shown), shown));
+            .anyMatch(log -> log.coverage().covers(Lines.LIFE, missed, shown) && !Ends.startsBetween(log, missed, shown));
     }
 
     /** A broker can take longer than its session to give up a leader that has fallen silent. The cause is then that leader's. */
