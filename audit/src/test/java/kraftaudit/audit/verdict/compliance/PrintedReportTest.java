@@ -97,8 +97,10 @@ class PrintedReportTest {
         assertEquals(1, pages(endless(pageOne(many))));
     }
 
+    /** The page of the verdict. A post-mortem can stand before it, on pages of its own. */
     private static String pageOne(String html) {
-        return html.substring(0, html.indexOf("</header>")) + "</header></body></html>";
+        return html.substring(0, html.indexOf("</header>")).replaceFirst("(?s)<section[^>]*id=\"post-mortem\".*</section>", "")
+            + "</header></body></html>";
     }
 
     private static String endless(String html) {
