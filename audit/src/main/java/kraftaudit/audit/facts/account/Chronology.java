@@ -38,16 +38,19 @@ public final class Chronology {
     /**
      * @param time   in milliseconds since 1970
      * @param basis  {@code proven}, {@code logged} or {@code inferred}
-     * @param source a line, a record or a copy
+     * @param place  a line, a record or a copy
      */
-    public record Entry(long time, String sentence, String basis, String source) {
+    public record Entry(long time, String sentence, String basis, Evidence.Source place) {
+        public String source() {
+            return words(place);
+        }
     }
 
     private Chronology(Nodes nodes) {
         faults = new FaultWords(nodes);
     }
 
-    static List<Entry> of(IncidentAccount incident, Nodes nodes) {
+    public static List<Entry> of(IncidentAccount incident, Nodes nodes) {
         Chronology all = new Chronology(nodes);
         incident.faults().forEach(fault -> all.add(fault, incident));
         incident.voterChanges().forEach(change -> all.add(When.at(change.time()), all.faults.clause(change), change.evidence()));
@@ -74,11 +77,15 @@ public final class Chronology {
 
     private void add(long time, String clause, Evidence evidence) {
         entries.add(
-            new Entry(time, IncidentWords.sentence(clause), evidence.basis().name().toLowerCase(Locale.ROOT), source(evidence)));
+            new Entry(time, IncidentWords.sentence(clause), evidence.basis().name().toLowerCase(Locale.ROOT), evidence.source()));
     }
 
     public static String source(Evidence evidence) {
-        return switch (evidence.source()) {
+        return words(evidence.source());
+    }
+
+    private static String words(Evidence.Source place) {
+        return switch (place) {
             case Evidence.Offset(long offset) -> "offset " + offset;
             case Evidence.Line(LogLine line) -> line.toString();
             case Evidence.Copy(int node) -> "copy of node " + node;

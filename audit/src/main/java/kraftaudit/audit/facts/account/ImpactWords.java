@@ -42,7 +42,7 @@ public record ImpactWords(long filesEnd) {
     }
 
     /** Such as {@code payments: 2 of 3 partitions had no working leader, the worst for 41 s}. */
-    String topic(TopicImpact topic, int of) {
+    public String topic(TopicImpact topic, int of) {
         int count = topic.partitions().size();
         return Names.topic(topic.topic()) + ": " + Names.number(count)
             + (of >= count ? " of " + Names.count(of, "partition") : count == 1 ? " partition" : " partitions")

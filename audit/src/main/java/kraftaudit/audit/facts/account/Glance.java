@@ -1,0 +1,143 @@
+package kraftaudit.audit.facts.account;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.nodes.Nodes;
+import kraftaudit.audit.facts.words.IncidentWords;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Times;
+import kraftaudit.replay.account.facts.Evidence;
+import kraftaudit.replay.account.facts.Factor;
+import kraftaudit.replay.account.facts.Fault;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.Loss;
+import kraftaudit.replay.account.facts.PartitionSpell;
+import kraftaudit.replay.account.facts.QuorumSpell;
+import kraftaudit.replay.account.facts.Span;
+import kraftaudit.replay.account.facts.TopicImpact;
+import kraftaudit.replay.account.facts.Trigger;
+import kraftaudit.replay.account.facts.VoterStep;
+import kraftaudit.replay.account.facts.When;
+
+/** An incident as a few short fields, for the top of the window or of a picture. {@link PostMortem} has the sentences. */
+public record Glance(IncidentAccount incident, Analysis analysis) {
+    private static final int MOST_TOPICS = 2;
+
+    /** @param note a word or two beside the name, such as the basis */
+    public record Field(String name, String note, String value) {
+    }
+
+    public List<Field> fields() {
+        return Stream.of(Optional.of(cause()), worse(), Optional.of(began()), Optional.of(lasted()), Optional.of(affected()),
+            Optional.of(lost())).flatMap(Optional::stream).toList();
+    }
+
+    /** The time that the headline is about: that of the worst topic, or else of the quorum, or else of the faults. */
+    public Span worst() {
+        return incident.impact().stream().filter(TopicImpact::isCertain).map(TopicImpact::longest).findFirst()
+            .or(() -> longestDelay().map(QuorumSpell::span))
+            .or(() -> incident.impact().stream().map(TopicImpact::longest).findFirst()).orElse(incident.span());
+    }
+
+    private Optional<QuorumSpell> longestDelay() {
+        return incident.heldUp().stream().max(Comparator.comparingLong(spell -> spell.span().atLeast(filesEnd())));
+    }
+
+    private long filesEnd() {
+        return Accounts.of(analysis).filesEnd();
+    }
+
+    private FaultWords words() {
+        return new FaultWords(Nodes.of(analysis.whole()));
+    }
+
+    private static Field field(String name, String note, String clause) {
+        return new Field(name, note, IncidentWords.sentence(clause).replaceFirst("\\.$", ""));
+    }
+
+    private Field cause() {
+        List<Fault> faults = Trigger.faults(incident.triggers());
+        List<VoterStep> changes = incident.triggers().stream().filter(Trigger.OfVoterChange.class::isInstance)
+            .map(trigger -> ((Trigger.OfVoterChange) trigger).change()).toList();
+        String clause = Stream.concat(changes.stream().map(words()::clause),
+            faults.isEmpty() ? Stream.empty() : Stream.of(words().clause(faults))).collect(Collectors.joining(", and "));
+        return field("Cause", Stream.concat(changes.stream().map(VoterStep::evidence), faults.stream().map(Fault::evidence))
+            .map(Evidence::basis).max(Comparator.naturalOrder()).map(basis -> basis.name().toLowerCase(Locale.ROOT)).orElse(""),
+            clause.isEmpty() ? "the files do not show it" : clause);
+    }
+
+    private Optional<Field> worse() {
+        // Without an outage of partitions, the delay of the quorum is the incident itself.
+        boolean isOfTopics = incident.impact().stream().anyMatch(TopicImpact::isCertain);
+        List<String> all = incident.factors().stream().filter(factor -> isOfTopics
+            || !(factor instanceof Factor.NobodyCouldFence))
+            .sorted(Comparator.comparing(factor -> !(factor instanceof Factor.NobodyCouldFence
+                || factor instanceof Factor.WorkingVoterRemoved))).map(this::clause).distinct().toList();
+        return all.stream().findFirst()
+            .map(first -> field("Made worse by", all.size() > 1 ? "and " + (all.size() - 1) + " more" : "", first));
+    }
+
+    private String clause(Factor factor) {
+        Nodes nodes = words().nodes();
+        return switch (factor) {
+            case Factor.NoVoterToSpare(Fault away, When _) -> words().clause(away) + ", so no voter was spare";
+            case Factor.WorkingVoterRemoved(VoterStep change) -> "the removal of working " + nodes.brief(change.removed());
+            case Factor.NoReplicaToSpare(Fault away) -> words().clause(away) + " before";
+            case Factor.RolledTooEarly(Fault stopped, Fault _) -> nodes.brief(stopped.nodes()) + " was stopped too early";
+            case Factor.NobodyCouldFence(QuorumSpell spell, List<Trigger> _) -> new ImpactWords(filesEnd()).clause(spell);
+            case Factor.OtherFault(Fault fault) -> words().clause(fault);
+        };
+    }
+
+    private Field began() {
+        When from = incident.partitions().stream().filter(PartitionSpell::isCertain).map(spell -> spell.span().from())
+            .reduce(When::orSooner).orElse(worst().from());
+        long listed = SpanWords.listed(from);
+        return field("Began", Times.second(listed).split(" ")[0], SpanWords.at(from, listed).replaceFirst("^at ", ""));
+    }
+
+    private Field lasted() {
+        Span span = worst();
+        String length = SpanWords.length(span, filesEnd()).replaceFirst("^for ", "").replace("until the files end", "ongoing");
+        return field("Lasted", "", span.lasts() && span.atLeast(filesEnd()) < 1000 ? "ongoing" : length);
+    }
+
+    private Field affected() {
+        List<TopicImpact> certain = incident.impact().stream().filter(TopicImpact::isCertain).toList();
+        Optional<QuorumSpell> delay = longestDelay();
+        if (certain.isEmpty() && delay.isPresent()) {
+            return field("Affected", "", "the quorum: " + (delay.get().state() == QuorumSpell.State.NO_COMMITS ? "no" : "late")
+                + " commits");
+        }
+        List<TopicImpact> topics = certain.isEmpty() ? incident.impact() : certain;
+        if (topics.isEmpty()) {
+            return field("Affected", "", "no outage is shown");
+        }
+        String names = topics.size() > MOST_TOPICS ? Names.count(topics.size(), "topic")
+            : English.and(topics.stream().map(topic -> Names.topic(topic.topic())).toList());
+        return field("Affected", whom(topics),
+            (certain.isEmpty() ? "perhaps " : "")
+                + Names.count(topics.stream().mapToInt(topic -> topic.partitions().size()).sum(), "partition") + " of " + names);
+    }
+
+    private String whom(List<TopicImpact> topics) {
+        if (topics.stream().allMatch(TopicImpact::stoppedAllClients)) {
+            return "all clients";
+        }
+        return incident.partitions().stream().noneMatch(spell -> spell.state().stopsAllClients()) ? "only acks=all" : "";
+    }
+
+    private Field lost() {
+        Optional<Loss> metadata = incident.losses().stream().filter(loss -> loss.kind() == Loss.Kind.COMMITTED_METADATA)
+            .findFirst();
+        return field("Lost", "", LostWords.worst(incident.losses())
+            .or(() -> metadata.map(loss -> "committed " + LostWords.range(loss)))
+            .orElseGet(() -> new LostWords(words().nodes(), -1).summary(incident).split("\\. ")[0]));
+    }
+}
