@@ -53,6 +53,7 @@ final class Actions {
         work.put(Action.TEN_ON, model(m -> m.step(10)));
         work.put(Action.TEN_BACK, model(m -> m.step(-10)));
         work.put(Action.SELECT, lanes(Gestures::selectInCurrentRow));
+        work.put(Action.CHRONOLOGY, view(v -> v.open(Drawer.Section.CHRONOLOGY)));
         work.put(Action.VOTERS, view(v -> v.open(Drawer.Section.VOTERS)));
         work.put(Action.LINES, view(v -> v.open(Drawer.Section.LINES)));
         work.put(Action.PARTITIONS, view(v -> v.open(Drawer.Section.PARTITIONS)));

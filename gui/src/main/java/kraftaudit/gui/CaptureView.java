@@ -3,6 +3,7 @@ package kraftaudit.gui;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -43,11 +44,13 @@ import kraftaudit.audit.views.audit.RulesReport;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.drawing.Palette;
 import kraftaudit.audit.views.timeline.exports.TimelineDocuments;
+import kraftaudit.gui.explore.Brief;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.explore.Scope;
 import kraftaudit.gui.explore.SelectedMoment;
+import kraftaudit.gui.explore.Stories;
 import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.exports.Exported;
 import kraftaudit.gui.lanes.CursorStrip;
@@ -58,9 +61,11 @@ import kraftaudit.gui.lanes.OverviewStrip;
 import kraftaudit.gui.lanes.TimelinePane;
 import kraftaudit.gui.lanes.VoterSteps;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.gui.model.Filter;
 import kraftaudit.gui.model.Search;
 import kraftaudit.gui.model.Session;
 import kraftaudit.gui.panes.AccessTable;
+import kraftaudit.gui.panes.ChronologyTable;
 import kraftaudit.gui.panes.CopiesTable;
 import kraftaudit.gui.panes.DetailPane;
 import kraftaudit.gui.panes.FindingsPane;
@@ -99,16 +104,16 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
     /** The part of the right side that the timeline takes: usually, and while the tables are large. */
     private static final double TIMELINE = 0.68;
     private static final double SMALL_TIMELINE = 0.2;
-    /** The pixels that the timeline can use besides its lanes: for the overview, the ruler, the legend and a higher chart. */
-    private static final double AROUND_LANES = 220;
+    /** The pixels that the timeline uses besides its lanes: for the overview, the ruler, the legend and two more rows. */
+    private static final double AROUND_LANES = 120;
     /** The pixels that both answers of a split need, with a few rows of the table below them. */
     private static final double TABLES_IN_SPLIT = 222;
     /** The part of the width for the diagnoses. On a small display, it leaves more than half of the window to the lanes. */
-    private static final double DIAGNOSES = 0.27;
+    private static final double DIAGNOSES = 0.23;
 
     private final AuditReport report;
     private final Triage triage;
-    private final String headline;
+    private final String lead;
     private final ClusterViewModel model;
     private final Exploration exploration;
     private final TimelinePane timeline;
@@ -139,7 +144,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         AuditReport whole = loaded.report();
         Answers answers = loaded.answers();
         triage = answers.triage();
-        headline = FactGrid.unmarked(answers.lead());
+        lead = FactGrid.unmarked(answers.lead());
         ClusterAnswers ofCluster = answers.clusters().get(index);
         Explorer explorer = loaded.clusters().get(index);
         ClusterReport cluster = explorer.report();
@@ -192,7 +197,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         });
         exploration.excerpt().addListener((of, old, now) -> {
             if (!now.scope().isAll() && !now.scope().equals(old.scope()) && drawer.section().follows()) {
-                boolean troubled = !now.episodes().isEmpty() || !now.diagnoses().isEmpty();
+                boolean troubled = !now.episodes().isEmpty() || !now.diagnoses().isEmpty() || !now.impacts().isEmpty();
                 drawer.open(troubled ? Drawer.Section.PARTITIONS : Drawer.Section.CHANGES);
             }
         });
@@ -212,9 +217,9 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
             (model.layout().get().height() + AROUND_LANES) * timeline.textScale())));
         SplitPane left = new ProportionalSplit(Orientation.VERTICAL, triage.diagnoses().size() > 1 ? 0.4 : 0.34, findings,
             summary);
-        setTop(new VerdictBanner(answers, ofCluster, explorer.table(), cluster.cluster().branches().size() > 1
+        setTop(new VerdictBanner(answers, ofCluster, exploration, cluster.cluster().branches().size() > 1
             || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0),
-            new VerdictButtons(exploration.verdicts(), run), model.whole(), explorer.analysis()));
+            new VerdictButtons(exploration.verdicts(), run)));
         setCenter(new ProportionalSplit(Orientation.HORIZONTAL, DIAGNOSES, left, right));
         showAtCursor();
         exploration.readChanges();
@@ -222,6 +227,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
 
     private Map<Drawer.Section, Region> pages(ClusterAnswers answers) {
         Map<Drawer.Section, Region> pages = new EnumMap<>(Drawer.Section.class);
+        pages.put(Drawer.Section.CHRONOLOGY, ChronologyTable.of(exploration, services, this));
         pages.put(Drawer.Section.VOTERS, VotersTable.of(exploration, services));
         pages.put(Drawer.Section.LINES, lines.page());
         pages.put(Drawer.Section.PARTITIONS, tables.partitions());
@@ -253,7 +259,11 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
 
     /** Opens the table that has the most to say about a diagnosis, unless the user is on another page. */
     private void openTableOf(Story story) {
-        if (drawer.section().follows() && story.diagnosis().isPresent()) {
+        boolean isOfVoters = exploration.explorer().quorumMarks().breakOf(story).isPresent()
+            || model.selected().get().flatMap(exploration.explorer().quorumMarks()::change).isPresent();
+        if (drawer.section().follows() && story.account().isPresent() && !isOfVoters) {
+            drawer.open(Drawer.Section.CHRONOLOGY);
+        } else if (drawer.section().follows() && story.diagnosis().isPresent()) {
             Diagnosis diagnosis = story.diagnosis().get();
             if (exploration.explorer().quorumMarks().breakOf(story).isPresent()) {
                 drawer.open(Drawer.Section.VOTERS);
@@ -264,7 +274,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
                 drawer.open(Drawer.Section.VOTERS);
             } else {
                 boolean logged = !exploration.landmarks().linesOf(diagnosis).isEmpty();
-                drawer.open(logged ? Drawer.Section.LOGS : Drawer.Section.CHANGES);
+                drawer.open(logged ? Drawer.Section.LOGS : Drawer.Section.CHRONOLOGY);
             }
         }
     }
@@ -293,10 +303,20 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         return services;
     }
 
-    /** The first line of the banner. */
     @Override
-    public String headline() {
-        return headline;
+    public List<String> captions() {
+        Scope scope = exploration.excerpt().get().scope();
+        List<String> filters = new ArrayList<>();
+        if (!scope.isAll()) {
+            filters.add("Only the history of " + scope.words() + " is shown.");
+        }
+        if (!model.filter().get().equals(Filter.ALL) || !model.choice().get().hidden().isEmpty()) {
+            filters.add("Some lanes or marks are hidden.");
+        }
+        // The headline of the whole cluster has other counts than the lanes of one topic.
+        Stream<String> headline = !scope.isAll() ? Stream.empty() : Stream.of(Brief.of(exploration.subject().get(),
+            exploration.explorer()).map(brief -> FactGrid.unmarked(brief.headline())).orElse(lead));
+        return Stream.concat(headline, filters.stream()).toList();
     }
 
     ClusterViewModel model() {
@@ -334,8 +354,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         return voterSteps;
     }
 
-    @Override
-    public Legend legend() {
+    Legend legend() {
         return legend;
     }
 
@@ -368,8 +387,9 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
             model.beginHere();
             return;
         }
-        triage.diagnoses().stream().filter(exploration.explorer().diagnoses()::contains).findFirst()
-            .ifPresent(first -> exploration.tell(Story.of(first)));
+        Stories all = exploration.explorer().stories();
+        triage.diagnoses().stream().filter(exploration.explorer().diagnoses()::contains).findFirst().map(all::of)
+            .ifPresent(exploration::tell);
         if (!exploration.verdicts().shown().get().isOfEverything()) {
             exploration.showPeriod();
         }
@@ -392,7 +412,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
     void restore(Kept kept) {
         exploration.narrow(kept.scope());
         if (kept.diagnosis() >= 0 && kept.diagnosis() < triage.diagnoses().size()) {
-            exploration.select(Story.of(triage.diagnoses().get(kept.diagnosis())));
+            exploration.select(exploration.explorer().stories().of(triage.diagnoses().get(kept.diagnosis())));
         }
         drawer.open(kept.section());
     }
@@ -415,6 +435,12 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
     public void record(Locator place) {
         exploration.goTo(place);
         showRecord(place);
+    }
+
+    @Override
+    public void line(LogLine line) {
+        lines.open(line);
+        drawer.open(Drawer.Section.LINES);
     }
 
     @Override

@@ -262,7 +262,8 @@ final class MainWindow extends StackPane implements SheetHost.Window {
 
     /** Asks for a name and writes an export there. */
     void export(Export export) {
-        view().ifPresent(view -> save("timeline." + export.extension(), file -> export(export, file)));
+        view().ifPresent(view -> save((export == Export.HTML ? "post-mortem." : "timeline.") + export.extension(), file ->
+            export(export, file)));
     }
 
     /** Writes an export. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.geometry.Pos;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -34,6 +33,7 @@ import kraftaudit.audit.verdict.answers.PartitionLeaders;
 import kraftaudit.audit.verdict.answers.Readiness;
 import kraftaudit.audit.verdict.answers.RecoverFrom;
 import kraftaudit.audit.verdict.answers.Undecided;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Sources;
 import kraftaudit.audit.verdict.table.ClusterIdWords;
 import kraftaudit.audit.verdict.table.CoverageSentences;
@@ -41,6 +41,10 @@ import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.gui.explore.Brief;
+import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.Story;
+import kraftaudit.gui.selection.Exploration;
 import kraftaudit.gui.widgets.CanvasPen;
 import kraftaudit.gui.widgets.Controls;
 import kraftaudit.gui.widgets.FactGrid;
@@ -51,28 +55,30 @@ import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
 
 /**
- * The first diagnosis, in a colour that says how bad it is, and the answers that matter in this case. What was
- * examined is one click away.
+ * The headline and the fields of what is selected, which is at first the most urgent diagnosis. Its colour stays that of the
+ * most urgent one. The state at the end is always there, and what was examined is one click away.
  */
-final class VerdictBanner extends HBox {
+final class VerdictBanner extends VBox {
     /** In large type, more characters would take more than two lines from the timeline of a small window. */
-    private static final int LONGEST_HEADLINE = 200;
+    private static final int LONGEST_HEADLINE = 190;
+
+    private final HBox headline = Controls.row(8);
+    private final FieldCards cards = new FieldCards();
 
     /**
      * @param cluster the one that the window shows
-     * @param table   its central table, if that could be read
+     *
      * @param differ  whether it matters which copy one takes
      * @param check   the verdict of {@code check}, which stands on the right
      */
-    VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ, VerdictButtons check,
-        Timeline timeline, Analysis analysis) {
+    VerdictBanner(Answers answers, ClusterAnswers cluster, Exploration exploration, boolean differ, VerdictButtons check) {
+        Optional<QuorumTable> table = exploration.explorer().table();
+        Analysis analysis = exploration.explorer().analysis();
+        Timeline timeline = exploration.model().whole();
         getStyleClass().addAll("verdict", tone(answers));
         setId("verdict");
-        String lead = FactGrid.unmarked(answers.lead());
-        HBox headline = new HBox(8, Paragraphs.whole(lead, lead.length() > LONGEST_HEADLINE ? "strong" : "headline"));
-        headline.setAlignment(Pos.BASELINE_LEFT);
-        answers.triage().diagnoses().stream().findFirst()
-            .ifPresent(first -> headline.getChildren().add(0, Paragraphs.badge(first, analysis)));
+        exploration.subject().subscribe(story -> show(story, answers, exploration.explorer()));
+        FlowPane more = new FlowPane(20, 1);
         FlowPane facts = new FlowPane(20, 1, state(analysis));
         if (answers.isOfRedactedCopy()) {
             facts.getChildren().add(fact("Files", "a redacted copy", RedactedCopy.NOTICE));
@@ -80,7 +86,7 @@ final class VerdictBanner extends HBox {
         QuorumAnswer present = QuorumHistory.of(analysis.quorum()).present();
         facts.getChildren().add(fact("Committed voters", AnswerWords.briefly(present), cluster.committedVoters().reason()));
         if (present.branch().isPresent()) {
-            facts.getChildren().add(fact("High watermark", AnswerWords.range(present.highWatermark()),
+            more.getChildren().add(fact("High watermark", AnswerWords.range(present.highWatermark()),
                 AnswerWords.lowerBound(present.highWatermark()).orElse("This is its range at the end of the files.")));
         }
         // The timeline marks these in red, which an all-clear has to explain.
@@ -98,20 +104,32 @@ final class VerdictBanner extends HBox {
         cluster.all().stream().filter(answer -> isTroubled && (matters(answer) || differ && answer instanceof RecoverFrom))
             .forEach(answer -> facts.getChildren().addAll(facts(answer)));
         Optional<HistoryCoverage> covered = table.map(QuorumTable::coverage).filter(any -> !any.examined().isEmpty());
-        covered.ifPresent(coverage -> facts.getChildren().add(fact(
+        covered.ifPresent(coverage -> (coverage.isComplete() ? more : facts).getChildren().add(fact(
             coverage.isComplete() ? "Covers" : "Covers " + CoverageSentences.share(coverage) + " of",
             Times.period(coverage.from(), coverage.until()),
             CoverageWords.sentence(cluster.overview().coverage()).orElse(cluster.overview().examined()))));
         Stream<String> examined = Sources.rows(answers.triage().examined().stream()
             .filter(one -> one.clusterId().equals(cluster.clusterId())).toList()).stream()
             .map(row -> row.get(0) + ": " + row.get(1) + ".");
-        Region rest = Paragraphs.coded(examined.collect(Collectors.joining(" ")), "plain");
+        Region rest = new VBox(2, more, Paragraphs.coded(examined.collect(Collectors.joining(" ")), "plain"));
         facts.getChildren().add(more(rest));
-        VBox answer = new VBox(2, headline, rest, facts);
-        answer.setMinWidth(0);
-        setHgrow(answer, Priority.ALWAYS);
-        setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(answer, check);
+        headline.setMinWidth(0);
+        HBox.setHgrow(headline, Priority.ALWAYS);
+        getChildren().addAll(Controls.row(12, headline, check), cards, facts, rest);
+    }
+
+    private void show(Story story, Answers answers, Explorer explorer) {
+        Optional<Diagnosis> first = answers.triage().diagnoses().stream().findFirst();
+        Optional<Brief> own = Brief.of(story, explorer);
+        Optional<Brief> brief = own.or(() -> first.filter(explorer.diagnoses()::contains)
+            .flatMap(its -> Brief.of(explorer.stories().of(its), explorer)));
+        Optional<Diagnosis> diagnosis = own.isPresent() ? story.diagnosis() : first;
+        // The lead can add a doubt to the summary of the first diagnosis.
+        String words = FactGrid.unmarked(brief.map(Brief::headline)
+            .filter(text -> first.filter(its -> its.summary().equals(text)).isEmpty()).orElse(answers.lead()));
+        headline.getChildren().setAll(Paragraphs.whole(words, words.length() > LONGEST_HEADLINE ? "strong" : "headline"));
+        diagnosis.ifPresent(its -> headline.getChildren().addFirst(Paragraphs.badge(its, explorer.analysis())));
+        cards.show(brief.map(Brief::fields).orElse(List.of()));
     }
 
     /** One line with the leader, the voters that are up, and how many of them may fail. */

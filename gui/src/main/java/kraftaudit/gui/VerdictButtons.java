@@ -5,7 +5,7 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.VBox;
+import javafx.scene.layout.HBox;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.verdict.compliance.Decision;
 import kraftaudit.gui.selection.Verdicts;
@@ -15,8 +15,8 @@ import kraftaudit.gui.widgets.Controls;
 import kraftaudit.gui.widgets.Icons;
 import org.kordamp.ikonli.feather.Feather;
 
-/** The verdict of {@code check} in the header, and below it the period that it is for. */
-final class VerdictButtons extends VBox {
+/** The verdict of {@code check} in the header, and beside it the period that it is for. */
+final class VerdictButtons extends HBox {
     private final Button verdict;
     private final Hyperlink period;
     private final Verdicts verdicts;
@@ -31,8 +31,9 @@ final class VerdictButtons extends VBox {
         period.setMinWidth(USE_PREF_SIZE);
         period.setTooltip(new Tooltip(Action.PERIOD.title()));
         setAlignment(Pos.CENTER_RIGHT);
+        setSpacing(8);
         setMinWidth(USE_PREF_SIZE);
-        getChildren().addAll(verdict, period);
+        getChildren().addAll(period, verdict);
         verdicts.shown().addListener((of, old, now) -> follow());
         verdicts.isDeciding().addListener((of, old, now) -> follow());
         follow();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -23,6 +24,7 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.lanes.TopicOutages;
 import kraftaudit.gui.explore.AnswerFields;
 import kraftaudit.gui.explore.ChangeEntry;
 import kraftaudit.gui.explore.ChosenPeriod;
@@ -30,13 +32,14 @@ import kraftaudit.gui.explore.Directory;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.PartitionEntry;
 import kraftaudit.gui.explore.Scope;
-import kraftaudit.gui.explore.Story;
+import kraftaudit.gui.explore.Stories;
+import kraftaudit.gui.model.Unfolded;
 import kraftaudit.gui.selection.Exploration;
 import kraftaudit.gui.selection.Verdicts;
 import kraftaudit.gui.widgets.Drawer;
 import kraftaudit.gui.widgets.RowTable;
 import kraftaudit.reader.archive.ArchiveLimits;
-import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.account.facts.IncidentAccount;
 
 /**
  * Measures how long the window takes to answer a selection, a search and a sort: {@code gui/benchmark answers [FOLDER]}. Each
@@ -133,17 +136,22 @@ public final class AnswerBenchmark {
         Directory names = exploration.explorer().directory();
         RowTable<ChangeEntry> changes = view.tables().changes();
         RowTable<PartitionEntry> partitions = view.tables().partitions();
-        List<Incident> incidents = exploration.explorer().analysis().incidents();
+        Stories stories = exploration.explorer().stories();
+        List<IncidentAccount> incidents = stories.incidents();
         System.out.println(exploration.excerpt().get().changes().orElseThrow().size() + " rows of changes");
         for (int round = 0; round < ROUNDS; round++) {
             int turn = round;
             time("select everything", exploration::showAll);
-            time("select a diagnosis", () -> exploration.tell(Story.of(exploration.explorer().diagnoses().get(0))));
+            time("select a diagnosis", () -> exploration.tell(stories.of(exploration.explorer().diagnoses().getFirst())));
             Timeline whole = view.model().whole();
             time("select a time", () -> view.model().goToTime(whole.timeTo() - (whole.timeTo() - whole.timeFrom()) * turn / ROUNDS
                 - 1, Optional.empty()));
             time("sort partitions", () -> partitions.sortBy(turn));
-            time("select an incident", () -> exploration.tell(Story.of(incidents.get(turn % incidents.size()))));
+            time("select an incident", () -> exploration.tell(stories.of(incidents.get(turn % incidents.size()))));
+            String topic = TopicOutages.of(exploration.explorer().analysis()).topics().get(round);
+            time("select everything", exploration::showAll);
+            time("open a topic", () -> view.model().unfolded()
+                .set(new Unfolded(ROUNDS, Map.of(topic, Unfolded.FIRST_PARTITIONS))));
             for (String text : List.of("e", "events.j", "clickstream-" + round, "broker 10", "no such words")) {
                 time("search", () -> window.tools().searchField().setText(text));
             }
@@ -209,6 +217,9 @@ public final class AnswerBenchmark {
         long before = processorTime();
         long start = System.nanoTime();
         Screenshots.onWindow(action);
+        CountDownLatch queried = new CountDownLatch(1);
+        view.services().queries().execute(queried::countDown);
+        queried.await();
         await(this::hasAnswered, 2);
         Benchmark.pulse(view);
         times.computeIfAbsent(what, any -> new ArrayList<>()).add((System.nanoTime() - start) / 1e6);

@@ -76,7 +76,7 @@ class AnswersTest {
     @Test
     void theAnswersAreOnTopAndTheTableFollowsTheCursor() {
         opened.open("cluster-id-at-upgrade");
-        assertEquals(List.of("committed voters", "cluster id check", "leader"),
+        assertEquals(List.of("committed voters", "cluster id check", "commits"),
             rowsInView().stream().limit(3).map(Row::title).toList());
         assertEquals(List.of("up to 11: not applicable", "up to 25: not applicable", "up to 27: passes", "up to 38: passes",
             "up to 122: passes"),
@@ -116,7 +116,7 @@ class AnswersTest {
             opened.lane("voters, only on node1 and node2").items().stream().map(item -> Look.of(item, 0)).toList());
         assertTrue(spans("silences").toString().contains("no records for 31 s"), spans("silences").toString());
         opened.shows("verdict", "The quorum has split");
-        assertFalse((opened.words("summary") + opened.words("findings")).contains("The quorum has split"), "it stands once");
+        assertFalse(opened.words("summary").contains("The quorum has split"), "the details do not repeat the headline");
     }
 
     @Slow

@@ -43,6 +43,7 @@ import kraftaudit.audit.views.timeline.drawing.Viewport;
 import kraftaudit.gui.lanes.TimelinePane;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.selection.Focus;
+import kraftaudit.gui.widgets.Drawer;
 import kraftaudit.replay.Status;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
@@ -107,9 +108,12 @@ class EveryItemTest {
         copies = Files.isDirectory(capture) ? capture : Captures.unpacked(capture);
         view = opened.open(List.of(copies)).view();
         opened.run(() -> view.model().choice().set(new Layout.Choice(List.of(), List.of(), Set.of(), Set.of())));
+        // Painting and laying out the panes after each of thousands of clicks took most of the time, and changes no text.
+        opened.section(Drawer.Section.WHY).until(() -> view.exploration().excerpt().get().changes().isPresent());
+        opened.run(opened.stage()::hide);
         for (Axis axis : view.model().whole().hasTimes() ? List.of(Axis.TIME, Axis.OFFSET) : List.of(Axis.OFFSET)) {
             opened.run(() -> view.model().axis(axis));
-            for (Lane lane : view.model().whole().lanes()) {
+            for (Lane lane : opened.get(() -> view.model().timeline().get().lanes())) {
                 // The other lanes select the same high watermarks as those of the voters.
                 if (axis == Axis.TIME || lane.group() == Group.VOTERS) {
                     for (Item item : lane.items()) {

@@ -3,19 +3,31 @@ package kraftaudit.gui;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import javafx.application.Platform;
+import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.text.Text;
 import javafx.stage.Window;
 import kraftaudit.gui.exports.CaseFolder;
 import kraftaudit.gui.exports.Export;
+import kraftaudit.gui.widgets.Action;
 
-/** Runs inside the process of {@link LaunchedExportsTest}. It makes every export of the window, and then closes the window. */
+/**
+ * Runs inside the process of {@link LaunchedExportsTest}. It runs every action, signs the verdict for a quarter with the buttons
+ * of its form, makes every export, and then closes the window.
+ */
 public final class ExportingAgent {
+    /** These need a file chooser of the system, or close the capture. */
+    private static final EnumSet<Action> LEFT_OUT =
+        EnumSet.of(Action.OPEN_FOLDER, Action.OPEN_FILES, Action.OPEN_SESSION, Action.SAVE, Action.CLOSE_TAB, Action.RELOAD);
+    private static final int MOST_TRIES = 1200;
+
     private ExportingAgent() {
     }
 
@@ -45,10 +57,32 @@ public final class ExportingAgent {
         run(() -> window.saveSession(folder.resolve("session.json")));
         Files.write(folder.resolve("table.csv"),
             get(() -> window.view().orElseThrow().tables().changes().csv(List.of())).getBytes(StandardCharsets.UTF_8));
+        for (Action action : EnumSet.complementOf(LEFT_OUT)) {
+            run(() -> Actions.run(action, window));
+            run(window::layout);
+            if (get(() -> window.lookup("#told") != null)) {
+                throw new IllegalStateException(action + ": " + get(() -> shown(window)));
+            }
+            run(window.sheets()::close);
+        }
+        run(window::choosePeriod);
+        press(window, "Q4 2026");
+        until(() -> !window.sheets().isShown());
+        run(window::showVerdict);
+        type(window, "reason-blackout-at-26", "no backup");
+        type(window, "reason-election-at-26", "no ticket");
+        press(window, "State that nothing was restored");
+        until(() -> shown(window).contains(": no backup"));
+        press(window, "State that no voter change was lost");
+        until(() -> shown(window).contains(": no ticket"));
+        press(window, "Use this period");
+        until(() -> shown(window).contains("PASS by statement"));
+        Files.write(folder.resolve("period"), get(() -> window.view().orElseThrow().exploration().verdicts().period().options()));
         for (CaseFolder.Content content : CaseFolder.Content.values()) {
             Path written = folder.resolve(content.name());
-            run(() -> window.caseSheet().orElseThrow()
-                .write(new CaseFolder.Order(content, written, Optional.empty(), Optional.empty(), false)));
+            run(() -> window.exportCase(content));
+            type(window, "case-folder", written.toString());
+            press(window, "Export");
             until(() -> window.lookup("#writing") == null);
             if (!Files.exists(written)) {
                 throw new IllegalStateException(get(() -> shown(window)));
@@ -57,16 +91,33 @@ public final class ExportingAgent {
         run(() -> window.getScene().getWindow().hide());
     }
 
+    private static void type(MainWindow window, String id, String text) throws Exception {
+        until(() -> window.lookup("#" + id) != null);
+        run(() -> ((TextInputControl) window.lookup("#" + id)).setText(text));
+    }
+
+    private static void press(MainWindow window, String words) throws Exception {
+        Callable<Optional<Button>> button = () -> window.sheets().pane().lookupAll(".button").stream().map(Button.class::cast)
+            .filter(its -> words.equals(its.getText())).findFirst();
+        until(() -> button.call().isPresent());
+        run(get(button).orElseThrow()::fire);
+    }
+
     private static String shown(MainWindow window) {
         return window.sheets().pane().lookupAll("*").stream().map(node -> switch (node) {
             case Labeled label -> label.getText() + "\n";
             case TextInputControl text -> text.getText() + "\n";
+            case Text text -> text.getText();
             default -> "";
         }).reduce("", String::concat);
     }
 
     private static void until(Callable<Boolean> condition) throws Exception {
-        while (!get(condition)) {
+        for (int tries = 0; !get(condition); tries++) {
+            if (tries > MOST_TRIES) {
+                throw new IllegalStateException(get(() -> shown((MainWindow) Window.getWindows().getFirst().getScene()
+                    .getRoot())));
+            }
             Thread.sleep(50);
         }
     }

@@ -13,12 +13,14 @@ import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
-import kraftaudit.audit.views.timeline.drawing.QuorumView;
 import kraftaudit.audit.views.timeline.drawing.Row;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
 import kraftaudit.gui.lanes.TimelinePane;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.gui.widgets.Drawer;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -50,22 +52,52 @@ class FirstViewTest {
 
     private void assertShowsTheWholeStory(String capture, String selection) {
         ClusterViewModel model = opened.open(capture).model();
-        opened.until(() -> model.selected().get().isPresent());
+        List<String> inView = rowsInView().stream().map(Row::title).toList();
+        assertEquals("committed voters", inView.getFirst());
+        assertTrue(inView.contains("commits"), inView::toString);
         Item selected = model.selected().get().orElseThrow();
         assertTrue(selected.label().contains(selection), selected.label());
-        List<String> inView = rowsInView().stream().map(Row::key).toList();
-        List<String> quorum = QuorumView.top(Row.of(model.whole())).stream().map(Row::key).toList();
-        assertTrue(quorum.contains("QUORUM/proven high watermark") && inView.containsAll(quorum), inView + " of " + quorum);
         Lane lane = model.lane(selected).orElseThrow();
-        assertTrue(inView.contains(lane.group() + "/" + lane.row()), lane.row() + " in " + inView);
+        assertTrue(rowsInView().stream().anyMatch(row -> row.lanes().contains(lane)), lane.row() + " in " + inView);
         Viewport viewport = model.viewport().get();
         assertTrue(!selected.isPlaced() || viewport.from() <= lane.from(selected, viewport.axis())
             && lane.to(selected, viewport.axis()) <= viewport.to(), selected + " in " + viewport);
     }
 
+    /** The truth of this run: controller 2 was stopped, controller 3 froze, and then broker 11 was killed for a minute. */
+    @Test
+    void anIncidentIsAnsweredInFieldsAndLanes() {
+        opened.open(TESTS + "resources/account/broker-dies-without-quorum.tar.xz");
+        String fields = opened.words("brief");
+        Stream.of("Broker 11 was killed", "The quorum committed nothing for 50 s", "11:02:09Z", "46 s to 1 min",
+            "2 partitions of payments", "Lost").forEach(words -> assertTrue(fields.contains(words), words + " in " + fields));
+        assertEquals(List.of("committed voters", "commits", "voters to spare", "topic payments", "payments-0", "payments-1",
+            "controller 1", "controller 2", "controller 3", "broker 11"), rowsInView().stream().map(Row::title).toList());
+        assertEquals(Drawer.Section.CHRONOLOGY, opened.view().drawer().section());
+    }
+
+    @Slow
+    @ParameterizedTest
+    @ValueSource(strings = {"replication-cut-blames-victim", "dead-quorum-called-at-risk", "acknowledged-messages-lost",
+        "wrong-voter-removed"})
+    void theFirstViewHasAllOfItsIncident(String name) {
+        CaptureView view = opened.open(TESTS + "resources/account/" + name + ".tar.xz").view();
+        IncidentAccount incident = view.exploration().subject().get().account().orElseThrow();
+        Viewport shown = view.model().viewport().get();
+        assertTrue(shown.from() <= incident.span().from().latest()
+            && Math.min(incident.span().end().earliest(), view.model().whole().timeTo()) <= shown.to() + 1, shown::toString);
+        List<String> withFaults = rowsInView().stream()
+            .filter(row -> row.lanes().stream().anyMatch(lane -> lane.items().stream()
+            .anyMatch(item -> item.kind() == Kind.FAULT)))
+            .map(row -> row.name().split(" ")[1]).toList();
+        incident.faults().forEach(fault -> assertTrue(withFaults.contains(fault.nodes().getFirst().toString()), fault::toString));
+    }
+
     @Test
     void anOutageOfBrokersDoesNotHideTheQuorum() {
-        assertShowsTheWholeStory("night-of-trouble", "21 partitions");
+        opened.open("night-of-trouble").shows("brief", "21 partitions of 5 topics");
+        assertTrue(rowsInView().stream().map(Row::title).toList()
+            .containsAll(List.of("committed voters", "commits", "topic orders", "broker 11", "broker 12", "broker 13")));
         Viewport shown = opened.model().viewport().get();
         assertTrue(shown.to() - shown.from() < (opened.model().whole().timeTo() - opened.model().whole().timeFrom()) / 2.0,
             "it opens on the outage");
@@ -78,7 +110,7 @@ class FirstViewTest {
         TESTS + "members/three-of-five-killed.tar.xz, Leader: none", TESTS + "members/two-of-five-frozen.tar.xz, ''",
         TESTS + "histories/restore-of-combined-nodes.tar.xz, went back",
         TESTS + "histories/collected-restore-passes.tar.xz, went back"})
-    void theQuorumTheChartAndTheHeadlinesEventAreInView(String capture, String selection) {
+    void theQuorumAndTheHeadlinesEventAreInView(String capture, String selection) {
         assertShowsTheWholeStory(capture, selection);
     }
 

@@ -94,13 +94,13 @@ class IncidentTest {
         assertTrue(opened.words("verdict").contains("High watermark\nbetween 412 and 480")
                 && !opened.words("verdict").contains("KIP"),
             opened.words("verdict"));
-        assertEquals("21 partitions without a leader", opened.get(() -> opened.model().selected().get().orElseThrow().label()),
-            "the window opens at the most urgent diagnosis");
+        opened.shows("brief", "21 partitions of 5 topics");
+        opened.unfold(Group.QUORUM, Group.CLUSTER);
         opened.run(() -> opened.view().exploration().tell(Story.of(incidents.get(0))));
         assertTrue(opened.get(() -> opened.model().viewport().get().to() < opened.model().whole().timeTo()), "and zoomed to it");
         opened.run(() -> opened.view().exploration().tell(Story.of(incidents.get(1))));
         assertEquals("21 partitions without a leader", besideTheAxis("partitions without leader"));
-        assertEquals("shut down", besideTheAxis("broker 11"));
+        assertEquals("Broker 11 was stopped", besideTheAxis("broker 11"));
         assertEquals("Leader: controller 3", besideTheAxis("leader"), "its only record is the last one of the log");
         assertTrue(opened.words("drawer").startsWith("At the end, the committed voters were 1, 2, 3 (proven"),
             opened.words("drawer"));
@@ -109,7 +109,7 @@ class IncidentTest {
         assertTrue(opened.state().contains("21 partitions\norders, payments and 3 more topics\n"), opened.state());
         assertTrue(opened.node("verdict").getStyleClass().contains("violation"), "in the colour of trouble");
         Text words = opened.get(() -> (Text) opened.node("verdict").lookup(".plain"));
-        Node rest = words.getParent();
+        Node rest = words.getParent().getParent();
         assertTrue(!rest.isVisible() && words.getText().startsWith("Examined: metadata log"), words.getText());
         opened.run(() -> ((Hyperlink) opened.node("more")).fire());
         assertTrue(rest.isVisible());
@@ -152,7 +152,7 @@ class IncidentTest {
 
     @Test
     void aFindingAboutAFileHasAMarkToo() {
-        opened.open("lost-voter-change");
+        opened.open("lost-voter-change").unfold(Group.FINDINGS, Group.QUORUM);
         assertTrue(besideTheAxis("findings").startsWith("E09 "), "epoch 2 is only in quorum-state");
         assertEquals("", besideTheAxis("leader"));
     }

@@ -16,6 +16,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
+import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
@@ -72,14 +73,14 @@ class LanesTest extends LostVoterChange {
         opened.settle();
         assertFalse(lines().contains("node2"));
         assertFalse(lines().contains("voters"), "those of the lost branch");
-        robot.clickOn(name("committed voters"));
+        robot.clickOn(name("Voters"));
         opened.settle();
         assertTrue(lines().contains("voters"), lines().toString());
     }
 
     /** Shows the rows that others stand for. */
     private void openAll() {
-        opened.run(() -> model().choice().set(Layout.Choice.DEFAULT));
+        opened.unfold(Group.COPIES);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +24,10 @@ import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import kraftaudit.audit.cli.InProcess;
+import kraftaudit.audit.cli.Ran;
 import kraftaudit.gui.exports.CaseFolder;
 import kraftaudit.gui.exports.Export;
 import kraftaudit.gui.model.Session;
-import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,9 +42,9 @@ class LaunchedExportsTest {
 
     @Slow
     @Test
-    void everyExportIsWritten() throws Exception {
+    void everyActionRunsAndEveryExportIsThatOfItsCommand() throws Exception {
         Path exports = Files.createDirectory(folder.resolve("exports"));
-        String capture = Samples.all().resolve("voter-changes.tar.xz").toString();
+        String capture = "src/test/resources/change-lost-unseen.tar.xz";
         Path said = folder.resolve("said");
         ProcessBuilder launcher = new ProcessBuilder("src/package/bin/kraft-audit", "gui", capture).redirectErrorStream(true)
             .redirectOutput(said.toFile());
@@ -70,6 +71,27 @@ class LaunchedExportsTest {
             StringWriter answer = new StringWriter();
             String[] verify = {"verify", exports.resolve(content.name()).toString(), capture};
             assertEquals(0, InProcess.run(verify, new PrintWriter(answer), new PrintWriter(answer)), answer::toString);
+            assertSameTables(content, exports, capture);
+        }
+        List<String> ofCommand = Ran.run("timeline", "--format", "csv", capture).out().lines().toList();
+        List<String> inView = Files.readAllLines(exports.resolve("view.csv"));
+        assertEquals(List.of(), inView.stream().filter(row -> !ofCommand.contains(row)).toList());
+    }
+
+    /** The command gets the period that the window chose, and the two reasons that were typed there. */
+    private void assertSameTables(CaseFolder.Content content, Path exports, String capture) throws IOException {
+        Path expected = folder.resolve("expected-" + content);
+        boolean isCheck = content == CaseFolder.Content.CHECK;
+        List<String> words = new ArrayList<>(List.of(isCheck ? "check" : "audit", "--output", expected.toString(), capture));
+        words.addAll(Files.readAllLines(exports.resolve("period")));
+        words.addAll(isCheck ? List.of("--accept", "blackout-at-26=no backup", "--accept", "election-at-26=no ticket")
+            : List.of());
+        Ran ran = Ran.run(words.toArray(String[]::new));
+        assertTrue(!isCheck || ran.code() == 0, ran.out() + ran.err());
+        for (String table : isCheck ? List.of("controls.csv", "witnesses.csv", "quorum-history.csv")
+            : List.of("diagnoses.csv", "incidents.csv", "quorum.csv", "timeline.csv")) {
+            assertEquals(Files.readString(expected.resolve(table)), Files.readString(exports.resolve(content + "/" + table)),
+                table);
         }
     }
 

@@ -1,7 +1,9 @@
 package kraftaudit.gui;
 
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import javafx.geometry.Point2D;
 import javafx.scene.control.TableView;
@@ -50,6 +52,14 @@ abstract class LostVoterChange {
         return opened.get(() -> {
             double x = TimelinePane.GUTTER + model().viewport().get().x(place);
             double y = TimelinePane.RULER / 2;
+            Layout.Choice choice = model().choice().get();
+            if (model().layout().get().lines().stream().flatMap(line -> line.row().stream()).noneMatch(row -> has(row, lane))) {
+                Set<String> folded = new HashSet<>(choice.folded());
+                model().whole().lanes().stream().filter(one -> one.name().equals(lane))
+                    .forEach(one -> folded.remove(one.group().name()));
+                model().choice().set(new Layout.Choice(choice.pinned(), choice.order(), folded, choice.hidden()));
+                pane.layout();
+            }
             List<Layout.Line> all = model().layout().get().lines();
             IntStream.range(0, all.size()).filter(i -> all.get(i).row().filter(row -> has(row, lane)).isPresent()).findFirst()
                 .ifPresent(pane::currentRow);

@@ -18,7 +18,7 @@ import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.views.timeline.Item;
-import kraftaudit.audit.views.timeline.Spell;
+import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.drawing.Row;
 import kraftaudit.gui.explore.Explorer;
@@ -118,7 +118,8 @@ class OneAnswerInLanesTest {
     void aRemovedControllerThatLoggedItsShutdownIsStopped() throws Exception {
         Explorer explorer = explorer("src/test/resources/removed-and-stopped");
 
-        assertEquals(List.of("Controller 2: stopped (observer)"), labelsAt(explorer, "controller 2", "2027-01-02T21:17:10Z"));
+        assertEquals(List.of("Controller 2: stopped (observer)", "Controller 2 was stopped"), labelsAt(explorer, "controller 2",
+            "2027-01-02T21:17:10Z"));
         assertFalse(explorer.checksClusterId());
         assertEquals(List.of(), labelsAt(explorer, "cluster id check", "2027-01-02T21:17:10Z"));
     }
@@ -138,10 +139,11 @@ class OneAnswerInLanesTest {
 
     /** The followers were behind, while the leader went on writing. */
     @Test
-    void theChartHasTheTimeInWhichCommitsWereLate() throws Exception {
+    void theLaneOfTheCommitsHasTheTimeInWhichCommitsWereLate() throws Exception {
         Timeline timeline = explorer("../audit/src/test/watermarks/slow-default-timeouts").timeline();
         long time = Instant.parse("2027-01-05T03:07:21Z").toEpochMilli();
-        assertEquals(List.of("Late commits"), Spell.between(timeline, time, time).stream().map(spell -> spell.field().name())
-            .toList());
+        assertEquals(List.of(true), timeline.items(Subject.Type.COMMITS)
+            .filter(bar -> bar.timestampFrom() <= time && time <= bar.timestampTo())
+            .map(bar -> bar.label().startsWith("Quorum: commits late for")).toList());
     }
 }

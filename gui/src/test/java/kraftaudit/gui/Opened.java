@@ -2,13 +2,16 @@ package kraftaudit.gui;
 
 import java.nio.file.Path;
 import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Hyperlink;
@@ -21,9 +24,11 @@ import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.print.Zone;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.panes.FindingsPane;
 import kraftaudit.gui.widgets.Drawer;
@@ -206,5 +211,14 @@ final class Opened {
 
     Item item(String lane, Kind kind) {
         return lane(lane).items().stream().filter(i -> i.kind() == kind).findFirst().orElseThrow();
+    }
+
+    /** Opens groups of lanes, with all the rows that another one stands for. */
+    Opened unfold(Group... groups) {
+        ClusterViewModel model = model();
+        Set<String> folded = new HashSet<>(Layout.Choice.DEFAULT.folded());
+        Stream.of(groups).map(Group::name).forEach(folded::remove);
+        run(() -> model.choice().set(new Layout.Choice(List.of(), List.of(), folded, Set.of())));
+        return this;
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -62,6 +63,7 @@ import kraftaudit.production.Production;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.access.Operation;
 import kraftaudit.replay.access.Ruling;
+import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.textlog.LogLevel;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -135,7 +137,7 @@ class QuestionsTest {
 
         search(robot, "clickstream-0");
         String summary = opened.shows("summary", "Affected by 1 incident");
-        assertTrue(summary.contains(offline.size() + " partitions offline for up to 11 min"), summary);
+        assertTrue(summary.contains(offline.size() + " partitions took no writes with acks=all, the worst for 11 min"), summary);
         assertEquals(offline, Set.copyOf(names(opened.rows(tables().partitions(), rows -> rows.size() == offline.size()))));
         assertEquals(offline.size(), opened.get(() -> opened.model().timeline().get().lanes().stream()
             .flatMap(lane -> lane.items().stream()).filter(item -> item.kind() == Kind.LEADERLESS)
@@ -158,9 +160,8 @@ class QuestionsTest {
 
         search(robot, "orders");
         String summary = opened.shows("summary", "Topic orders");
-        assertTrue(summary.contains("Affected by 2 incidents"), summary);
-        assertTrue(summary.contains("20:22:42Z: the leader of partition orders-2 was down for 9 s"), summary);
-        assertTrue(summary.contains("20:22:51Z: the leader of 2 partitions (orders) has been down since"), summary);
+        assertTrue(summary.contains("20:22:42Z: orders: 3 partitions took no writes with acks=all, the worst for 9 s; ongoing"),
+            summary);
     }
 
     /** Without a quorum leader, Kafka records no outage. */
@@ -215,6 +216,7 @@ class QuestionsTest {
         open("logs/disk-full");
         assertTrue(opened.words("verdict").contains("no space left on device"), opened.words("verdict"));
         opened.shows("summary", "Enlarge the volume");
+        opened.section(Drawer.Section.LOGS);
         List<LogEntry> rows = opened.rows(tables().logs(), found -> !found.isEmpty());
         assertEquals(3, rows.stream().map(LogEntry::row)
             .filter(row -> row.level() == LogLevel.FATAL && row.process().isPresent()).count());
@@ -305,11 +307,15 @@ class QuestionsTest {
             .toList();
         assertEquals(expected.findValuesAsString("summary"), listed.stream().map(Diagnosis::summary).toList());
         for (int i = 0; i < listed.size(); i++) {
-            Story story = Story.of(listed.get(i));
+            Story story = opened.view().exploration().explorer().stories().of(listed.get(i));
             List<String> partitions = new ArrayList<>();
             expected.get(i).path("partitions").forEach(name -> partitions.add(name.asString()));
             opened.run(() -> opened.view().exploration().tell(story));
-            opened.rows(tables().partitions(), rows -> names(rows).equals(partitions));
+            // A diagnosis that names no partition has those of its incident.
+            Set<String> ofIncident = story.account().stream().flatMap(incident -> incident.impact().stream())
+                .flatMap(topic -> topic.partitions().stream()).map(Entity::name).collect(Collectors.toSet());
+            opened.section(Drawer.Section.PARTITIONS).rows(tables().partitions(),
+                rows -> partitions.isEmpty() ? Set.copyOf(names(rows)).equals(ofIncident) : names(rows).equals(partitions));
         }
 
         opened.run(() -> opened.view().exploration().showAll());

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
@@ -60,7 +61,7 @@ class RowsTest {
         assertEquals(List.of(), rows(model(Samples.folder("night-of-trouble")), Group.COPIES), "healthy copies are folded");
         ClusterViewModel night = withCopies(Samples.folder("night-of-trouble"));
         assertEquals(List.of("6 copies"), rows(night, Group.COPIES));
-        night.choice().set(Layout.Choice.DEFAULT);
+        night.choice().set(new Layout.Choice(List.of(), List.of(), Set.of(), Set.of()));
         assertEquals(List.of("6 copies", "node1", "node2", "node3", "node11", "node12", "node13"), rows(night, Group.COPIES));
     }
 
@@ -110,10 +111,10 @@ class RowsTest {
     }
 
     @Test
-    void eachQuorumHasOneLaneForItsLeader() throws Exception {
-        assertEquals(List.of("leader", "metadata log"), rows(model(Samples.folder("lost-voter-change")), Group.QUORUM));
+    void theLeaderHasALaneOnTopOnlyInASplit() throws Exception {
+        assertEquals(List.of("commits", "voters to spare"), rows(model(Samples.folder("lost-voter-change")), Group.QUORUM));
         // Here two quorums committed different records, so neither branch was lost.
-        assertEquals(List.of("leader", "leader", "metadata log"), rows(model(Samples.folder("split-quorum")), Group.QUORUM));
+        assertEquals(List.of("commits", "leader", "leader"), rows(model(Samples.folder("split-quorum")), Group.QUORUM));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javafx.scene.control.ListView;
 import javafx.scene.image.Image;
@@ -21,6 +22,7 @@ import javafx.stage.Stage;
 import javax.xml.parsers.DocumentBuilderFactory;
 import kraftaudit.audit.cli.InProcess;
 import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.drawing.Palette;
@@ -108,7 +110,7 @@ class SavingTest {
         opened.run(() -> {
             opened.model().viewport().set(new Viewport(Axis.OFFSET, 40, 60, opened.model().viewport().get().width()));
             opened.model().selected().set(Optional.empty());
-            opened.model().choice().set(Layout.Choice.DEFAULT);
+            opened.model().choice().set(new Layout.Choice(List.of(), List.of(), Set.of(Group.RECORDS.name()), Set.of()));
         });
         for (Export export : Export.values()) {
             Path file = folder.resolve("view." + export.extension());
@@ -120,9 +122,9 @@ class SavingTest {
                     assertFalse(image.isError());
                     double lanes = opened.get(() -> opened.model().layout().get().height());
                     assertTrue(image.getWidth() > 1000 && image.getHeight() > 2 * lanes, "lanes out of view are in it too");
-                    double bare = opened.get(opened.view().timeline()::image).getHeight();
-                    assertTrue(image.getHeight() > bare + 100, "and so are a title and the legend");
+                    assertTrue(image.getHeight() > 2 * lanes + 200, "and so are a title and the legend");
                 }
+                case HTML -> assertTrue(new String(bytes, StandardCharsets.UTF_8).contains("log offsets 40 to 59"));
                 case SVG -> {
                     String svg = new String(bytes, StandardCharsets.UTF_8);
                     DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new ByteArrayInputStream(bytes));

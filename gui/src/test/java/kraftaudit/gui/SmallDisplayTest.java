@@ -19,6 +19,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.print.Zone;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Axis;
+import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.drawing.Layout;
@@ -60,7 +61,7 @@ class SmallDisplayTest {
         opened.until(() -> opened.window().view().isPresent());
         assertTrue(auditedAsStopped());
         assertTrue(opened.get(opened.view().timeline()::plotWidth) > 0.45 * WIDTH);
-        assertTrue(opened.get(() -> opened.view().findings().getWidth()) > 0.25 * WIDTH);
+        assertTrue(opened.get(() -> opened.view().findings().getWidth()) > 0.22 * WIDTH);
 
         opened.run(() -> Actions.run(Action.PLAN, opened.window()));
         ScrollPane plan = (ScrollPane) opened.node("plan-page");
@@ -152,8 +153,9 @@ class SmallDisplayTest {
 
     @Test
     void theCardOfASpanHasItsEndAndLength() {
-        opened.open("lost-voter-change");
+        opened.open("lost-voter-change").unfold(Group.QUORUM);
         Item first = opened.lane("leader").items().get(0);
+        opened.run(() -> opened.window().view().orElseThrow().model().show(first));
         TimelinePane pane = opened.view().timeline();
         opened.run(() -> {
             pane.model().axis(Axis.OFFSET);

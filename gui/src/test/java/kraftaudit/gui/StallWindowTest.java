@@ -14,6 +14,7 @@ import javafx.scene.Node;
 import javafx.scene.control.TableRow;
 import javafx.stage.Stage;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.gui.explore.SelectedMoment;
@@ -95,7 +96,7 @@ class StallWindowTest {
 
     @Test
     void aClickOnAnyLaneAnswersForThatTime(FxRobot robot) {
-        opened.unfold();
+        opened.unfold(Group.QUORUM);
         TimelinePane pane = opened.view().timeline();
         List<Layout.Line> lines = opened.get(() -> model.layout().get().lines()).stream()
             .filter(line -> line.row().isPresent() && TimelinePane.RULER + line.y() + line.height() < pane.getHeight()).toList();

@@ -143,8 +143,9 @@ class WindowTest extends LostVoterChange {
         List<Layout.Line> before = opened.get(() -> pane.picture().layout().lines());
         wheel(50, 200, -80);
         List<Layout.Line> after = opened.get(() -> pane.picture().layout().lines());
-        assertEquals(before.subList(0, 7), after.subList(0, 7), "the quorum and the chart stay on top");
-        assertNotEquals(before.get(7).row(), after.get(7).row());
+        int top = (int) before.stream().filter(Layout.Line::pinned).count();
+        assertEquals(before.subList(0, top), after.subList(0, top), "the quorum and the chart stay on top");
+        assertNotEquals(before.get(top + 1).row(), after.get(top + 1).row());
         assertEquals(0, model().viewport().get().from(), "and does not zoom");
     }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /** JSON fields and CSV columns keep their content, not only their names. */
 class ReleasedValuesTest {
@@ -30,7 +31,9 @@ class ReleasedValuesTest {
         Set<String> missed = new TreeSet<>();
         for (Map.Entry<String, JsonNode> answer : released.properties()) {
             String line = answer.getKey();
-            new KeptValues(corrected(RELEASE, line)).missed(answer.getValue(), Printed.by(line))
+            Set<String> corrected = corrected(RELEASE, line);
+            dropCorrectedKinds(answer.getValue(), corrected);
+            new KeptValues(corrected).missed(answer.getValue(), Printed.by(line))
                 .forEach(difference -> missed.add(RELEASE + " | " + line + " | " + difference));
         }
         assertFalse(released.isEmpty());
@@ -55,6 +58,13 @@ class ReleasedValuesTest {
     void theComparisonAllowsOnlyGrowth(String earlier, String today, int differences) throws Exception {
         assertEquals(differences, new KeptValues(Set.of())
             .missed(JSON.readTree(earlier.replace('\'', '"')), JSON.readTree(today.replace('\'', '"'))).size());
+    }
+
+    private static void dropCorrectedKinds(JsonNode json, Set<String> corrected) {
+        if (json instanceof ArrayNode rows) {
+            rows.removeIf(row -> corrected.contains("kind=" + row.path("kind").asString("")));
+        }
+        json.forEach(child -> dropCorrectedKinds(child, corrected));
     }
 
     private static JsonNode answersOf(String release) throws Exception {

@@ -27,6 +27,7 @@ import kraftaudit.audit.views.changes.ChangeGroup;
 import kraftaudit.audit.views.changes.ChangeWords;
 import kraftaudit.audit.views.changes.ClusterChanges;
 import kraftaudit.audit.views.changes.Wanted;
+import kraftaudit.audit.views.timeline.lanes.TopicLanes;
 import kraftaudit.reader.threads.Handover;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -35,6 +36,7 @@ import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.Value;
 
 /**
  * Every change of a cluster, lost ones included, ready to be filtered. Changes of partitions come in millions, so each is
@@ -162,6 +164,46 @@ public final class ChangeIndex {
                     entries.accept(part(decision, chosen, summaries));
                 }
             }).toList();
+    }
+
+    /**
+     * Adds the leaders and the ISRs that some partitions of a topic had on the main branch.
+     *
+     * @param states by the numbers of the wanted partitions
+     * @param start  the time of the first record
+     */
+    public void addStates(String topic, Map<Integer, List<TopicLanes.State>> states, long start) {
+        BitSet wanted = new BitSet();
+        states.keySet().forEach(wanted::set);
+        int at = 0;
+        for (int number : lists.of(Scope.topic(topic))) {
+            while (firsts[at + 1] <= number) {
+                at++;
+            }
+            Decision decision = decisions.get(at);
+            int index = number - decision.first();
+            if (!decision.aside() && wanted.get(decision.partitions()[index])) {
+                addState(states.get(decision.partitions()[index]), decision, index, start);
+            }
+        }
+    }
+
+    private static void addState(List<TopicLanes.State> own, Decision decision, int index, long start) {
+        RoutineValues values = decision.values();
+        if (own.isEmpty()) {
+            own.add(state(start, values.leader(index, false), values.isr(index, false)));
+        }
+        TopicLanes.State next = state(decision.at().timestamp(), values.leader(index, true), values.isr(index, true));
+        if (!next.leader().equals(own.getLast().leader()) || !next.isr().equals(own.getLast().isr())) {
+            own.add(next);
+        }
+    }
+
+    /** Its leader is empty if the partition did not exist, or its state is unknown. */
+    public static TopicLanes.State state(long from, Value leader, Value isr) {
+        String id = leader.toString();
+        return new TopicLanes.State(from, !isr.isGiven() ? "" : id.matches("[0-9]+") ? "leader " + id : "no leader", "ISR "
+            + isr);
     }
 
     /** For each of {@link #firsts}, how many numbers of an ascending list are below it. */

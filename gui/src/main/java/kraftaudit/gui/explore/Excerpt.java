@@ -1,38 +1,43 @@
 package kraftaudit.gui.explore;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.facts.history.ClientImpact;
-import kraftaudit.audit.facts.history.ClientOutage;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.facts.account.ImpactWords;
+import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.account.SpanWords;
 import kraftaudit.audit.facts.replicas.MessageLoss;
-import kraftaudit.audit.facts.words.ClientWords;
+import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.timeline.Timeline;
-import kraftaudit.replay.account.nodes.Absence;
-import kraftaudit.replay.account.nodes.Notice;
+import kraftaudit.audit.views.timeline.lanes.TopicOutages;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.PartitionSpell;
+import kraftaudit.replay.account.facts.TopicImpact;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
 
 /**
  * The history of one scope.
  *
  * @param episodes what the metadata log recorded
- * @param felt     what clients felt before Kafka had noticed a fault
+ *
  * @param changes  empty until the changes have been read
  */
-public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Episode> episodes, ClientImpact felt,
+public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Episode> episodes,
                       Optional<List<ChangeEntry>> changes, List<LogEntry> logs) {
     public List<ChangeEntry> changes(Span span) {
         List<ChangeEntry> all = changes.orElse(List.of());
@@ -54,21 +59,42 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
                 byName.computeIfAbsent(episode.partition().get().name(), name -> new ArrayList<>(2)).add(episode);
             }
         }
+        Map<String, List<PartitionSpell>> spells = spells(story, span);
         Map<String, PartitionEntry> entries = new LinkedHashMap<>();
         List<Diagnosis> telling = story.isNone() ? explorer.diagnoses() : story.diagnosis().stream().toList();
         for (Diagnosis diagnosis : telling) {
             for (String name : diagnosis.partitions()) {
                 List<Episode> its = byName.getOrDefault(name, List.of());
                 if (!entries.containsKey(name) && tells(diagnosis, name, its)) {
-                    entries.put(name, entry(name, Optional.of(diagnosis.urgency()), its));
+                    entries.put(name, entry(name, Optional.of(diagnosis.urgency()), its, spells));
                 }
             }
         }
         // A diagnosis that names partitions has its count in common with the command line, so nothing is added to them.
-        if (story.diagnosis().isEmpty() || story.diagnosis().get().partitions().isEmpty() && story.incident().isPresent()) {
-            byName.forEach((name, its) -> entries.computeIfAbsent(name, any -> entry(name, Optional.empty(), its)));
+        if (story.diagnosis().isEmpty() || story.diagnosis().get().partitions().isEmpty()
+            && (story.incident().isPresent() || story.account().isPresent())) {
+            Stream.concat(byName.keySet().stream(), spells.keySet().stream()).forEach(name -> entries.computeIfAbsent(name,
+                _ -> entry(name, Optional.empty(), byName.getOrDefault(name, List.of()), spells)));
         }
         return List.copyOf(entries.values());
+    }
+
+    /** When each partition of this scope took no writes, apart from the routine. */
+    private Map<String, List<PartitionSpell>> spells(Story story, Span span) {
+        Map<String, List<PartitionSpell>> byName = new LinkedHashMap<>();
+        List<PartitionSpell> all = story.account().map(IncidentAccount::partitions)
+            .orElse(story.isNone() ? Accounts.of(explorer.analysis()).partitions() : List.of());
+        for (PartitionSpell spell : all) {
+            Interval time = spell.span().possible();
+            boolean isOfBroker = scope.broker().stream()
+                .anyMatch(broker -> spell.faults().stream().anyMatch(fault -> fault.nodes().contains(broker)));
+            if (!spell.isRoutine() && span.overlapsTimes(time.first(), time.last())) {
+                spell.partitions().stream().filter(partition -> scope.topic().stream().allMatch(partition.topic().name()::equals))
+                    .map(Entity::name).filter(name -> scope.includes(name, _ -> isOfBroker))
+                    .forEach(name -> byName.computeIfAbsent(name, _ -> new ArrayList<>(2)).add(spell));
+            }
+        }
+        return byName;
     }
 
     private Origin until(Episode episode) {
@@ -80,6 +106,9 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
             long offset = story.offset().getAsLong();
             return episode.isOutage() && episode.from().offset() <= offset
                 && (episode.lasts() || until(episode).offset() > offset);
+        }
+        if (story.incident().isEmpty() && story.account().isPresent()) {
+            return explorer.incidentOf(episode).flatMap(explorer.stories()::accountOf).equals(story.account());
         }
         if (story.incident().isPresent() || story.isNone()) {
             return story.isNone() || isOf(story.incident().get(), episode);
@@ -100,56 +129,69 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
             .flatMap(outlook -> outlook.replicas().stream()).anyMatch(replica -> replica.broker() == broker));
     }
 
-    private PartitionEntry entry(String name, Optional<Urgency> urgency, List<Episode> its) {
-        boolean routine = !its.isEmpty()
+    private PartitionEntry entry(String name, Optional<Urgency> urgency, List<Episode> its,
+        Map<String, List<PartitionSpell>> spells) {
+        boolean routine = !its.isEmpty() && !spells.containsKey(name)
             && its.stream().allMatch(episode -> explorer.incidentOf(episode).filter(Incident::planned).isPresent());
         List<MessageLoss> losses = Episode.only(Episode.Type.UNCLEAN_ELECTION, its).stream()
             .map(explorer.analysis().replicas()::loss).toList();
-        return new PartitionEntry(name, urgency, routine, its, explorer.folders(name), losses, explorer.analysis().last());
+        return new PartitionEntry(name, urgency, routine, its, spells.getOrDefault(name, List.of()), explorer.folders(name),
+            losses, explorer.analysis().last());
     }
 
     /**
      * What one incident did to this scope.
      *
      * @param words such as {@code 60 partitions offline for up to 11 min}
+     * @param cause a sentence
      */
-    public record Impact(Incident incident, Origin from, String words) {
+    public record Impact(Story story, long from, String words, String cause) {
+        public boolean isRoutine() {
+            return story.incident().filter(Incident::planned).isPresent();
+        }
     }
 
-    /** The incidents that reached this scope, worst first, and then the routine. */
+    /** The incidents of the account that reached this scope, worst first. Then what only the records show, and the routine. */
     public List<Impact> impacts() {
+        Stories stories = explorer.stories();
+        List<IncidentAccount> own = stories.incidents().stream().filter(scope::isIn).toList();
         Map<Incident, List<Episode>> byIncident = new IdentityHashMap<>();
         episodes.forEach(episode -> explorer.incidentOf(episode)
-            .ifPresent(incident -> byIncident.computeIfAbsent(incident, any -> new ArrayList<>()).add(episode)));
-        return explorer.analysis().incidents().stream()
-            .flatMap(incident -> impact(incident, byIncident.getOrDefault(incident, List.of())).stream()).toList();
+            .ifPresent(incident -> byIncident.computeIfAbsent(incident, _ -> new ArrayList<>()).add(episode)));
+        Stream<Impact> recorded = explorer.analysis().incidents().stream().filter(byIncident::containsKey)
+            .filter(incident -> stories.accountOf(incident).filter(own::contains).isEmpty())
+            .map(incident -> new Impact(stories.of(incident), byIncident.get(incident).getFirst().from().timestamp(),
+                words(byIncident.get(incident)),
+                IncidentWords.sentence(incident.planned() ? IncidentWords.summary(incident) : IncidentWords.trigger(incident))));
+        return Stream.concat(own.stream().map(this::impact), recorded).toList();
     }
 
-    private Optional<Impact> impact(Incident incident, List<Episode> recorded) {
-        ClientImpact its = incident.planned() ? new ClientImpact(List.of()) : felt.during(incident.absences());
-        String words = Stream.concat(ClientWords.clause(its, explorer.analysis().last()).stream(),
-            recorded.isEmpty() ? Stream.empty() : Stream.of(words(recorded))).collect(Collectors.joining("; "));
-        return Stream.concat(its.episodes().stream(), recorded.stream()).map(Episode::from)
-            .min(Comparator.comparingLong(Origin::offset)).map(from -> new Impact(incident, from, words));
-    }
-
-    /** The outages of this scope that are part of no incident, because Kafka never recorded their fault. */
-    public List<ClientOutage> unrecorded() {
-        Set<Notice> recorded = explorer.analysis().unplanned().stream().flatMap(incident -> incident.absences().stream())
-            .map(Absence::notice).collect(Collectors.toSet());
-        return felt.outages().stream().filter(outage -> !recorded.contains(outage.absence().notice())).toList();
+    private Impact impact(IncidentAccount incident) {
+        Analysis analysis = explorer.analysis();
+        long filesEnd = Accounts.of(analysis).filesEnd();
+        String cause = PostMortem.cause(incident, analysis).orElse("The files do not show the cause.");
+        Story story = explorer.stories().of(incident);
+        Optional<TopicImpact> topic = scope.impactOf(incident).findFirst();
+        List<PartitionSpell> spells = scope.type() != Scope.Type.PARTITION ? List.of() : incident.partitions().stream()
+            .filter(spell -> spell.partitions().stream().anyMatch(partition -> partition.name().equals(scope.name()))).toList();
+        if (!spells.isEmpty()) {
+            return new Impact(story, SpanWords.listed(spells.getFirst().span().from()), PartitionEntry.words(spells, filesEnd),
+                cause);
+        }
+        boolean isOngoing = topic.filter(its -> !its.longest().lasts()).isPresent() && TopicOutages.of(analysis)
+            .of(scope.topic().get())
+            .stream().map(TopicOutages.Part::spell).anyMatch(spell -> spell.span().lasts() && incident.partitions()
+            .contains(spell));
+        return new Impact(story, SpanWords.listed(topic.map(TopicImpact::longest).orElse(incident.span()).from()),
+            topic.map(its -> new ImpactWords(filesEnd).topic(its, 0) + (isOngoing ? "; ongoing when the files end" : ""))
+            .orElseGet(() -> PostMortem.headline(incident, analysis)),
+                cause);
     }
 
     /** The diagnoses that are not over and name no partition, so that they leave open whether they affect this scope. */
     public List<Diagnosis> unsettled() {
         return explorer.diagnoses().stream()
             .filter(diagnosis -> diagnosis.urgency() != Urgency.OVER && diagnosis.partitions().isEmpty()).toList();
-    }
-
-    /** The incidents that reached this scope, worst first, without the routine. */
-    public List<Incident> incidents() {
-        return scope.isAll() ? explorer.analysis().unplanned()
-            : impacts().stream().map(Impact::incident).filter(incident -> !incident.planned()).toList();
     }
 
     private String words(List<Episode> some) {

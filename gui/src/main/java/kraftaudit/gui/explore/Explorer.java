@@ -23,8 +23,7 @@ import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.Locator;
-import kraftaudit.audit.facts.history.ClientImpact;
-import kraftaudit.audit.facts.history.ClientOutages;
+import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.replicas.Outlook;
 import kraftaudit.audit.print.Page;
@@ -53,6 +52,7 @@ import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
 import kraftaudit.audit.views.timeline.lanes.EarlierLogs;
 import kraftaudit.audit.views.timeline.lanes.WindowLanes;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -67,6 +67,8 @@ import kraftaudit.replay.textlog.LogLine;
 /** One cluster, prepared so that every question of the window has a quick answer. Immutable. */
 public final class Explorer {
     private static final Style WIDE = new Style(false, Integer.MAX_VALUE);
+    /** So many topics, losses and factors are on the page of an incident. */
+    private static final int LISTED = 8;
 
     private final CaptureInput capture;
     private final AuditReport whole;
@@ -88,6 +90,8 @@ public final class Explorer {
     private final PeriodVerdict verdict;
     private final QuorumAnswer present;
     private final IncidentSheets sheets;
+    private final Stories stories;
+    private final Map<IncidentAccount, PostMortem> pages = Collections.synchronizedMap(new IdentityHashMap<>());
     private final List<Emergencies.Mark> emergencies;
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage, ComplianceRequest request) {
@@ -117,7 +121,6 @@ public final class Explorer {
         history = history(whole);
         verdict = verdict(request);
         present = QuorumHistory.of(analysis().quorum()).present();
-        sheets = new IncidentSheets(analysis());
         emergencies = Emergencies.of(report, diagnoses);
         Map<String, Item> onNodes = new LinkedHashMap<>();
         emergencies.forEach(mark -> onNodes.put(names.row(mark.node()), mark.item()));
@@ -126,6 +129,8 @@ public final class Explorer {
         checksClusterId = history.filter(Explorer::neverApplies).isEmpty();
         timeline = checksClusterId ? answered : WindowLanes.withoutCheck(answered);
         quorumMarks = new QuorumMarks(timeline);
+        stories = new Stories(analysis(), diagnoses, quorumMarks);
+        sheets = new IncidentSheets(analysis(), stories);
         directory = new Directory(analysis(), aside.values().stream().flatMap(List::stream).toList(), logs, folders.keySet());
     }
 
@@ -160,6 +165,15 @@ public final class Explorer {
             // The timeline has a lane that says so.
             return Optional.empty();
         }
+    }
+
+    /** The page of an incident. That of a large one takes too long to work out after a click, so it is kept. */
+    public PostMortem postMortem(IncidentAccount incident) {
+        return pages.computeIfAbsent(incident, _ -> PostMortem.of(incident, analysis(), LISTED));
+    }
+
+    public Stories stories() {
+        return stories;
     }
 
     public IncidentSheets sheets() {
@@ -342,6 +356,7 @@ public final class Explorer {
      */
     public ChangeIndex readChanges(BooleanSupplier stop) throws IOException {
         ChangeIndex index = ChangeIndex.read(capture, report.cluster(), stop);
+        stories.incidents().forEach(this::postMortem);
         directory.find("").stream().collect(Collectors.toMap(Scope::type, scope -> scope, (first, later) -> first)).values()
             .forEach(scope -> excerpt(scope, Optional.of(index)).partitions(Story.NONE, Span.ALL));
         return index;
@@ -350,11 +365,9 @@ public final class Explorer {
     /** @param index empty while the changes are being read */
     public Excerpt excerpt(Scope scope, Optional<ChangeIndex> index) {
         Optional<List<ChangeEntry>> changes = index.map(all -> all.of(scope));
-        ClientImpact ofAll = new ClientImpact(ClientOutages.of(analysis()).all());
         if (scope.isAll()) {
-            return new Excerpt(this, scope, timeline, analysis().health().episodes(), ofAll, changes, logs);
+            return new Excerpt(this, scope, timeline, analysis().health().episodes(), changes, logs);
         }
-        ClientImpact felt = ofAll.only(scope::includes);
         List<Episode> episodes = analysis().health().episodes().stream().filter(scope::includes).toList();
         Set<LogLine> lines = ChosenLogs.of(report.textLogs(), List.of(), scope.ofLogs()).nodes().stream()
             .flatMap(node -> node.rows().stream()).map(LogRow::line).collect(Collectors.toSet());
@@ -370,13 +383,10 @@ public final class Explorer {
             }
         }
         Set<String> rows = Set.of("broker " + scope.name(), "node " + scope.name());
-        Set<Incident> affecting = Collections.newSetFromMap(new IdentityHashMap<>());
-        episodes.forEach(episode -> incidentOf(episode).ifPresent(affecting::add));
-        analysis().unplanned().stream().filter(incident -> !felt.during(incident.absences()).isEmpty()).forEach(affecting::add);
         Timeline narrowed = WindowLanes.narrowed(timeline, analysis(), episodes, marks,
             row -> scope.broker().isEmpty() || rows.contains(row),
             mark -> logged.contains(mark) || aside.contains(mark.locator())
-                || quorumMarks.figure(mark).orElse(null) instanceof IncidentFigure band && affecting.contains(band.incident()));
-        return new Excerpt(this, scope, narrowed, episodes, felt, changes, chosen);
+                || quorumMarks.figure(mark).orElse(null) instanceof IncidentFigure band && scope.isIn(band.incident()));
+        return new Excerpt(this, scope, narrowed, episodes, changes, chosen);
     }
 }

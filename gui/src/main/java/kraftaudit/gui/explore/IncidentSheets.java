@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.Objects;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.IncidentFactSheet;
-import kraftaudit.audit.facts.history.ClientOutages;
 import kraftaudit.replay.health.Incident;
 
-/** The facts of each incident, as the details show them. Those of a large one take too long to work out after a click. */
+/** The facts of each incident that only the records show. Those of a large one take too long to work out after a click. */
 public final class IncidentSheets {
     /** A sheet names this many topics. The list below it has all. */
     private static final int NAMED = 3;
@@ -18,19 +17,16 @@ public final class IncidentSheets {
     private final Analysis analysis;
     private final Map<Incident, List<List<String>>> ofLarge = new IdentityHashMap<>();
 
-    IncidentSheets(Analysis analysis) {
+    IncidentSheets(Analysis analysis, Stories stories) {
         this.analysis = analysis;
-        analysis.incidents().stream().filter(this::isLarge).forEach(incident -> ofLarge.put(incident, workedOut(incident)));
+        analysis.incidents().stream().filter(incident -> incident.episodes().size() > MANY_EPISODES)
+            .filter(incident -> stories.accountOf(incident).isEmpty())
+            .forEach(incident -> ofLarge.put(incident, workedOut(incident)));
     }
 
     /** Names and values, without the changes, which have sections of their own. */
     public List<List<String>> of(Incident incident) {
         return Objects.requireNonNullElseGet(ofLarge.get(incident), () -> workedOut(incident));
-    }
-
-    private boolean isLarge(Incident incident) {
-        return incident.episodes().size() + ClientOutages.of(analysis).during(incident.absences()).episodes().size()
-            > MANY_EPISODES;
     }
 
     private List<List<String>> workedOut(Incident incident) {

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.facts.account.SpanWords;
 import kraftaudit.audit.facts.replicas.MessageLoss;
 import kraftaudit.audit.facts.replicas.Outlook;
 import kraftaudit.audit.facts.replicas.Replica;
@@ -18,6 +19,9 @@ import kraftaudit.audit.facts.words.LossWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
+import kraftaudit.audit.views.timeline.lanes.TopicLanes;
+import kraftaudit.replay.account.facts.PartitionSpell;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.state.Origin;
 
@@ -27,14 +31,17 @@ import kraftaudit.replay.state.Origin;
  * @param urgency  of the first diagnosis that tells of it; empty if none does
  * @param routine  whether all its episodes are routine
  * @param episodes in the order in which they began
+ * @param spells   in which it took no writes
  * @param folders  empty if no partition folders were examined
  * @param losses   what each of its unclean elections cost
  * @param end      the end of the log, for episodes that last
  */
 public record PartitionEntry(String name, Optional<Urgency> urgency, boolean routine, List<Episode> episodes,
-                             Optional<Outlook> folders, List<MessageLoss> losses, Origin end) {
+    List<PartitionSpell> spells, Optional<Outlook> folders, List<MessageLoss> losses, Origin end) {
     /** By topic, and then by number. */
     public static final Comparator<PartitionEntry> BY_NAME = (one, other) -> compare(one.name, other.name);
+
+    private static final int MOST_SPELLS = 2;
 
     private static int compare(String one, String other) {
         int dash = one.lastIndexOf('-');
@@ -47,6 +54,27 @@ public record PartitionEntry(String name, Optional<Urgency> urgency, boolean rou
 
     public String topic() {
         return Scope.topicOf(name);
+    }
+
+    /** Such as {@code its leader 11 was down for 59 s}. */
+    public static String words(List<PartitionSpell> spells, long filesEnd) {
+        String first = spells.stream().limit(MOST_SPELLS).map(spell -> TopicLanes.captions(spell).getFirst() + " "
+            + SpanWords.length(spell.span(), filesEnd)).collect(Collectors.joining("; "));
+        return first + (spells.size() > MOST_SPELLS ? "; and " + (spells.size() - MOST_SPELLS) + " more" : "");
+    }
+
+    /** When its trouble began, in milliseconds since 1970; -1 if it has no time. */
+    public long began() {
+        long recorded = since().map(Origin::timestamp).orElse(-1L);
+        long felt = spells.isEmpty() ? -1 : SpanWords.listed(spells.getFirst().span().from());
+        return recorded < 0 || felt >= 0 && felt < recorded ? felt : recorded;
+    }
+
+    /** Whether it was in trouble at a time. */
+    public boolean isTroubledAt(long time) {
+        return spells.stream().anyMatch(spell -> spell.span().possible().overlaps(Interval.at(time))) || episodes.stream()
+            .anyMatch(episode -> episode.from().timestamp() <= time && (episode.lasts() || time <= episode.until(end)
+            .timestamp()));
     }
 
     /** The first record of its trouble. */

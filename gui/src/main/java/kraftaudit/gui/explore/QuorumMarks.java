@@ -11,6 +11,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.rules.Family;
 import kraftaudit.audit.rules.Finding;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.Subject;
 import kraftaudit.audit.rules.controllers.ControllerState;
 import kraftaudit.audit.rules.controllers.Outage;
@@ -24,6 +25,7 @@ import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.LeaderFigure;
+import kraftaudit.audit.views.timeline.SpanFigure;
 import kraftaudit.audit.views.timeline.StateFigure;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.replay.health.Episode;
@@ -45,7 +47,7 @@ public final class QuorumMarks {
         switch (figure) {
             case ChangeFigure mark -> changes.put(mark.change(), item);
             case StateFigure bar when bar.state().outage().isPresent() -> outages.put(item, bar.state());
-            case StateFigure _, LeaderFigure _, CheckFigure _, IncidentFigure _, BreakFigure _ -> { }
+            case StateFigure _, LeaderFigure _, CheckFigure _, IncidentFigure _, BreakFigure _, SpanFigure _ -> { }
         }
     }
 
@@ -86,6 +88,13 @@ public final class QuorumMarks {
             && mark.event().cause().isSuccession() && isPartOf(story, item)).min(Comparator.comparingLong(Item::timestampFrom));
     }
 
+    /** The figure of the split that a diagnosis reports. */
+    Optional<Figure> splitOf(Diagnosis diagnosis) {
+        return figures.values().stream().filter(figure -> figure instanceof BreakFigure mark && !mark.undidTime()
+            && (diagnosis.rules().contains(RuleId.R01) || diagnosis.summary().equals(BreakWords.sentence(mark.event()))))
+            .min(Comparator.comparingLong(figure -> ((BreakFigure) figure).event().time()));
+    }
+
     /** The first bar that shows one of its controllers down. */
     public Optional<Item> outageOf(Story story) {
         return outages.keySet().stream().filter(bar -> isPartOf(story, bar))
@@ -107,12 +116,12 @@ public final class QuorumMarks {
             case BreakFigure mark -> {
                 yield story.diagnosis().filter(one -> one.summary().equals(BreakWords.sentence(mark.event()))).isPresent();
             }
-            case IncidentFigure band -> story.incident().filter(incident -> incident == band.incident()).isPresent();
+            case IncidentFigure band -> story.account().filter(incident -> incident == band.incident()).isPresent();
             case LeaderFigure bar -> story.diagnosis().filter(diagnosis -> reports(diagnosis, bar)).isPresent()
                 || bar.period().stalled() && story.incident().stream()
                     .flatMap(incident -> incident.of(Episode.Type.NO_QUORUM_LEADER).stream())
                     .anyMatch(episode -> episode.from().timestamp() == bar.period().from());
-            case StateFigure _, ChangeFigure _, CheckFigure _ -> isOutageOf(story, item);
+            case StateFigure _, ChangeFigure _, CheckFigure _, SpanFigure _ -> isOutageOf(story, item);
             case null -> isOutageOf(story, item);
         };
     }

@@ -28,23 +28,38 @@ final class RoutineValues {
         values = new IdLists(WIDTH * changes);
     }
 
-    /** Keeps a change at an index if it is one of those, and says whether it did. */
+    /** Keeps the leader and the ISR of any change, and says whether that is all of it. */
     boolean keep(Change change, Event event, int index) {
-        if (!EVENTS.contains(event)) {
+        Difference isr = change.of(Partitions.ISR);
+        Difference leader = change.of(Partitions.LEADER);
+        int at = WIDTH * index;
+        boolean fits = set(at, isr.before()) & set(at + 1, isr.after()) & set(at + 2, leader.before()) & set(at + 3,
+            leader.after());
+        if (!fits || !EVENTS.contains(event)) {
             return false;
         }
         for (Difference difference : change.differences()) {
-            if (!isEpoch(difference.attribute()) && !keep(difference, index)) {
+            if (!isEpoch(difference.attribute()) && !ATTRIBUTES.contains(difference.attribute())) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean keep(Difference difference, int index) {
-        int attribute = ATTRIBUTES.indexOf(difference.attribute());
-        int at = WIDTH * index + 2 * attribute;
-        return attribute >= 0 && values.set(at, difference.before()) && values.set(at + 1, difference.after());
+    private boolean set(int at, Value value) {
+        boolean fits = values.set(at, value);
+        if (!fits) {
+            values.set(at, Value.UNKNOWN);
+        }
+        return fits;
+    }
+
+    Value isr(int index, boolean isAfter) {
+        return values.get(WIDTH * index + (isAfter ? 1 : 0));
+    }
+
+    Value leader(int index, boolean isAfter) {
+        return values.get(WIDTH * index + (isAfter ? 3 : 2));
     }
 
     private static boolean isEpoch(String attribute) {

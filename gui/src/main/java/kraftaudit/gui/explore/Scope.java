@@ -6,8 +6,12 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.audit.views.logs.ChosenLogs;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.Loss;
+import kraftaudit.replay.account.facts.TopicImpact;
 import kraftaudit.replay.health.Episode;
 
 /**
@@ -95,5 +99,23 @@ public record Scope(Type type, String name) {
             return true;
         }
         return episode.partition().filter(partition -> includes(partition.name(), episode.state().replicas()::has)).isPresent();
+    }
+
+    /** Whether an incident kept one of its partitions from taking writes or cost it messages, or has a fault of its broker. */
+    boolean isIn(IncidentAccount incident) {
+        return switch (type) {
+            case ALL -> true;
+            case PRINCIPAL -> false;
+            case BROKER -> incident.faults().stream().anyMatch(fault -> fault.nodes().contains(broker().getAsInt()));
+            case TOPIC, PARTITION -> impactOf(incident).anyMatch(impact -> type == Type.TOPIC
+                || impact.partitions().stream().anyMatch(partition -> partition.name().equals(name)))
+                || incident.losses().stream().filter(Loss::costsMessages).flatMap(loss -> loss.partitions().stream())
+                    .anyMatch(partition -> includes(partition, _ -> false));
+        };
+    }
+
+    /** What an incident did to its topic. */
+    Stream<TopicImpact> impactOf(IncidentAccount incident) {
+        return incident.impact().stream().filter(impact -> topic().equals(Optional.of(impact.topic().name())));
     }
 }

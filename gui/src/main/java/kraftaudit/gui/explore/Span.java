@@ -72,7 +72,7 @@ public record Span(Axis axis, double offsetFrom, double offsetTo, double timeFro
         return from.offset() <= offsetTo && until.offset() >= offsetFrom;
     }
 
-    boolean overlapsTimes(long from, long until) {
+    public boolean overlapsTimes(long from, long until) {
         return from <= timeTo && until >= timeFrom;
     }
 }

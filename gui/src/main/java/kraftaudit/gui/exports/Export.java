@@ -11,39 +11,40 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import javafx.geometry.Insets;
-import javafx.scene.SnapshotParameters;
+import javafx.scene.canvas.Canvas;
+import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.image.Image;
-import javafx.scene.image.ImageView;
 import javafx.scene.image.PixelFormat;
-import javafx.scene.layout.VBox;
 import javafx.scene.paint.Color;
-import javafx.scene.text.Font;
-import javafx.scene.text.Text;
-import javafx.scene.transform.Transform;
 import javax.imageio.ImageIO;
 import kraftaudit.audit.print.Json;
 import kraftaudit.audit.print.WithNotice;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.LaneItem;
+import kraftaudit.audit.views.timeline.Pen;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.drawing.Palette;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
+import kraftaudit.audit.views.timeline.exports.Plate;
 import kraftaudit.audit.views.timeline.exports.TimelineCsv;
 import kraftaudit.audit.views.timeline.exports.TimelineDocuments;
 import kraftaudit.audit.views.timeline.exports.TimelineSvg;
-import kraftaudit.gui.lanes.TimelinePane;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.widgets.CanvasPen;
+import kraftaudit.gui.widgets.Digits;
 import kraftaudit.reader.collect.RedactedCopy;
 
 /** The formats that the window exports. */
 public enum Export {
+    HTML("The post-mortem, with this view and your notes (HTML)"),
     PNG("The view as a picture (PNG)"),
     SVG("The view as a drawing (SVG)"),
     CSV("The selection, or everything in view, as CSV"),
     JSON("The selection, or everything in view, as JSON");
+
+    /** The highest image, in pixels, that every graphics card can draw. */
+    private static final double LARGEST = 8192;
 
     private final String words;
 
@@ -61,12 +62,12 @@ public enum Export {
 
     /** The bytes of the file. */
     public byte[] of(Exported view, Palette palette) {
-        TimelinePane pane = view.timeline();
-        ClusterViewModel model = pane.model();
+        ClusterViewModel model = view.timeline().model();
         boolean isRedacted = view.services().isOfRedactedCopy();
         return switch (this) {
-            case PNG -> png(titled(view, palette));
-            case SVG -> TimelineSvg.svg(pane.wholePicture(), palette, isRedacted).getBytes(StandardCharsets.UTF_8);
+            case HTML -> new PostMortemFile(view).html().getBytes(StandardCharsets.UTF_8);
+            case PNG -> png(image(plate(view), palette, isRedacted));
+            case SVG -> TimelineSvg.svg(plate(view), palette, isRedacted).getBytes(StandardCharsets.UTF_8);
             case CSV -> TimelineCsv.render(model.whole(), chosen(model), view.services().csvForm())
                 .getBytes(StandardCharsets.UTF_8);
             case JSON -> Json.write(chosen(model).stream()
@@ -75,28 +76,29 @@ public enum Export {
         };
     }
 
-    /** The lanes between the headline and the legend, so that the picture can be read without the window. */
-    private static Image titled(Exported view, Palette palette) {
-        Image lanes = view.timeline().image();
-        double scale = lanes.getWidth() / view.legend().getWidth();
-        String id = view.timeline().model().whole().clusterId();
-        Text title = new Text("Timeline of cluster " + (id.isEmpty() ? "without a known id" : CanvasPen.printable(id)));
-        title.setFont(Font.font(16 * scale));
-        title.setFill(Color.web(palette.text()));
-        VBox.setMargin(title, new Insets(12 * scale, 12 * scale, 4 * scale, 12 * scale));
-        String notice = view.services().isOfRedactedCopy() ? "\n" + RedactedCopy.NOTICE : "";
-        Text headline = new Text(CanvasPen.printable(view.headline()) + notice);
-        headline.setFont(Font.font(13 * scale));
-        headline.setFill(title.getFill());
-        headline.setWrappingWidth(lanes.getWidth() - 24 * scale);
-        VBox.setMargin(headline, new Insets(0, 12 * scale, 8 * scale, 12 * scale));
-        SnapshotParameters plain = new SnapshotParameters();
-        plain.setFill(Color.web(palette.background()));
-        SnapshotParameters enlarged = new SnapshotParameters();
-        enlarged.setFill(plain.getFill());
-        enlarged.setTransform(Transform.scale(scale, scale));
-        return new VBox(title, headline, new ImageView(lanes), new ImageView(view.legend().snapshot(enlarged, null)))
-            .snapshot(plain, null);
+    /** The open lanes, also those that would have to be scrolled into view, with the notes in the visible range. */
+    static Plate plate(Exported view) {
+        ClusterViewModel model = view.timeline().model();
+        return new Plate(view.timeline().wholePicture(), true, view.captions(), model.notes().stream()
+            .map(note -> new Plate.Note(model.placeOf(note.at()), "at " + Digits.inFull(note.at()) + ": " + note.text()))
+            .toList());
+    }
+
+    /** At twice its size, which is sharp enough to print. */
+    private static Image image(Plate plate, Palette palette, boolean isRedacted) {
+        double scale = Math.min(2, LARGEST / plate.height());
+        Canvas canvas = new Canvas(plate.width() * scale, plate.height() * scale);
+        GraphicsContext gc = canvas.getGraphicsContext2D();
+        gc.setFill(Color.web(palette.background()));
+        gc.fillRect(0, 0, canvas.getWidth(), canvas.getHeight());
+        gc.scale(scale, scale);
+        CanvasPen pen = new CanvasPen(gc, palette);
+        pen.begin();
+        plate.draw(pen, 0);
+        if (isRedacted) {
+            pen.text(12, 10, RedactedCopy.NOTICE, Pen.Type.TICK, Pen.Align.LEFT);
+        }
+        return canvas.snapshot(null, null);
     }
 
     /** An image as a PNG file. */

@@ -1,16 +1,18 @@
 package kraftaudit.gui.exports;
 
-import kraftaudit.gui.lanes.Legend;
+import java.util.List;
 import kraftaudit.gui.lanes.TimelinePane;
+import kraftaudit.gui.selection.Exploration;
 import kraftaudit.gui.widgets.WindowServices;
 
 /** The parts of a view that an {@link Export} reads. */
 public interface Exported {
     TimelinePane timeline();
 
-    Legend legend();
+    Exploration exploration();
 
-    String headline();
+    /** The sentences above an exported picture: what it is about, and what it leaves out. */
+    List<String> captions();
 
     WindowServices services();
 }

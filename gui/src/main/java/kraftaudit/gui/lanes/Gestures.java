@@ -132,7 +132,8 @@ public final class Gestures {
     }
 
     private void clicked(double x, double y, int count) {
-        if (x < TimelinePane.GUTTER && y >= TimelinePane.RULER) {
+        boolean isOnHeading = pane.lineAt(x, y).filter(line -> line.row().isEmpty()).isPresent();
+        if (x < TimelinePane.GUTTER && y >= TimelinePane.RULER || isOnHeading) {
             pane.lineAt(x, y).ifPresent(line -> {
                 pane.currentRow(model.layout().get().lines().indexOf(line));
                 if (line.row().map(model::opens).orElse(true) || count == 2) {

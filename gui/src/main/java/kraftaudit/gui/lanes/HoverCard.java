@@ -8,7 +8,6 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.views.timeline.Figure;
 import kraftaudit.audit.views.timeline.LaneItem;
-import kraftaudit.audit.views.timeline.Spell;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.gui.explore.AnswerFields;
 import kraftaudit.gui.explore.ItemFacts;
@@ -23,9 +22,6 @@ import kraftaudit.gui.widgets.FactGrid;
 /** The card at the pointer. It describes the item there, or gives the answer for that moment. */
 public final class HoverCard extends VBox {
     private static final double AWAY = 16;
-    /** A short outage is drawn wider than it was, by up to this many pixels. */
-    private static final double NEAR = 3;
-    private static final int MOST_SPELLS = 3;
     private static final double WIDEST = 380;
     /** The details pane has the whole text. */
     private static final int LONGEST = 280;
@@ -73,11 +69,6 @@ public final class HoverCard extends VBox {
             List<Figure.Field> all = new ArrayList<>(AnswerFields.of(found));
             if (!all.isEmpty()) {
                 bar.flatMap(hit -> exploration.explorer().quorumMarks().effectOf(hit.item())).ifPresent(all::add);
-                if (bar.isEmpty() && moment instanceof SelectedMoment.Time time) {
-                    double near = NEAR * exploration.model().viewport().get().grain();
-                    Spell.between(timeline, time.millis() - near, time.millis() + near).stream().limit(MOST_SPELLS)
-                        .forEach(spell -> all.add(spell.field()));
-                }
                 show("At " + Digits.moment(moment, timeline), all, x, y);
             }
         });

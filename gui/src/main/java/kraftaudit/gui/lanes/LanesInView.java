@@ -7,7 +7,6 @@ import java.util.function.Predicate;
 import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.drawing.Layout.Line;
-import kraftaudit.audit.views.timeline.drawing.QuorumView;
 import kraftaudit.audit.views.timeline.drawing.Row;
 
 /**
@@ -40,9 +39,7 @@ final class LanesInView {
     LanesInView(Layout given, Predicate<Row> isAnswer, double height) {
         this.given = given;
         this.height = height;
-        List<Row> top = QuorumView.top(given.lines().stream().flatMap(line -> line.row().stream()).toList());
-        int quorum = (int) given.lines().stream()
-            .takeWhile(line -> line.pinned() || line.row().filter(top::contains).isPresent()).count();
+        int quorum = (int) given.lines().stream().takeWhile(Line::pinned).count();
         double others = given.height() - heightOf(given, quorum);
         boolean isLow = heightOf(resized(LOW_CHART, false), quorum) + Math.min(others, LEAST) > height;
         double forChartAndOthers = height - heightOf(resized(0, isLow), quorum);

@@ -11,6 +11,7 @@ import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Pen;
+import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.drawing.Palette;
@@ -43,8 +44,9 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
     /** The signs of rows that a click opens or closes, like those of the headings. */
     void openers() {
         for (Layout.Line line : layout.lines()) {
-            line.row().filter(model::opens).ifPresent(row -> pen.text(5, TOP + line.y() + line.height() / 2 + 4,
-                model.choice().get().folded().contains(row.key()) ? "▸" : "▾", Pen.Type.HEADING, Pen.Align.LEFT));
+            line.row().filter(model::opens).ifPresent(row -> pen.text(row.has(Subject.Type.PARTITION) ? 17 : 5, TOP + line.y()
+                + line.height() / 2 + 4,
+                model.isOpen(row) ? "▾" : "▸", Pen.Type.HEADING, Pen.Align.LEFT));
         }
     }
 

@@ -1,5 +1,6 @@
 package kraftaudit.gui.lanes;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -13,10 +14,15 @@ import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.views.timeline.Fact;
+import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Look;
+import kraftaudit.audit.views.timeline.Subject;
+import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.drawing.Palette;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
@@ -41,6 +47,7 @@ public final class OverviewStrip extends Region {
     private Grip grip = Grip.NONE;
     private double last;
     private List<Mark> marks = List.of();
+    private List<Bar> bars = List.of();
     private Viewport marksOver;
     private Timeline marksOf;
 
@@ -157,6 +164,10 @@ public final class OverviewStrip extends Region {
                 gc.fillRect(mark.x() - 1, 9, 2, 8);
             }
         }
+        for (Bar bar : bars) {
+            gc.setFill(Color.web(bar.symbol().colour(palette == Palette.DARK)));
+            gc.fillRect(bar.left(), 7, bar.width(), 12);
+        }
         double from = x(model.viewport().get().from());
         double to = x(model.viewport().get().to());
         if (to - from < all.width() - 1) {
@@ -189,24 +200,45 @@ public final class OverviewStrip extends Region {
                 }
             }
             // Grave marks are drawn last, on top of the others.
-            marks = gathered.stream().sorted(Comparator.comparing(Mark::isGrave)
-                .thenComparing(mark -> mark.look() != Look.UNDER_MIN_ISR)).toList();
+            marks = gathered.stream().sorted(Comparator.comparing(Mark::isGrave)).toList();
+            bars = bars(all);
             marksOver = all;
             marksOf = model.timeline().get();
         }
         return marks;
     }
 
+    /** The incidents with their lengths, and the times that no copy covers. */
+    private List<Bar> bars(Viewport all) {
+        List<Bar> found = new ArrayList<>();
+        for (Lane lane : model.timeline().get().lanes()) {
+            boolean isOfVoters = lane.subject().isMain(Subject.Type.VOTER_SETS);
+            for (Item item : isOfVoters || lane.shows(IncidentFigure.class) ? lane.items() : List.<Item>of()) {
+                double from = all.x(lane.from(item, all.axis()));
+                double width = Math.max(EDGE / 2, all.x(lane.to(item, all.axis())) - from);
+                if (lane.figure(item).orElse(null) instanceof IncidentFigure strip) {
+                    found.add(new Bar(left() + from, width, Accounts.didHarm(strip.incident()) ? Symbol.DOWN : Symbol.DEGRADED));
+                } else if (item.kind() == Kind.UNKNOWN && !(item.fact() instanceof Fact.Changing) && width > EDGE) {
+                    found.addFirst(new Bar(left() + from, width, Symbol.UNKNOWN));
+                }
+            }
+        }
+        return found;
+    }
+
+    private record Bar(double left, double width, Symbol symbol) {
+    }
+
     private record Mark(double x, Look look) {
         boolean isGrave() {
             return look == Look.LOST || look == Look.DAMAGE || look == Look.VIOLATION || look == Look.IRREGULAR
-                || look == Look.LEADERLESS || look == Look.UNDER_MIN_ISR || look == Look.LOGGED_ERROR;
+                 || look == Look.LOGGED_ERROR;
         }
     }
 
     private static boolean isShown(Item item) {
         return switch (item.kind()) {
-            case VIOLATION, IRREGULAR, NOTE, EPOCH, VOTERS, DEAD_BRANCH, DAMAGE, GAP, CLUSTER_ID, LEADERLESS, UNDER_MIN_ISR,
+            case VIOLATION, IRREGULAR, NOTE, EPOCH, VOTERS, DEAD_BRANCH, DAMAGE, GAP, CLUSTER_ID,
                 LOGGED_ERROR, CHECK_PASSED, CHECK_FAILED -> true;
             default -> false;
         };

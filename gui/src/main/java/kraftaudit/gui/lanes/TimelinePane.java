@@ -8,7 +8,6 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.control.ScrollBar;
-import javafx.scene.image.Image;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import kraftaudit.audit.views.timeline.Group;
@@ -30,11 +29,9 @@ import kraftaudit.gui.widgets.Soon;
 
 /** Draws lanes, ruler, cursor and selection on one canvas. {@link Gestures} handles the mouse and the keys. */
 public final class TimelinePane extends Region {
-    public static final double GUTTER = 200;
+    public static final double GUTTER = 180;
     static final double MARGIN = 14;
     public static final double RULER = Picture.RULER;
-    /** The highest image, in pixels, that every graphics card can draw. */
-    private static final double LARGEST = 8192;
 
     private final ClusterViewModel model;
     private final Canvas canvas = new Canvas();
@@ -135,9 +132,9 @@ public final class TimelinePane extends Region {
         return picture(inView.layout(scroll.getValue()));
     }
 
-    /** All lanes, also those that would have to be scrolled into view. */
+    /** All open lanes, also those that would have to be scrolled into view. The headings of closed groups are only controls. */
     public Picture wholePicture() {
-        return picture(model.layout().get());
+        return picture(model.layout().get().only(line -> line.row().isPresent() || !line.folded()));
     }
 
     private Picture picture(Layout layout) {
@@ -307,18 +304,5 @@ public final class TimelinePane extends Region {
     /** The canvas, which receives the mouse events. */
     public Canvas canvas() {
         return canvas;
-    }
-
-    /** All lanes, also those that would have to be scrolled into view, at twice their size: sharp enough to print. */
-    public Image image() {
-        // The headings of closed groups are controls, which a picture does not need.
-        Layout layout = model.layout().get();
-        List<Layout.Line> open = layout.lines().stream().filter(line -> line.row().isPresent() || !line.folded()).toList();
-        double lanes = open.stream().mapToDouble(line -> line.y() + line.height()).max().orElse(0);
-        double height = RULER + lanes + 8;
-        double scale = Math.min(2, LARGEST / height);
-        Canvas whole = new Canvas(canvas.getWidth() / textScale * scale, height * scale);
-        draw(whole, new CanvasPen(whole.getGraphicsContext2D(), palette), scale, picture(new Layout(open, lanes)));
-        return whole.snapshot(null, null);
     }
 }

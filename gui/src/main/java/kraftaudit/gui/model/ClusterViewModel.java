@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -26,11 +27,13 @@ import kraftaudit.audit.views.timeline.Clock;
 import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.drawing.QuorumView;
 import kraftaudit.audit.views.timeline.drawing.Row;
+import kraftaudit.audit.views.timeline.drawing.Spotlight;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
 import kraftaudit.gui.explore.OtherLogs;
 import kraftaudit.gui.explore.SelectedMoment;
@@ -67,6 +70,7 @@ public final class ClusterViewModel {
         new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ObjectProperty<Optional<SelectedMoment>> pin = new SimpleObjectProperty<>(Optional.empty());
     private final OtherLogs otherLogs;
+    private final ObjectProperty<Unfolded> unfolded = new SimpleObjectProperty<>(Unfolded.NONE);
     private final ObjectProperty<Optional<Item>> selected = new SimpleObjectProperty<>(Optional.empty());
     private final ObservableList<Session.Note> notes = FXCollections.observableArrayList();
     private NavigationHistory<Place> trail = new NavigationHistory<>();
@@ -97,6 +101,16 @@ public final class ClusterViewModel {
         base = part;
         timeline.set(filter.get().equals(Filter.ALL) ? part : part.filtered(filter.get()));
         lay();
+    }
+
+    /** The same, with other rows on top. */
+    public void narrow(Timeline part, Spotlight spotlight) {
+        rows.spotlight(spotlight);
+        narrow(part);
+    }
+
+    public ObjectProperty<Unfolded> unfolded() {
+        return unfolded;
     }
 
     public ClusterReport report() {
@@ -132,7 +146,11 @@ public final class ClusterViewModel {
 
     /** Whether a row stands for others, which a click shows or hides. */
     public boolean opens(Row row) {
-        return rows.opens(row);
+        return rows.opens(row) || row.has(Subject.Type.TOPIC) || row.isOfPartitions() && !row.detail().isEmpty();
+    }
+
+    public boolean isOpen(Row row) {
+        return row.isOfPartitions() ? unfolded.get().isOpen(row.name()) : !choice.get().folded().contains(row.key());
     }
 
     /** Whether a row is one of those that are always on top: the voters and the cluster id check. */
@@ -472,6 +490,12 @@ public final class ClusterViewModel {
     public void note(SelectedMoment at, String text) {
         Stream<Session.Note> added = text.isBlank() ? Stream.empty() : Stream.of(new Session.Note(at, text.strip()));
         setNotes(Stream.concat(notes.stream().filter(note -> !note.at().equals(at)), added).toList());
+    }
+
+    /** The texts of the notes, by their time in milliseconds since 1970. */
+    public Map<Long, List<String>> notesByTime() {
+        return notes.stream().collect(Collectors.groupingBy(note -> (long) timeOf(note.at()),
+            Collectors.mapping(Session.Note::text, Collectors.toList())));
     }
 
     public void setNotes(List<Session.Note> all) {

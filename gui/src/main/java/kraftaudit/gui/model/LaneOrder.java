@@ -23,6 +23,10 @@ public record LaneOrder(ClusterViewModel model) {
 
     /** Folds or unfolds a row, or all rows below a heading. */
     public void fold(Layout.Line line) {
+        if (line.row().filter(Row::isOfPartitions).isPresent()) {
+            model.unfolded().set(model.unfolded().get().toggled(line.row().get().name()));
+            return;
+        }
         String key = line.row().map(Row::key).orElse(line.group().name());
         model.choice().set(new Layout.Choice(choice().pinned(), choice().order(), with(choice().folded(), key, !isFolded(key)),
             choice().hidden()));
@@ -77,7 +81,8 @@ public record LaneOrder(ClusterViewModel model) {
     }
 
     private List<String> keys() {
-        return new ArrayList<>(model.layout().get().lines().stream().filter(line -> !line.pinned())
+        return new ArrayList<>(model.layout().get().lines().stream().filter(line -> !line.pinned()
+            || line.row().filter(row -> !model.isAnswer(row) && !choice().pinned().contains(row.key())).isPresent())
             .flatMap(line -> line.row().stream()).map(Row::key).toList());
     }
 

@@ -24,14 +24,14 @@ import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.drawing.QuorumView;
 import kraftaudit.audit.views.timeline.drawing.Row;
+import kraftaudit.audit.views.timeline.drawing.Spotlight;
 import kraftaudit.audit.views.timeline.lanes.BrokerLanes;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
 
 /**
- * The rows of the window. They are those of the timeline, arranged so that nothing is told twice at first sight: one row stands
- * for all copies with the same history, the committed voters for those of other branches, and the leader for the epochs.
- * All of them can be opened.
+ * The rows of the window. Those in the {@link Spotlight} are on top, and the others are folded under their headings. There, one
+ * row stands for all copies with the same history, and one for the healthy brokers.
  */
 final class Rows {
     /** Rules about the files of a single copy. */
@@ -48,56 +48,34 @@ final class Rows {
     }
 
     private final List<Summary> summaries;
-    /** Keys of the rows about the quorum, which come first. */
-    private final List<String> top;
-    /** Those of them that never scroll and cannot be hidden. */
+    /** Keys of the rows that never scroll and cannot be hidden. */
     private final List<String> answers;
+    private Spotlight spotlight = Spotlight.ALL;
+    /** Keys of the rows that were on top of the last layout. */
+    private List<String> top = List.of();
     private final Set<String> folded = new HashSet<>(Layout.Choice.DEFAULT.folded());
 
     Rows(ClusterReport report, Timeline whole) {
         List<Row> rows = Row.of(whole);
         summaries = new ArrayList<>(copies(report, rows));
-        List<Row> quorum = QuorumView.top(rows);
-        top = quorum.stream().map(Row::key).toList();
-        answers = quorum.stream().takeWhile(row -> isOfSets(row) || row.has(Subject.Type.CLUSTER_ID)).map(Row::key).toList();
-        voters(rows, quorum).ifPresent(summaries::add);
-        epochs(rows, quorum).ifPresent(summaries::add);
+        answers = QuorumView.top(rows, spotlight).stream()
+            .takeWhile(row -> row.has(Subject.Type.VOTER_SETS) || row.has(Subject.Type.CLUSTER_ID)).map(Row::key).toList();
         BrokerLanes.others(whole).ifPresent(others -> summaries.add(new Summary(new Row(Group.CLUSTER, others.lane().row(), "",
             List.of(others.lane())),
             others.parts().stream().map(lane -> Group.CLUSTER + "/" + lane.row()).toList())));
         summaries.forEach(summary -> folded.add(summary.row().key()));
-        if (rows.stream().filter(row -> row.group() == Group.COPIES).noneMatch(row -> hasOwnTrouble(report, row))) {
-            folded.add(Group.COPIES.name());
+        if (rows.stream().filter(row -> row.group() == Group.COPIES).anyMatch(row -> hasOwnTrouble(report, row))) {
+            folded.remove(Group.COPIES.name());
         }
-        summaries.stream().filter(summary -> rows.stream()
-            .anyMatch(row -> summary.parts().contains(row.key()) && hasEmergency(row)))
-            .forEach(summary -> folded.remove(summary.row().key()));
     }
 
-    private static boolean hasEmergency(Row row) {
-        return row.group() == Group.CLUSTER && row.lanes().stream().flatMap(lane -> lane.items().stream().limit(1))
-            .anyMatch(item -> item.kind().isFailure());
+    void spotlight(Spotlight wanted) {
+        spotlight = wanted;
     }
 
     /** Whether a row is one of those that are always on top. */
     boolean isAnswer(Row row) {
         return answers.contains(row.key());
-    }
-
-    private static boolean isOfSets(Row row) {
-        return row.has(Subject.Type.VOTER_SETS);
-    }
-
-    private static Optional<Summary> voters(List<Row> rows, List<Row> quorum) {
-        List<String> parts = rows.stream().filter(row -> row.group() == Group.VOTERS && !quorum.contains(row)).map(Row::key)
-            .toList();
-        return rows.stream().filter(row -> isOfSets(row) && !parts.isEmpty()).findFirst().map(sets -> new Summary(sets, parts));
-    }
-
-    private static Optional<Summary> epochs(List<Row> rows, List<Row> quorum) {
-        List<String> epochs = rows.stream().filter(row -> row.has(Subject.Type.EPOCHS)).map(Row::key).toList();
-        return quorum.stream().filter(row -> row.group() == Group.QUORUM && !row.hasCurve()).findFirst()
-            .map(leader -> new Summary(leader, epochs));
     }
 
     /** The usual arrangement: closed is what another row says too. */
@@ -133,17 +111,19 @@ final class Rows {
     List<Row> of(Timeline timeline, Layout.Choice choice) {
         List<Row> rows = new ArrayList<>();
         List<Row> all = Row.of(timeline);
+        List<String> first = QuorumView.top(all, spotlight).stream().map(Row::key).toList();
         Set<String> keys = all.stream().map(Row::key).collect(Collectors.toSet());
         // A timeline of one broker has none of the others that a row would stand for.
         List<Summary> whole = summaries.stream()
-            .filter(summary -> top.contains(summary.row().key()) || keys.containsAll(summary.parts())).toList();
+            .filter(summary -> keys.containsAll(summary.parts())).toList();
         for (Row row : all) {
             Optional<Summary> its = whole.stream().filter(summary -> summary.parts().contains(row.key())).findFirst();
             if ((row.group() == Group.COPIES || row.group() == Group.CLUSTER)
                 && its.filter(summary -> summary.parts().get(0).equals(row.key())).isPresent()) {
                 rows.add(row.group() == Group.COPIES ? filtered(its.get().row(), timeline) : its.get().row());
             }
-            if (its.isEmpty() || !choice.folded().contains(its.get().row().key()) || choice.pinned().contains(row.key())) {
+            if (its.isEmpty() || !choice.folded().contains(its.get().row().key()) || choice.pinned().contains(row.key())
+                || first.contains(row.key())) {
                 rows.add(row);
             }
         }
@@ -163,13 +143,12 @@ final class Rows {
         // In a layout a folded row is a narrow strip, but a closed row that stands for others has its full height.
         Set<String> strips = choice.folded().stream().filter(key -> !opens(key) && !answers.contains(key))
             .collect(Collectors.toSet());
-        List<String> quorum = top.stream().filter(key -> !choice.hidden().contains(key) && !choice.pinned().contains(key))
-            .sorted(Comparator.comparingInt(key -> rank(key, choice.order())))
-            .toList();
-        List<String> onTop = Stream.of(answers, choice.pinned(), quorum).flatMap(List::stream).distinct().toList();
-        Layout layout = Layout.of(of(timeline, choice).stream().filter(filter::test).toList(),
-            new Layout.Choice(onTop, choice.order(), strips, choice.hidden()), Comparator.naturalOrder());
-        return layout.withoutPins(answers).withoutPins(quorum);
+        List<Row> rows = of(timeline, choice).stream().filter(filter::test).toList();
+        top = QuorumView.top(rows, spotlight).stream().map(Row::key).toList();
+        List<String> first = top.stream().filter(key -> !choice.hidden().contains(key) && !choice.pinned().contains(key))
+            .sorted(Comparator.comparingInt(key -> rank(key, choice.order()))).toList();
+        List<String> onTop = Stream.of(answers, choice.pinned(), first).flatMap(List::stream).distinct().toList();
+        return Layout.of(rows, new Layout.Choice(onTop, choice.order(), strips, choice.hidden()), Comparator.naturalOrder());
     }
 
     /** A row that the user has not placed comes last. */

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.English;
+import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 
@@ -23,8 +24,14 @@ final class SavedLanes {
     /** The same arrangement, with the keys that the rows of this timeline have. */
     static Layout.Choice in(Timeline timeline, Layout.Choice saved) {
         Set<String> rows = timeline.lanes().stream().map(lane -> lane.group() + "/" + lane.row()).collect(Collectors.toSet());
-        return new Layout.Choice(today(saved.pinned(), rows), today(saved.order(), rows), Set.copyOf(today(saved.folded(), rows)),
+        return new Layout.Choice(today(saved.pinned(), rows), today(saved.order(), rows), folded(today(saved.folded(), rows)),
             Set.copyOf(today(saved.hidden(), rows)));
+    }
+
+    /** In earlier releases, two rows stood for the others of their groups. */
+    private static Set<String> folded(List<String> keys) {
+        return keys.stream().map(key -> key.equals("VOTERS/voters") ? Group.VOTERS.name()
+            : key.equals("QUORUM/leader") ? Group.QUORUM.name() : key).collect(Collectors.toSet());
     }
 
     private static List<String> today(Collection<String> keys, Set<String> rows) {

@@ -16,7 +16,9 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.gui.explore.Scope;
+import kraftaudit.gui.explore.Stories;
 import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.model.Session;
 import kraftaudit.gui.selection.Entries;
@@ -34,7 +36,7 @@ import kraftaudit.replay.health.Incident;
 public final class FindingsPane extends VBox {
     /** An entry has this many lines of its sentence. The details pane has all of it. */
     private static final int LINES = 3;
-    /** For diagnoses and folders. */
+    /** For folders. */
     private static final int ALL_LINES = 8;
     /** Height of a line, in units of the size of its text. */
     private static final double LINE = 1.4;
@@ -113,7 +115,8 @@ public final class FindingsPane extends VBox {
 
     private void show(Entry entry) {
         switch (entry) {
-            case Entry.Diagnosed diagnosed -> exploration.tell(Story.of(diagnosed.diagnosis()));
+            case Entry.Diagnosed diagnosed -> exploration.tell(stories().of(diagnosed.diagnosis()));
+            case Entry.Accounted accounted -> exploration.tell(stories().of(accounted.incident()));
             case Entry.Happened happened -> exploration.tell(Story.of(happened.incident()));
             case Entry.Overview _ -> exploration.choose(Scope.ALL);
             case Entry.Found found -> inspect(new Focus.OfFinding(found.finding()));
@@ -130,6 +133,10 @@ public final class FindingsPane extends VBox {
         }
     }
 
+    private Stories stories() {
+        return exploration.explorer().stories();
+    }
+
     private void inspect(Focus focus) {
         exploration.tell(Story.NONE);
         exploration.inspect(focus);
@@ -141,6 +148,8 @@ public final class FindingsPane extends VBox {
             return;
         }
         Optional<Entry> entry = story.diagnosis().<Entry>map(Entry.Diagnosed::new)
+            .or(() -> story.account().map(incident ->
+                new Entry.Accounted(incident, PostMortem.headline(incident, exploration.explorer().analysis()))))
             .or(() -> story.incident().map(Entry.Happened::new));
         if (entry.isPresent() && !list.getItems().contains(entry.get())) {
             opened.add(story.incident().filter(Incident::planned).isPresent() ? Entry.Section.ROUTINE : Entry.Section.INCIDENTS);
@@ -198,11 +207,7 @@ public final class FindingsPane extends VBox {
                 HBox head = Controls.row(8, Paragraphs.badge(diagnosed.diagnosis(), exploration.explorer().analysis()),
                     FactGrid.text(words.when(), "small"));
                 lines.getChildren().add(head);
-                if (words.what().equals(entries.answers().lead())) {
-                    head.getChildren().add(FactGrid.text("see above", "small"));
-                } else {
-                    lines.getChildren().add(sentence(words.what(), "plain", ALL_LINES));
-                }
+                lines.getChildren().add(sentence(words.what(), "plain", LINES));
             } else if (words.when().isEmpty()) {
                 lines.getChildren().add(sentence(words.what(), entry instanceof Entry.Heading ? "list-heading" : "faint",
                     ALL_LINES));

@@ -3,11 +3,8 @@ package kraftaudit.gui.panes;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import kraftaudit.audit.facts.history.ClientImpact;
-import kraftaudit.audit.facts.history.ClientOutage;
-import kraftaudit.audit.facts.words.ClientWords;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.words.CoverageWords;
-import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.answers.Overview;
@@ -17,27 +14,24 @@ import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.selection.Exploration;
 import kraftaudit.gui.widgets.Paragraphs;
 import kraftaudit.replay.cluster.Coverage;
-import kraftaudit.replay.health.Incident;
 
 /** Writes what happened to a topic, a partition or a broker. If nothing was found, it says what the files cannot show. */
 record ImpactSummary(Exploration exploration, Coverage coverage) {
     void write(Paragraphs out, Excerpt excerpt) {
         List<Excerpt.Impact> all = excerpt.impacts();
         List<Diagnosis> naming = excerpt.diagnoses().stream()
-            .filter(diagnosis -> all.stream().noneMatch(impact -> impact.incident() == diagnosis.incident().orElse(null)))
+            .filter(diagnosis -> all.stream().noneMatch(impact -> isSame(impact.story(), diagnosis)))
             .toList();
         if (!naming.isEmpty()) {
             out.text(naming.size() == 1 ? "A diagnosis names it." : naming.size() + " diagnoses name it.", "strong");
             out.list(naming, this::diagnosis);
         }
         Map<Boolean, List<Excerpt.Impact>> byPlanned = all.stream()
-            .collect(Collectors.partitioningBy(impact -> impact.incident().planned()));
-        List<ClientOutage> unrecorded = excerpt.unrecorded();
-        int incidents = byPlanned.get(false).size() + unrecorded.size();
+            .collect(Collectors.partitioningBy(Excerpt.Impact::isRoutine));
+        int incidents = byPlanned.get(false).size();
         if (incidents > 0) {
             out.text("Affected by " + Names.count(incidents, "incident") + period() + ".", "strong");
             out.list(byPlanned.get(false), this::impact);
-            out.list(unrecorded, this::unrecorded);
             out.text("A problem may have begun some seconds before the files show it.", "small");
         } else if (naming.isEmpty()) {
             nothingFound(out, excerpt.unsettled());
@@ -67,20 +61,18 @@ record ImpactSummary(Exploration exploration, Coverage coverage) {
     }
 
     private void diagnosis(Paragraphs out, Diagnosis diagnosis) {
-        out.link(diagnosis.urgency().label() + "  " + diagnosis.summary(), () -> exploration.tell(Story.of(diagnosis)));
+        out.link(diagnosis.urgency().label() + "  " + diagnosis.summary(), () -> exploration.tell(exploration.explorer()
+            .stories().of(diagnosis)));
+    }
+
+    private boolean isSame(Story story, Diagnosis diagnosis) {
+        Story other = exploration.explorer().stories().of(diagnosis);
+        return story.equals(other) || diagnosis.urgency() == Urgency.OVER && story.account().isPresent()
+            && story.account().equals(other.account());
     }
 
     private void impact(Paragraphs out, Excerpt.Impact impact) {
-        Incident incident = impact.incident();
-        out.link(Times.second(impact.from().timestamp()) + ": " + impact.words(),
-            () -> exploration.tell(exploration.landmarks().storyOf(incident)));
-        out.text(IncidentWords.sentence(incident.planned() ? IncidentWords.summary(incident) : IncidentWords.trigger(incident)),
-            "small");
-    }
-
-    private void unrecorded(Paragraphs out, ClientOutage outage) {
-        out.text(Times.second(outage.episodes().getFirst().from().timestamp()) + ": "
-            + ClientWords.clause(new ClientImpact(List.of(outage)), exploration.explorer().analysis().last()).orElseThrow());
-        out.text("The metadata log does not record this fault of broker " + outage.absence().node() + ".", "small");
+        out.link(Times.second(impact.from()) + ": " + impact.words(), () -> exploration.tell(impact.story()));
+        out.text(impact.cause(), "small");
     }
 }

@@ -11,9 +11,11 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.scene.layout.HBox;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.words.ChangeSentences;
 import kraftaudit.audit.facts.words.CourseWords;
@@ -39,6 +41,7 @@ import kraftaudit.gui.widgets.EntryWords;
 import kraftaudit.gui.widgets.FactGrid;
 import kraftaudit.gui.widgets.Links;
 import kraftaudit.gui.widgets.Paragraphs;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.nodes.CauseKind;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.quorum.changes.QuorumChange;
@@ -51,15 +54,43 @@ import kraftaudit.replay.state.Entity;
  * @param paths the audited PATHs, as the plan's commands need them
  */
 public record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts, String paths, Links links) {
-
     /** @param inBanner whether the banner above shows its summary, which is then not repeated */
     void write(Paragraphs out, Story story, boolean inBanner) {
         Optional<Diagnosis> diagnosis = story.diagnosis();
         if (diagnosis.isPresent()) {
             diagnosis(out, diagnosis.get(), inBanner);
+        } else if (story.account().isPresent()) {
+            out.text(PostMortem.headline(story.account().get(), exploration.explorer().analysis()), "strong");
+            partitionsLink(out, partitions(story).size());
         } else {
             story.incident().ifPresent(incident -> incident(out, incident));
         }
+        if (story.account().isPresent()) {
+            account(out, story.account().get());
+        } else {
+            recorded(out, story);
+        }
+        topics(out, partitions(story));
+        diagnosis.ifPresent(its -> evidence(out, its));
+    }
+
+    /** The page of the post-mortem. Its chronology is a table of its own. */
+    private void account(Paragraphs out, IncidentAccount account) {
+        PostMortem page = exploration.explorer().postMortem(account);
+        out.heading("Incident");
+        page.fields().forEach(field -> {
+            out.text(field.name(), "small");
+            field.lines().forEach(line -> out.text(line));
+        });
+        page.losses().stream().skip(1).forEach(row -> out.text(row.get(0) + ", offsets " + row.get(1) + ": " + row.getLast()));
+        if (!page.questions().isEmpty()) {
+            out.text("Not known", "small");
+            page.questions().forEach(out::text);
+        }
+    }
+
+    private void recorded(Paragraphs out, Story story) {
+        Optional<Diagnosis> diagnosis = story.diagnosis();
         Optional<Incident> incident = story.incident().filter(exploration.explorer().analysis().incidents()::contains);
         List<CourseWords.Step> steps = incident.map(CourseWords::of).orElse(List.of());
         if (steps.isEmpty()) {
@@ -68,8 +99,6 @@ public record StorySummary(Exploration exploration, Triage triage, List<NodeFact
             course(out, steps);
         }
         incident.ifPresent(its -> extent(out, its));
-        topics(out, partitions(story));
-        diagnosis.ifPresent(its -> evidence(out, its));
     }
 
     private void diagnosis(Paragraphs out, Diagnosis diagnosis, boolean inBanner) {
@@ -93,12 +122,12 @@ public record StorySummary(Exploration exploration, Triage triage, List<NodeFact
         if (isUnexplained && diagnosis.shortWhy().stream().noneMatch(String.join(" ", why)::contains)) {
             why.addAll(0, diagnosis.shortWhy());
         }
+        plan(out);
         if (!why.isEmpty()) {
             out.heading("Why");
             why.forEach(sentence -> cited(out, sentence));
         }
         nodeFacts(out, diagnosis);
-        plan(out);
     }
 
     /** The first diagnosis has all facts, as on the first screen. A later one that is ongoing has those of its own nodes. */
@@ -210,9 +239,12 @@ public record StorySummary(Exploration exploration, Triage triage, List<NodeFact
     }
 
     private static List<String> partitions(Story story) {
-        return story.diagnosis().map(Diagnosis::partitions).orElseGet(() -> story.incident().stream()
-            .flatMap(incident -> incident.episodes().stream()).flatMap(episode -> episode.partition().stream()).map(Entity::name)
-            .distinct().toList());
+        Stream<Entity> affected = story.account().map(account -> account.impact().stream().flatMap(topic -> topic.partitions()
+            .stream()))
+            .orElseGet(() -> story.incident().stream().flatMap(incident -> incident.episodes().stream())
+                .flatMap(episode -> episode.partition().stream()));
+        return story.diagnosis().map(Diagnosis::partitions).filter(named -> !named.isEmpty() || story.account().isEmpty())
+            .orElseGet(() -> affected.map(Entity::name).distinct().toList());
     }
 
     private void topics(Paragraphs out, List<String> partitions) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.audit.facts.voters.AnswerWords;
 import kraftaudit.audit.facts.words.CauseWords;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -51,7 +52,7 @@ public record Summaries(Exploration exploration, Answers answers, ClusterAnswers
         Paragraphs out = new Paragraphs();
         Focus focus = exploration.focus().get();
         Story story = exploration.story().get();
-        boolean told = story.diagnosis().isPresent() || story.incident().isPresent();
+        boolean told = story.isTold();
         switch (focus) {
             case Focus.OfMark mark -> {
                 mark(out, mark.item());
@@ -60,8 +61,7 @@ public record Summaries(Exploration exploration, Answers answers, ClusterAnswers
                     stories.write(out, story, false);
                 }
             }
-            case Focus.Selection _ when told -> stories.write(out, story,
-                story.diagnosis().isPresent() && story.diagnosis().get() == answers.triage().diagnoses().getFirst());
+            case Focus.Selection _ when told -> stories.write(out, story, story.equals(exploration.subject().get()));
             case Focus.Selection _ when exploration.excerpt().get().scope().isAll() -> overview(out);
             case Focus.Selection _ -> scope(out, exploration.excerpt().get());
             case Focus.OfFinding _, Focus.OfPartition _, Focus.OfChange _, Focus.OfLog _, Focus.OfLine _, Focus.OfText _ -> {
@@ -75,7 +75,7 @@ public record Summaries(Exploration exploration, Answers answers, ClusterAnswers
     private void back(Paragraphs out, Story story) {
         Scope scope = exploration.scope().get();
         Optional<String> target = story.diagnosis().map(any -> "the diagnosis")
-            .or(() -> story.incident().map(any -> "the incident"))
+            .or(() -> Optional.of("the incident").filter(_ -> story.isTold()))
             .or(() -> Optional.of(scope).filter(its -> !its.isAll()).map(Scope::words));
         target.ifPresent(words -> out.link("← Back to " + words, () -> exploration.inspect(new Focus.Selection())));
     }
@@ -155,7 +155,7 @@ public record Summaries(Exploration exploration, Answers answers, ClusterAnswers
             stories.links(out, exploration.landmarks().linesOf(mark));
             out.text(mark.evidence());
         } else {
-            figure.line().ifPresent(line -> stories.links(out, line.toString()));
+            figure.line().ifPresent(line -> out.link("Open " + line.toString().replaceFirst(".*/", ""), () -> links.line(line)));
         }
         if (figure instanceof BreakFigure && !exploration.explorer().analysis().lineage().earlier().isEmpty()) {
             out.link(Action.EARLIER_LOGS.title(), () -> links.run(Action.EARLIER_LOGS));
@@ -174,7 +174,8 @@ public record Summaries(Exploration exploration, Answers answers, ClusterAnswers
     }
 
     private void mark(Paragraphs out, Item item) {
-        Optional<Figure> figure = exploration.explorer().quorumMarks().figure(item);
+        Optional<Figure> figure = exploration.explorer().quorumMarks().figure(item)
+            .or(() -> exploration.model().lane(item).flatMap(lane -> lane.figure(item)));
         if (figure.isPresent()) {
             figure(out, figure.get());
             recordLink(out, item.locator());
@@ -203,6 +204,8 @@ public record Summaries(Exploration exploration, Answers answers, ClusterAnswers
 
     private void partition(Paragraphs out, PartitionEntry partition) {
         out.text("Partition " + partition.name(), "title");
+        out.fact("No writes", PartitionEntry.words(partition.spells(), Accounts.of(exploration.explorer().analysis())
+            .filesEnd()));
         out.fact("Messages", partition.messages());
         List<String> replicas = exploration.explorer().replicas(partition.name());
         if (replicas.isEmpty()) {

@@ -10,6 +10,7 @@ import javafx.scene.control.Hyperlink;
 import javafx.util.Duration;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.timeline.Axis;
@@ -20,6 +21,7 @@ import kraftaudit.gui.explore.LogEntry;
 import kraftaudit.gui.explore.PartitionEntry;
 import kraftaudit.gui.explore.Span;
 import kraftaudit.gui.explore.Story;
+import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.selection.Exploration;
 import kraftaudit.gui.selection.Focus;
 import kraftaudit.gui.widgets.Column;
@@ -30,7 +32,6 @@ import kraftaudit.gui.widgets.RowTable;
 import kraftaudit.gui.widgets.WindowServices;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.textlog.LogLevel;
 
 /** The tables of partitions, changes and log events. They follow the scope, the selection and the range in view. */
@@ -54,7 +55,9 @@ public final class Tables {
 
     public Tables(Exploration exploration, WindowServices services, Links links) {
         this.exploration = exploration;
-        partitions = new RowTable<>("partitions", "partition", partitionColumns(), services.queries(), services);
+        partitions = new RowTable<>("partitions", "partition", partitionColumns(Accounts.of(exploration.explorer().analysis())
+            .filesEnd()),
+            services.queries(), services);
         partitions.onRow(row -> exploration.inspect(new Focus.OfPartition(row)),
             row -> row.since().ifPresent(since -> links.record(Locator.offset("", since.offset()))),
             row -> false);
@@ -74,6 +77,13 @@ public final class Tables {
             refresh();
         });
         exploration.excerpt().addListener(any -> refresh());
+        ClusterViewModel model = exploration.model();
+        model.moment().subscribe(_ -> {
+            long time = model.cursorTime();
+            partitions.followFirst(row -> row.isTroubledAt(time));
+            logs.followLast(row -> row.row().first().utc().orElse(Long.MAX_VALUE), time);
+        });
+        model.cursor().subscribe(end -> changes.followLast(row -> row.at().offset(), end.longValue() - 1));
         exploration.verdicts().shown().addListener((of, old, now) -> refresh());
         refresh();
     }
@@ -152,16 +162,17 @@ public final class Tables {
             + (span.isAll() ? "" : ", " + range);
     }
 
-    private static List<Column<PartitionEntry>> partitionColumns() {
+    private static List<Column<PartitionEntry>> partitionColumns(long filesEnd) {
         return List.of(
             Column.text("Partition", PartitionEntry::name).orderedBy(PartitionEntry.BY_NAME),
             Column.<PartitionEntry>text("Urgency",
                     row -> row.urgency().map(Urgency::label).orElse(row.routine() ? "routine" : ""))
                 .orderedBy(Comparator.comparingInt(row -> row.urgency().map(Urgency::ordinal).orElse(Integer.MAX_VALUE))),
-            Column.text("Trouble", PartitionEntry::trouble)
+            Column.<PartitionEntry>text("Trouble",
+                row -> row.episodes().isEmpty() ? PartitionEntry.words(row.spells(), filesEnd) : row.trouble())
                 .orderedBy(Comparator.<PartitionEntry>comparingLong(row -> row.milliseconds(Episode.Type.OFFLINE))
                     .thenComparingLong(row -> row.milliseconds(Episode.Type.BELOW_MIN_ISR))),
-            Column.time("Since", row -> row.since().map(Origin::timestamp).orElse(-1L)),
+            Column.time("Since", PartitionEntry::began),
             Column.text("Replicas (log end)", PartitionEntry::replicas),
             Column.text("Messages", PartitionEntry::messages)
                 .orderedBy(Comparator.comparingLong(PartitionEntry::messagesAtLeast)));

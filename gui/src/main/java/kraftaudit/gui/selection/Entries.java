@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.words.RoutineWords;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -18,6 +20,8 @@ import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.lanes.Takeover;
 import kraftaudit.gui.explore.QuorumMarks;
+import kraftaudit.gui.explore.Stories;
+import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
 import kraftaudit.gui.widgets.Entry;
@@ -65,8 +69,7 @@ public record Entries(AuditReport report, Answers answers, Exploration explorati
 
     private List<Entry> inside(Entry.Section section) {
         return switch (section) {
-            case INCIDENTS -> incidents(incident -> !incident.planned()
-                && exploration.landmarks().storyOf(incident).diagnosis().isEmpty());
+            case INCIDENTS -> further();
             case ROUTINE -> incidents(Incident::planned);
             case QUORUM -> quorum();
             case NOTES -> answers.triage().notes().stream()
@@ -75,6 +78,14 @@ public record Entries(AuditReport report, Answers answers, Exploration explorati
             case UNDECIDED -> report.outcomes().stream().filter(outcome -> !outcome.undecided().isEmpty())
                 .<Entry>map(Entry.Doubt::new).toList();
         };
+    }
+
+    private List<Entry> further() {
+        Stories stories = exploration.explorer().stories();
+        Stream<Entry> accounted = stories.incidents().stream().filter(incident -> stories.of(incident).diagnosis().isEmpty())
+            .map(incident -> new Entry.Accounted(incident, PostMortem.headline(incident, exploration.explorer().analysis())));
+        return Stream.concat(accounted,
+            incidents(incident -> !incident.planned() && stories.of(incident).equals(Story.of(incident))).stream()).toList();
     }
 
     private Filter filter() {

@@ -1,25 +1,34 @@
 package kraftaudit.gui.selection;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import javafx.application.Platform;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.Subject;
+import kraftaudit.audit.views.timeline.drawing.Spotlight;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
+import kraftaudit.audit.views.timeline.lanes.WindowLanes;
 import kraftaudit.gui.explore.ChangeIndex;
 import kraftaudit.gui.explore.Excerpt;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.MomentAnswer;
+import kraftaudit.gui.explore.QuorumMarks;
 import kraftaudit.gui.explore.Scope;
 import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.explore.Span;
 import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.gui.model.Unfolded;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.threads.SecondThread;
 
@@ -36,12 +45,15 @@ public final class Exploration {
     private final ReadOnlyObjectWrapper<Scope> scope = new ReadOnlyObjectWrapper<>(Scope.ALL);
     private final ReadOnlyObjectWrapper<Excerpt> excerpt = new ReadOnlyObjectWrapper<>();
     private final ReadOnlyObjectWrapper<Story> story = new ReadOnlyObjectWrapper<>(Story.NONE);
+    private final ReadOnlyObjectWrapper<Story> subject = new ReadOnlyObjectWrapper<>(Story.NONE);
     private final ReadOnlyObjectWrapper<Focus> focus = new ReadOnlyObjectWrapper<>(new Focus.Selection());
     private final ReadOnlyObjectWrapper<MomentAnswer> answer = new ReadOnlyObjectWrapper<>();
     private Optional<ChangeIndex> index = Optional.empty();
     private Optional<String> unreadable = Optional.empty();
     /** Set while this class selects a mark itself, which must not count as a choice of the user. */
     private boolean leading;
+    /** The number of the latest arrangement of the lanes. Earlier ones are dropped. */
+    private long arranged;
     private volatile boolean closed;
 
     /** @param queries runs quick work outside the window's thread, in order */
@@ -53,6 +65,7 @@ public final class Exploration {
         landmarks = new Landmarks(explorer, model);
         excerpt.set(explorer.excerpt(Scope.ALL, index));
         model.selected().addListener((of, old, now) -> marked(now));
+        model.unfolded().addListener((_, _, _) -> arrangeLater());
         MomentReader reader = reader();
         model.moment().addListener((of, old, now) -> reader.ask(now, this::answered));
         reader.ask(model.moment().get(), this::answered);
@@ -117,6 +130,11 @@ public final class Exploration {
         return story.getReadOnlyProperty();
     }
 
+    /** The story that the headline and the lanes are about. A click on the timeline leaves it, so that no lane moves away. */
+    public ReadOnlyObjectProperty<Story> subject() {
+        return subject.getReadOnlyProperty();
+    }
+
     public ReadOnlyObjectProperty<Focus> focus() {
         return focus.getReadOnlyProperty();
     }
@@ -162,21 +180,86 @@ public final class Exploration {
     private void cut() {
         Scope wanted = scope.get();
         Optional<ChangeIndex> changes = index;
+        TopicRows rows = new TopicRows(explorer, wanted, subject.get(), changes);
+        Unfolded unfolded = model.unfolded().get();
         queries.execute(() -> {
             Excerpt made = explorer.excerpt(wanted, changes);
+            List<Lane> lanes = rows.lanes(unfolded);
             Platform.runLater(() -> {
                 if (wanted.equals(scope.get())) {
-                    model.narrow(made.timeline());
+                    Story about = subject.get();
+                    boolean isCurrent = rows.story().equals(about) && unfolded.equals(model.unfolded().get());
+                    arrange(made, isCurrent ? lanes : topicsInView());
                     excerpt.set(made);
+                    if (!isCurrent) {
+                        arrangeLater();
+                    }
                 }
             });
         });
+    }
+
+    private List<Lane> topicsInView() {
+        return model.timeline().get().lanes().stream()
+            .filter(lane -> lane.subject().is(Subject.Type.TOPIC) || lane.subject().is(Subject.Type.PARTITION)).toList();
+    }
+
+    /** Opening a topic looks at all its partitions and their changes, so it is not for the window's thread. */
+    private void arrangeLater() {
+        if (awaitsExcerpt()) {
+            return;
+        }
+        long number = ++arranged;
+        TopicRows rows = new TopicRows(explorer, excerpt.get().scope(), subject.get(), index);
+        Unfolded unfolded = model.unfolded().get();
+        queries.execute(() -> {
+            List<Lane> lanes = rows.lanes(unfolded);
+            Platform.runLater(() -> {
+                if (number == arranged) {
+                    arrange(excerpt.get(), lanes);
+                }
+            });
+        });
+    }
+
+    private void arrange(Excerpt of, List<Lane> topics) {
+        arranged++;
+        model.narrow(WindowLanes.withTopics(of.timeline(), topics), spotlight(of.scope()));
+    }
+
+    private Spotlight spotlight(Scope shown) {
+        if (shown.broker().isPresent()) {
+            return new Spotlight(Optional.of(Set.of(shown.broker().getAsInt())), false, false);
+        }
+        Story about = subject.get();
+        QuorumMarks marks = explorer.quorumMarks();
+        if (marks.breakOf(about).isPresent() || about.account().filter(Accounts::didHarm).isEmpty()
+            && about.diagnosis().flatMap(marks::changeOf).isPresent()) {
+            return Spotlight.LOG;
+        }
+        return about.account().map(Spotlight::of).orElse(shown.isAll() ? Spotlight.ALL
+            : new Spotlight(Optional.empty(), false, false));
+    }
+
+    /** Makes a story the subject, with the lanes that it involves. */
+    private void turnTo(Story chosen) {
+        if (!chosen.equals(subject.get())) {
+            subject.set(chosen);
+            if (scope.get().isAll() && !awaitsExcerpt()) {
+                TopicRows rows = new TopicRows(explorer, Scope.ALL, chosen, index);
+                model.unfolded().set(rows.usual());
+                arrange(excerpt.get(), rows.lanes(rows.usual()));
+            } else {
+                arrangeLater();
+            }
+        }
     }
 
     // ---- choosing ----
 
     /** Shows the whole history of a scope. */
     public void choose(Scope wanted) {
+        subject.set(Story.NONE);
         narrow(wanted);
         showAll();
     }
@@ -184,6 +267,7 @@ public final class Exploration {
     /** Changes the scope, and leaves the view and the selection as they are. */
     public void narrow(Scope wanted) {
         scope.set(wanted);
+        model.unfolded().set(new TopicRows(explorer, wanted, subject.get(), index).usual());
         cut();
     }
 
@@ -212,12 +296,14 @@ public final class Exploration {
 
     /** Selects a diagnosis, an incident or a moment, and shows its place. */
     public void tell(Story chosen) {
+        turnTo(chosen);
         lead(() -> landmarks.show(chosen));
         select(chosen);
     }
 
     /** Selects it, and leaves the timeline where it is. */
     public void select(Story chosen) {
+        turnTo(chosen);
         story.set(chosen);
         focus.set(new Focus.Selection());
     }

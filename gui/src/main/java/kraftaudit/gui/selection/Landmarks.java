@@ -16,6 +16,8 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.Severity;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.facts.account.Glance;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.Need;
 import kraftaudit.audit.rules.RuleId;
@@ -26,17 +28,23 @@ import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.SpanFigure;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Symbol;
+import kraftaudit.audit.views.timeline.drawing.Spotlight;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
 import kraftaudit.audit.views.timeline.lanes.FindingItems;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.LogEntry;
 import kraftaudit.gui.explore.LogReferences;
+import kraftaudit.gui.explore.PartitionEntry;
 import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.Span;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Change;
@@ -131,19 +139,19 @@ public final class Landmarks {
         return explorer.logs().stream().filter(entry -> entry.mark().equals(Optional.of(mark))).findFirst();
     }
 
-    /** An incident as its first diagnosis tells it, or else by itself. */
-    public Story storyOf(Incident incident) {
-        return told(diagnosis -> diagnosis.incident().filter(its -> its == incident).isPresent()).orElse(Story.of(incident));
-    }
-
     /** The diagnosis or incident that a mark is part of. */
     Story storyOf(Item mark) {
         if (isSplit(mark)) {
             return told(diagnosis -> diagnosis.rules().contains(SPLIT)).orElse(Story.NONE);
         }
+        if (model.lane(mark).filter(lane -> lane.shows(SpanFigure.class)).isPresent()) {
+            boolean isTrouble = model.lane(mark).orElseThrow().figure(mark).orElseThrow().symbol() != Symbol.PLAIN;
+            return explorer.stories().during(new Interval(mark.timestampFrom(), mark.timestampTo())).filter(_ -> isTrouble)
+                .orElse(Story.NONE);
+        }
         if (!mark.kind().isFailure() && explorer.quorumMarks().figure(mark).isPresent()) {
-            return Stream.concat(explorer.diagnoses().stream().map(Story::of),
-                    explorer.analysis().incidents().stream().map(Story::of))
+            return Stream.concat(explorer.diagnoses().stream().map(explorer.stories()::of),
+                explorer.analysis().incidents().stream().map(explorer.stories()::of))
                 .filter(story -> explorer.quorumMarks().isPartOf(story, mark)).findFirst().orElse(Story.NONE);
         }
         Optional<Story> story = switch (mark.kind()) {
@@ -185,21 +193,21 @@ public final class Landmarks {
     }
 
     private Optional<Story> told(Predicate<Diagnosis> tells) {
-        return explorer.diagnoses().stream().filter(tells).findFirst().map(Story::of);
+        return explorer.diagnoses().stream().filter(tells).findFirst().map(explorer.stories()::of);
     }
 
     private Optional<Story> during(Item mark, Episode.Type type) {
         Origin end = explorer.analysis().last();
         return explorer.analysis().incidents().stream().filter(incident -> incident.planned() == mark.planned())
             .filter(incident -> incident.of(type).stream().anyMatch(episode -> episode.from().offset() <= mark.offsetFrom()
-                && mark.offsetFrom() <= episode.until(end).offset())).findFirst().map(this::storyOf);
+                && mark.offsetFrom() <= episode.until(end).offset())).findFirst().map(explorer.stories()::of);
     }
 
     private Optional<Story> lost(Item mark) {
         return told(diagnosis -> explorer.quorumMarks().changeOf(diagnosis)
             .filter(change -> change.offsetFrom() == mark.offsetFrom()).isPresent())
             .or(() -> explorer.analysis().unplanned().stream().filter(incident -> incident.lost().stream()
-                .anyMatch(change -> change.at().offset() == mark.offsetFrom())).findFirst().map(this::storyOf));
+                .anyMatch(change -> change.at().offset() == mark.offsetFrom())).findFirst().map(explorer.stories()::of));
     }
 
     // ---- going there ----
@@ -214,6 +222,11 @@ public final class Landmarks {
             // The log has no answers for the time that was undone, so the cursor goes to where it begins again.
             model.goToTime(undone.get().timestampTo() + 1, undone);
             zoomToSelection();
+        } else if (story.account().filter(account -> attempt.isEmpty() || Accounts.didHarm(account)).isPresent()) {
+            show(story.account().get());
+            diagnosis.filter(its -> its.urgency().isPressing()).stream().flatMap(its -> linesOf(its).stream())
+                .flatMap(entry -> entry.mark().stream()).filter(mark -> mark.kind() == Kind.LOGGED_ERROR).findFirst()
+                .ifPresent(error -> model.selected().set(Optional.of(error)));
         } else if (attempt.isPresent()) {
             model.show(attempt.get());
             zoomToSelection();
@@ -235,6 +248,23 @@ public final class Landmarks {
                 .ifPresentOrElse(model::show, () -> showTimeOf(diagnosis.get()));
             zoomToSelection();
         }
+    }
+
+    /** Zooms to it, with the cursor in the middle of the time that its headline is about. */
+    private void show(IncidentAccount incident) {
+        Span worst = new Glance(incident, explorer.analysis()).worst();
+        Interval certain = new Interval(worst.from().latest(), worst.end().earliest());
+        Interval time = certain.first() <= certain.last() ? certain : worst.core();
+        model.select(worst.lasts() ? SelectedMoment.END : new SelectedMoment.Time((time.first() + time.last()) / 2000 * 1000
+            + 999),
+            Optional.empty());
+        Interval range = Spotlight.timeOf(incident, model.whole());
+        Viewport now = model.viewport().get();
+        model.viewport().set(now.between(now.x(place(range.first())), now.x(place(range.last())), model.limits()));
+    }
+
+    private double place(long time) {
+        return model.viewport().get().axis() == Axis.TIME ? time : model.whole().clock().offsetAt(time);
     }
 
     private void showTimeOf(Diagnosis diagnosis) {
@@ -277,14 +307,22 @@ public final class Landmarks {
             case Focus.OfMark mark -> model.show(mark.item());
             case Focus.OfFinding found -> markOf(found.finding()).ifPresent(model::show);
             case Focus.OfChange changed -> showRecord(changed.change().locator());
-            case Focus.OfPartition row -> row.partition().since().ifPresentOrElse(since -> model.goToRecord(since.offset()),
-                () -> model.select(SelectedMoment.END, Optional.empty()));
+            case Focus.OfPartition row -> show(row.partition());
             case Focus.OfLog logged -> show(logged.entry());
             case Focus.OfLine logged when model.whole().hasTimes() -> logged.line().time().utc()
                 .ifPresent(time -> model.goToTime(time, Optional.empty()));
             case Focus.OfLine _, Focus.OfText _, Focus.Selection _ -> {
                 // These have no place on the timeline.
             }
+        }
+    }
+
+    private void show(PartitionEntry partition) {
+        if (partition.since().filter(since -> since.timestamp() == partition.began()).isPresent()) {
+            model.goToRecord(partition.since().get().offset());
+        } else {
+            model.select(partition.began() < 0 ? SelectedMoment.END : new SelectedMoment.Time(partition.began()),
+                Optional.empty());
         }
     }
 

@@ -38,6 +38,7 @@ public enum Action {
     TEN_ON(Page.FIND, "ten records on", "Shift+Right"),
     TEN_BACK(Page.FIND, "ten records back", "Shift+Left"),
     SELECT(Page.FIND, "select the item at the cursor in this lane", "Enter"),
+    CHRONOLOGY(Page.FIND, "read the chronology", "7"),
     VOTERS(Page.FIND, "list the committed voters", "V"),
     LINES(Page.FIND, "read the text logs at the cursor", "O"),
     PARTITIONS(Page.FIND, "list the affected partitions", "1"),

@@ -22,6 +22,7 @@ public final class Drawer extends VBox {
 
     /** A page of the drawer. */
     public enum Section {
+        CHRONOLOGY("Chronology"),
         VOTERS("Voters"), LINES("Text logs"), PARTITIONS("Partitions"), CHANGES("Changes"), LOGS("Log events"), COPIES("Copies"),
         ACCESS("Access"), STATE("State"), METADATA("Metadata"), RECORD("Record"), WHY("Proofs");
 
@@ -38,7 +39,7 @@ public final class Drawer extends VBox {
 
         /** Whether it is one of the tables that a selection brings to the front. */
         public boolean follows() {
-            return this == VOTERS || this == PARTITIONS || this == CHANGES || this == LOGS;
+            return this == CHRONOLOGY || this == VOTERS || this == PARTITIONS || this == CHANGES || this == LOGS;
         }
     }
 

@@ -7,6 +7,7 @@ import kraftaudit.audit.views.timeline.Figure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.lanes.Takeover;
 import kraftaudit.gui.model.Session;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.health.Incident;
 
 /** An entry of the list on the left. */
@@ -30,7 +31,11 @@ public sealed interface Entry {
     /** The folders, in their order. */
     enum Section { INCIDENTS, ROUTINE, QUORUM, NOTES, UNDECIDED }
 
-    /** A piece of routine, or an incident that none of the diagnoses covers. */
+    /** An incident of the account that none of the diagnoses covers. */
+    record Accounted(IncidentAccount incident, String headline) implements Entry {
+    }
+
+    /** A piece of routine, or something else that only the records show. */
     record Happened(Incident incident) implements Entry {
     }
 

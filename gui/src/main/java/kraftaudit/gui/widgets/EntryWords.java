@@ -3,6 +3,7 @@ package kraftaudit.gui.widgets;
 import java.util.List;
 import java.util.Locale;
 import kraftaudit.audit.facts.Locator;
+import kraftaudit.audit.facts.account.SpanWords;
 import kraftaudit.audit.facts.voters.Standing;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.English;
@@ -15,6 +16,7 @@ import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
 import kraftaudit.audit.views.timeline.lanes.Takeover;
 import kraftaudit.gui.explore.ChangeEntry;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.quorum.QuorumAnswer;
 
@@ -33,6 +35,8 @@ public record EntryWords(String what, String when) {
             case Entry.Changed changed -> new EntryWords(changed.figure().title(), line(changed.mark().timestampFrom(),
                 changed.mark().locator().isEmpty() ? "" : "offset " + Names.number(changed.mark().offsetFrom())));
             case Entry.Happened happened -> of(happened.incident());
+            case Entry.Accounted(IncidentAccount incident, String headline) ->
+                new EntryWords(headline, SpanWords.period(incident.span()));
             case Entry.Led led -> of(led.takeover());
             case Entry.Doubt doubt -> new EntryWords(doubt.outcome().rule().title() + "? " + capital(doubt.outcome().undecided()),
                 doubt.outcome().rule().id());

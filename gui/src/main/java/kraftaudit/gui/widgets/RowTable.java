@@ -9,6 +9,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import javafx.application.Platform;
@@ -73,11 +75,15 @@ public final class RowTable<T> extends VBox implements Drawer.Barred {
     private final AtomicLong asked = new AtomicLong();
     private final Soon search = new Soon(this::findRows);
     private final Soon reveal = new Soon(this::revealSelected);
+    private final Soon following = new Soon(this::follow);
     private long answered;
     private Rows<T> found = new Rows<>(List.of(), "");
     /** The query that still has to be run. */
     private Optional<Query<T>> due = Optional.empty();
-    private Optional<T> followed = Optional.empty();
+    /** Gives the index of the row for the selected moment; -1 leaves the selection as it is. */
+    private ToIntFunction<List<T>> followed = _ -> -1;
+    private Consumer<T> opened = _ -> {
+    };
     private final CsvForm form;
     private boolean refilling;
 
@@ -126,6 +132,8 @@ public final class RowTable<T> extends VBox implements Drawer.Barred {
         visibleProperty().addListener((of, was, visible) -> {
             if (visible && !isCurrent()) {
                 refresh();
+            } else {
+                following.ask();
             }
         });
     }
@@ -223,9 +231,11 @@ public final class RowTable<T> extends VBox implements Drawer.Barred {
      * @param grave  whether a row stands out
      */
     public void onRow(Consumer<T> chosen, Consumer<T> opened, Predicate<T> grave) {
+        this.opened = opened;
         table.getSelectionModel().selectedItemProperty().addListener((of, old, now) -> {
             if (now != null && !refilling) {
                 chosen.accept(now);
+                stopFollowing();
             }
         });
         table.addEventHandler(KeyEvent.KEY_PRESSED, e -> {
@@ -240,6 +250,7 @@ public final class RowTable<T> extends VBox implements Drawer.Barred {
             row.setOnMouseClicked(e -> {
                 if (!row.isEmpty()) {
                     (e.getClickCount() == 2 ? opened : chosen).accept(row.getItem());
+                    stopFollowing();
                 }
             });
             return row;
@@ -266,14 +277,63 @@ public final class RowTable<T> extends VBox implements Drawer.Barred {
 
     /** Selects a row, now or once it is there, without telling anybody that it was chosen. */
     public void follow(Optional<T> row) {
-        followed = row;
-        int index = row.map(table.getItems()::indexOf).orElse(-1);
+        followed = rows -> row.map(rows::indexOf).orElse(-1);
+        follow();
+    }
+
+    /** The same for the row with the greatest key up to a limit. Of several with that key, a selected one stays. */
+    public void followLast(ToLongFunction<T> key, long limit) {
+        followed = rows -> {
+            int found = -1;
+            long greatest = Long.MIN_VALUE;
+            for (int i = 0; i < rows.size(); i++) {
+                long own = key.applyAsLong(rows.get(i));
+                if (own <= limit && own >= greatest) {
+                    found = i;
+                    greatest = own;
+                }
+            }
+            T selected = table.getSelectionModel().getSelectedItem();
+            return selected != null && key.applyAsLong(selected) == greatest ? -1 : found;
+        };
+        following.ask();
+    }
+
+    /** The same for the first row that meets a condition, unless the selected one does. */
+    public void followFirst(Predicate<T> wanted) {
+        followed = rows -> Optional.ofNullable(table.getSelectionModel().getSelectedItem()).filter(wanted).isPresent() ? -1
+            : IntStream.range(0, rows.size()).filter(i -> wanted.test(rows.get(i))).findFirst().orElse(-1);
+        following.ask();
+    }
+
+    /** The user has chosen the selected row, so it stays until the moment changes again. */
+    private void stopFollowing() {
+        followed = _ -> -1;
+    }
+
+    private void follow() {
+        int index = isVisible() ? followed.applyAsInt(table.getItems()) : -1;
         if (index >= 0 && index != table.getSelectionModel().getSelectedIndex()) {
             refilling = true;
             table.getSelectionModel().clearAndSelect(index);
             refilling = false;
             reveal.ask();
         }
+    }
+
+    /** Makes the cells of a column links, which open their row. */
+    public void opensBy(Column<T> column) {
+        @SuppressWarnings("unchecked")
+        TableColumn<T, String> shown = (TableColumn<T, String>) table.getColumns().get(columns.indexOf(column));
+        shown.setCellFactory(_ -> {
+            WrappingCell<T> cell = new WrappingCell<>();
+            cell.getStyleClass().add("link");
+            cell.setOnMouseClicked(e -> {
+                Optional.ofNullable(cell.getTableRow().getItem()).ifPresent(opened);
+                e.consume();
+            });
+            return cell;
+        });
     }
 
     private void revealSelected() {
@@ -380,7 +440,7 @@ public final class RowTable<T> extends VBox implements Drawer.Barred {
         }
         table.scrollTo(Math.max(0, top - 1));
         refilling = false;
-        follow(followed);
+        follow();
         String count = (arranged.size() < rows.all().size() ? Names.number(arranged.size()) + " of " : "")
             + (rows.all().isEmpty() ? "No " + noun : Names.count(rows.all().size(), noun));
         note.setText(CanvasPen.printable(count + " " + FactGrid.unmarked(rows.note())));

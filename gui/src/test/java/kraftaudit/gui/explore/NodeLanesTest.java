@@ -28,8 +28,9 @@ class NodeLanesTest {
             .orElseThrow();
 
         assertEquals(List.of("online"), labelsAt(broker, "2026-12-29T01:04:10Z"));
-        assertEquals(List.of("down, but not fenced yet"), labelsAt(broker, "2026-12-29T01:04:25Z"));
-        assertEquals(List.of("started again, but not registered yet"), labelsAt(broker, "2026-12-29T01:04:45Z"));
+        assertEquals(List.of(), labelsAt(broker, "2026-12-29T01:04:25Z"));
+        assertEquals(List.of("Broker 4 was killed, or lost power"), labelsAt(faultsOf(4, explorer), "2026-12-29T01:04:25Z"));
+        assertEquals(List.of(), labelsAt(broker, "2026-12-29T01:04:45Z"));
         assertEquals(List.of("online"), labelsAt(broker, "2026-12-29T01:04:55Z"));
     }
 
@@ -40,7 +41,8 @@ class NodeLanesTest {
         Lane broker = explorer.timeline().lanes().stream().filter(lane -> lane.name().equals("broker 11")).findFirst()
             .orElseThrow();
         assertEquals(List.of("online"), labelsAt(broker, "2027-01-05T14:41:50Z"));
-        assertEquals(List.of("frozen, but not fenced"), labelsAt(broker, "2027-01-05T14:41:55Z"));
+        assertEquals(List.of(), labelsAt(broker, "2027-01-05T14:41:55Z"));
+        assertEquals(List.of("Broker 11 froze"), labelsAt(faultsOf(11, explorer), "2027-01-05T14:41:55Z"));
         assertEquals(List.of("fenced"), labelsAt(broker, "2027-01-05T14:42:03Z"));
         assertEquals(List.of("online"), labelsAt(broker, "2027-01-05T14:42:10Z"));
     }
@@ -69,5 +71,10 @@ class NodeLanesTest {
         CaptureInput input = CaptureLoader.load(List.of(capture), Pipe.Settings.defaults());
         AuditReport report = Rules.check(input);
         return new Explorer(input, report, report.clusters().get(0), Answers.of(report).triage(), ComplianceRequest.DEFAULT);
+    }
+
+    private static Lane faultsOf(int broker, Explorer explorer) {
+        return explorer.timeline().lanes().stream().filter(lane -> lane.name().equals("faults of broker " + broker)).findFirst()
+            .orElseThrow();
     }
 }

@@ -161,7 +161,8 @@ class OneValueTest {
                 .map(shown -> values(shown.urgency(), shown.causeKind().name(), shown.summary())).collect(Collectors.toSet()));
         assertEquals(incidents.stream().filter(incident -> !incident.get("planned").asBoolean())
             .map(incident -> fields(incident, "kind", "fromOffset", "partitionsOffline", "summary")).collect(Collectors.toSet()),
-            window.stream().flatMap(view -> view.incidents().stream()).map(shown -> values(shown.type(), shown.from().offset(),
+            window.stream().flatMap(view -> view.explorer().analysis().unplanned().stream())
+                .map(shown -> values(shown.type(), shown.from().offset(),
                 shown.offline().partitions(), IncidentWords.summary(shown))).collect(Collectors.toSet()));
         Set<List<String>> events = all(logs, "nodes", "events").stream().map(event -> fields(event, "line", "count", "summary"))
             .collect(Collectors.toSet());

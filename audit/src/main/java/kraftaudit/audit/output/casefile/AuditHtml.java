@@ -36,7 +36,7 @@ public final class AuditHtml {
     /** The lanes about files and single records are for operators, who find them in timeline.svg. */
     private static final Set<Subject.Type> LANES = EnumSet.of(Subject.Type.FINDINGS, Subject.Type.EPOCHS, Subject.Type.PROVEN,
         Subject.Type.VOTER_SETS, Subject.Type.BROKER, Subject.Type.CLUSTER, Subject.Type.METADATA_VERSION,
-        Subject.Type.CLUSTER_ID);
+        Subject.Type.CLUSTER_ID, Subject.Type.COMMITS);
 
     private final HtmlPage page = new HtmlPage();
     private final AuditReport report;
@@ -80,7 +80,8 @@ public final class AuditHtml {
         String ids = String.join(", ", clusters.stream().map(cluster -> PageOneHtml.name(cluster.report())).toList());
         page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft audit of " + ids,
             "Audit of " + ids + caseFile.date().map(date -> ", " + date).orElse(""));
-        PostMortemHtml postMortems = new PostMortemHtml(page, clusters.stream().map(one -> one.report().analysis()).toList());
+        PostMortemHtml postMortems =
+            new PostMortemHtml(page, clusters.stream().map(one -> one.report().analysis()).toList(), timelines);
         postMortems.writeWorst();
         PageOneHtml pageOne = new PageOneHtml(page, answers, clusters);
         pageOne.write(caseFile, !files.isEmpty(), evidence, quorumPicture(timelines));
@@ -110,7 +111,8 @@ public final class AuditHtml {
         if (timelines.size() != 1 || timelines.get(0).lanes().stream().noneMatch(Lane::hasFigures)) {
             return Optional.empty();
         }
-        return Optional.of(TimelineSvg.inset(shown(timelines, Set.of(Subject.Type.VOTER_SETS)).get(0), TIMELINE_WIDTH));
+        return Optional.of(TimelineSvg.inset(shown(timelines, Set.of(Subject.Type.VOTER_SETS, Subject.Type.COMMITS)).get(0),
+            TIMELINE_WIDTH));
     }
 
     private void timeline(List<Timeline> timelines) {

@@ -2,11 +2,11 @@ package kraftaudit.audit.output.casefile;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.Accounts;
-import kraftaudit.audit.facts.account.Chronology;
 import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.print.HtmlPage;
 import kraftaudit.audit.print.Names;
@@ -14,22 +14,28 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.audit.views.incidents.ChosenIncidents;
 import kraftaudit.audit.views.incidents.Told;
+import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.exports.TimelineSvg;
 import kraftaudit.replay.account.facts.IncidentAccount;
 
 /** The pages of the worst incidents in the HTML report. */
-final class PostMortemHtml {
+public final class PostMortemHtml {
     private static final int PAGES = 3;
     private static final int LISTED = 8;
+    private static final double PICTURE_WIDTH = 1000;
 
     private final HtmlPage page;
-    private final int clusters;
+    private final List<Analysis> clusters;
+    private final List<Timeline> timelines;
     private final List<ChosenIncidents> troubled;
     /** The incident with which the report begins. */
     private final Optional<IncidentAccount> worst;
 
-    PostMortemHtml(HtmlPage page, List<Analysis> clusters) {
+    /** @param timelines one for each cluster */
+    PostMortemHtml(HtmlPage page, List<Analysis> clusters, List<Timeline> timelines) {
         this.page = page;
-        this.clusters = clusters.size();
+        this.clusters = clusters;
+        this.timelines = timelines;
         troubled = clusters.stream().filter(cluster -> !Accounts.incidents(cluster).isEmpty()).map(ChosenIncidents::of)
             .filter(chosen -> !chosen.accounts().isEmpty()).toList();
         worst = troubled.stream().limit(1).map(chosen -> chosen.accounts().getFirst())
@@ -55,7 +61,7 @@ final class PostMortemHtml {
         for (ChosenIncidents chosen : troubled) {
             List<IncidentAccount> rest =
                 chosen.accounts().stream().limit(PAGES).filter(account -> worst.filter(account::equals).isEmpty()).toList();
-            if (clusters > 1 && !rest.isEmpty()) {
+            if (clusters.size() > 1 && !rest.isEmpty()) {
                 page.element("h3", Words.cluster(chosen.cluster()));
             }
             rest.forEach(account -> incident(account, chosen));
@@ -68,24 +74,40 @@ final class PostMortemHtml {
     }
 
     private void incident(IncidentAccount account, ChosenIncidents chosen) {
+        int cluster = clusters.indexOf(chosen.analysis());
+        incident(page, account, chosen, TimelineSvg.ofIncident(timelines.get(cluster), account, chosen.analysis(), PICTURE_WIDTH,
+            "incident-" + cluster + "-" + chosen.accounts().indexOf(account) + "-"), UnaryOperator.identity());
+    }
+
+    /**
+     * @param picture as SVG
+     * @param more    can add rows to the chronology
+     */
+    public static void incident(HtmlPage page, IncidentAccount account, ChosenIncidents chosen, Optional<String> picture,
+        UnaryOperator<List<Row>> more) {
         PostMortem report = PostMortem.of(account, chosen.analysis(), LISTED);
         page.open("article", account.span().lasts() ? "lasts" : "").element("h3", report.headline());
         page.facts(rows(Stream.concat(report.fields().stream(), new Told(account).further(chosen, LISTED).stream())));
+        picture.ifPresent(svg -> page.open("figure").raw(svg).close("figure"));
         if (!report.losses().isEmpty()) {
             page.table(report.losses(), List.of());
         }
-        long first = report.chronology().stream().mapToLong(Chronology.Entry::time).findFirst().orElse(0);
-        page.table(
-            Stream
-                .concat(Stream.of(List.of("time", "what happened", "basis", "source")),
-                    report.chronology().stream().map(
-                        entry -> List.of(Times.second(entry.time(), first), entry.sentence(), entry.basis(), entry.source())))
-                .toList(),
-            List.of());
+        chronology(page, more.apply(report.chronology().stream()
+            .map(entry -> new Row(entry.time(), entry.sentence(), entry.basis(), entry.source())).toList()));
         if (!report.questions().isEmpty()) {
             page.facts(rows(Stream.of(new PostMortem.Field("Not known", report.questions()))));
         }
         page.close("article");
+    }
+
+    /** A row of a chronology. Its time is in milliseconds since 1970. */
+    public record Row(long time, String what, String basis, String source) {
+    }
+
+    public static void chronology(HtmlPage page, List<Row> rows) {
+        Stream<List<String>> cells =
+            rows.stream().map(row -> List.of(Times.second(row.time, rows.getFirst().time), row.what, row.basis, row.source));
+        page.table(Stream.concat(Stream.of(List.of("time", "what happened", "basis", "source")), cells).toList(), List.of());
     }
 
     private static List<List<String>> rows(Stream<PostMortem.Field> fields) {

@@ -7,7 +7,8 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.replay.textlog.LogLine;
 
 /** The value behind a bar or a mark, and what is shown of it. */
-public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, CheckFigure, IncidentFigure, BreakFigure {
+public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, CheckFigure, IncidentFigure, BreakFigure,
+    SpanFigure {
     /** A line of a tooltip. */
     record Field(String name, String value) {
         /** The fields of a period, in milliseconds since 1970. */

@@ -1,12 +1,11 @@
 package kraftaudit.audit.views.timeline;
 
 import java.util.List;
-import kraftaudit.audit.facts.words.IncidentWords;
-import kraftaudit.audit.print.Times;
-import kraftaudit.replay.health.Incident;
+import kraftaudit.audit.facts.account.SpanWords;
+import kraftaudit.replay.account.facts.IncidentAccount;
 
-/** The band behind the lanes for a row of {@code incidents}. */
-public record IncidentFigure(Incident incident) implements Figure {
+/** The strip on the ruler for an incident of the account. */
+public record IncidentFigure(IncidentAccount incident, String headline, long filesEnd) implements Figure {
     @Override
     public Kind kind() {
         return Kind.INCIDENT;
@@ -24,12 +23,12 @@ public record IncidentFigure(Incident incident) implements Figure {
 
     @Override
     public String title() {
-        return "Incident: " + IncidentWords.summary(incident);
+        return "Incident: " + headline.replaceFirst("\\.$", "");
     }
 
     @Override
     public List<Figure.Field> fields() {
-        return List.of(new Figure.Field(incident.beganEarlier() ? "Began by" : "Began", Times.second(incident.began())),
-            new Figure.Field("Duration", IncidentWords.duration(incident)));
+        return List.of(new Figure.Field("Began", SpanWords.at(incident.span().from(), -1)),
+            new Figure.Field("Lasted", SpanWords.length(incident.span(), filesEnd).replaceFirst("^for ", "")));
     }
 }

@@ -65,6 +65,15 @@ public enum Kind {
     CONTROLLER_STATE("state of a controller"),
     VOTER_CHANGE("voter change"),
     INCIDENT("incident"),
+    /** A time in which a node did not work, be it on purpose. */
+    FAULT("fault of a node"),
+    /** Commits were late or absent. */
+    COMMITS_HELD_UP("commits held up"),
+    VOTERS_TO_SPARE("voters to spare"),
+    /** Partitions took no writes with acks=all. */
+    NO_WRITES("no writes"),
+    /** The leader and the ISR of a partition, in the window only. */
+    PARTITION_STATE("state of a partition"),
     /** A restore, a wipe or a split. */
     BREAK("break"),
     CHECK_PASSED("cluster id"),

@@ -41,10 +41,10 @@ import kraftaudit.replay.quorum.watermark.Stall;
  * @param levels       the range of the high watermark at a time
  * @param present      the same at the end of the copies
  * @param sides        records that are not in the present log
- * @param spells       the times in which commits were late, or clients could not write
+ *
  */
 public record LogChart(Stretch log, Levels levels, HighWatermark present, List<Stalled> stalls, List<Side> sides,
-    List<Drop> drops, List<Spell> spells) {
+    List<Drop> drops) {
     interface Levels {
         /** @param logEnd the end of the log at a time, as the chart draws it */
         HighWatermark at(long time, LongUnaryOperator logEnd);
@@ -108,7 +108,7 @@ public record LogChart(Stretch log, Levels levels, HighWatermark present, List<S
         HighWatermarks ranges = new HighWatermarks(quorum, main);
         return new LogChart(log, ranges::at, ranges.present(),
             Stalls.of(quorum).all().stream().map(stall -> stalled(stall, log)).toList(),
-            sides(history, clocks, List.of(), new Troubles(List.of(Interval.ALWAYS))), List.of(), List.of());
+            sides(history, clocks, List.of(), new Troubles(List.of(Interval.ALWAYS))), List.of());
     }
 
     /** The same, with what only the audit shows. */
@@ -126,7 +126,7 @@ public record LogChart(Stretch log, Levels levels, HighWatermark present, List<S
                 drops.add(drop(event, undone));
             }
         }
-        return new LogChart(copied.log, copied.levels, copied.present, copied.stalls, sides, drops, Spell.all(analysis));
+        return new LogChart(copied.log, copied.levels, copied.present, copied.stalls, sides, drops);
     }
 
     /** The records below it are committed by now, even if no file says since when. */

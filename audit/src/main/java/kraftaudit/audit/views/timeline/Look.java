@@ -38,6 +38,7 @@ public enum Look {
     RECORD(Form.TICK, '|', "record", "#a3adb7", "#a3adb7", "#6a747e", "#6a747e"),
     ONLINE(Form.THIN, Look.NO_SIGN, "broker online", "#dde2e8", "#c3cad2", "#323b46", "#4a545e"),
     FENCED(Form.BAR, 'D', "broker fenced", "#f7b67e", "#bc4c00", "#8c4a12", "#f0883e"),
+    FAULT(Form.BAR, 'F', "did not work", "#f59a96", "#a4132a", "#a32a26", "#ff6a5e"),
     STARTING_OR_STOPPING(Form.BAR, 'r', "routine", "#d9cba6", "#8a7846", "#37332a", "#7d7462"),
     LEADERLESS(Form.BAR, 'O', "without a leader", "#f59a96", "#a4132a", "#a32a26", "#ff6a5e"),
     UNDER_MIN_ISR(Form.BAR, 'b', "below min ISR", "#f7b67e", "#bc4c00", "#8c4a12", "#f0883e"),
@@ -136,12 +137,14 @@ public enum Look {
             case CHECKPOINT -> CHECKPOINT;
             case BOOTSTRAP -> BOOTSTRAP;
             case DAMAGE, CHECK_FAILED -> DAMAGE;
-            case LEVEL, LEADER, CONTROLLER_STATE, INCIDENT, BREAK, CHECK_NOT_APPLICABLE -> lost ? LOST : LEVEL;
+            case LEVEL, LEADER, CONTROLLER_STATE, INCIDENT, BREAK, CHECK_NOT_APPLICABLE, VOTERS_TO_SPARE, PARTITION_STATE ->
+                lost ? LOST : LEVEL;
             case CLUSTER_ID, CHECK_PASSED -> lost ? LOST : CLUSTER_ID;
             case TRANSACTION -> TRANSACTION;
             case RECORD, VOTER_CHANGE -> RECORD;
             case ONLINE -> ONLINE;
             case FENCED -> FENCED;
+            case FAULT, COMMITS_HELD_UP, NO_WRITES -> FAULT;
             case STARTING_OR_STOPPING -> STARTING_OR_STOPPING;
             case LEADERLESS -> LEADERLESS;
             case UNDER_MIN_ISR -> UNDER_MIN_ISR;
@@ -161,7 +164,7 @@ public enum Look {
     public Optional<Symbol> symbol() {
         return Optional.ofNullable(switch (this) {
             case ONLINE -> Symbol.VOTER;
-            case LEADERLESS -> Symbol.DOWN;
+            case LEADERLESS, FAULT -> Symbol.DOWN;
             case FENCED, UNDER_MIN_ISR -> Symbol.DEGRADED;
             case STARTING_OR_STOPPING -> Symbol.ROUTINE;
             case UNKNOWN -> Symbol.UNKNOWN;

@@ -21,9 +21,16 @@ public record Subject(Type type, Optional<List<String>> onlyOn, OptionalInt vote
         /** Which offsets are proven committed. */
         PROVEN(Group.QUORUM),
         PROOFS(Group.QUORUM),
+        /** When commits were late or absent. */
+        COMMITS(Group.QUORUM),
+        /** How many more voters could fail. */
+        MARGIN(Group.QUORUM),
         VOTER_SETS(Group.VOTERS),
         /** One voter or observer. */
         VOTER(Group.VOTERS),
+        /** The outages of one topic, or of several. */
+        TOPIC(Group.CLUSTER),
+        PARTITION(Group.CLUSTER),
         /** One broker. */
         BROKER(Group.CLUSTER),
         /** Partitions, changes of the metadata, or several brokers. */

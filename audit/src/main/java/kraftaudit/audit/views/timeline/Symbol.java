@@ -7,16 +7,16 @@ import java.util.List;
  * not only in hue.
  */
 public enum Symbol {
-    LEADER("leader", "#0b5cad #ffffff", "#79b8ff #06182c"),
-    VOTER("voter or online", "#b9d8f5 #12304d", "#1f4468 #dcebfa"),
+    LEADER("leader", "#d3d9e0 #1f2328", "#2d343c #e6edf3"),
+    VOTER("no known trouble", "#eaeef2 #434b54", "#1c2128 #bcc5cd"),
     OBSERVER("observer", "#8b949e #434b54", "#79828c #bcc5cd"),
-    DOWN("down", "#f9c9c5 #a4132a", "#5f1f1f #ffaaa2"),
-    WENT_DOWN("went down", "#e88f88 #a4132a", "#a8463f #ffaaa2"),
+    DOWN("down or no writes", "#cf222e #ffffff", "#dc4a43 #ffffff"),
+    WENT_DOWN("time uncertain", "#e88f88 #a4132a", "#dc4a43 #ffaaa2"),
     /** A controller that does not follow, a fenced broker, or partitions below min ISR. */
-    DEGRADED("degraded", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
-    RESTARTED("restarted", "#e6f1fb #12304d", "#35658f #dcebfa"),
+    DEGRADED("degraded", "#f2b84b #3b2300", "#d9a032 #261700"),
+    RESTARTED("restarted", "#ffffff #434b54", "#4a545e #bcc5cd"),
     /** Downtime that somebody wanted. */
-    ROUTINE("routine", "#f1ead6 #6b5b2c", "#2b2820 #b5a67c"),
+    ROUTINE("stopped or routine", "#9aa3ad #0d1117", "#9aa3ad #0d1117"),
     UNKNOWN("unknown", "#8f99a4 #434b54", "#7d8895 #bcc5cd"),
     /** The interval in which a voter change took effect. */
     CHANGING("voters changing", "#cdbff0 #3b2a6b", "#4b3d80 #e2d9ff"),
@@ -38,14 +38,14 @@ public enum Symbol {
     PROBLEM("problem", "#cf222e #b3202c", "#ff7b72 #ff9a92"),
     /** A note, a change of the metadata, or the start or end of a process. */
     EVENT("event", "#57606a #434b54", "#a9bccd #bcc5cd"),
-    INCIDENT("incident", "#fef6ee #d9772b", "#1e1915 #f0883e"),
+    INCIDENT("", "#fef6ee #d9772b", "#1e1915 #f0883e"),
     /** The following symbols always have a caption that explains them, and so no entry in the legend. */
     UNDONE("", "#fde3e0 #b3202c", "#33171a #ff9a92"),
-    PASSED("", "#c9e9cf #14461f", "#1c4a2a #d2f4da"),
+    PASSED("", "#eaeef2 #14461f", "#1c2128 #d2f4da"),
     SPLIT("", "#b3202c #ffffff", "#ff8a80 #2b0605"),
-    PLAIN("", "#e9edf1 #1f2328", "#272f39 #e6edf3"),
+    PLAIN("", "#eaeef2 #434b54", "#1c2128 #bcc5cd"),
     /** Too many states to draw each of them. */
-    CROWDED("", "#6ea6dc #12304d", "#3f76ad #dcebfa");
+    CROWDED("", "#b6bec7 #1f2328", "#4a545e #e6edf3");
 
     /** The diameter of a mark, in pixels. */
     public static final double MARK = 14;
@@ -94,6 +94,16 @@ public enum Symbol {
         return (pen.isDark() ? dark : light).get(1);
     }
 
+    /** The colour of its words where they stand on the background, and not on its bar. */
+    public String inkColour(Pen pen) {
+        return switch (this) {
+            case DOWN, FAILED, SPLIT -> LOST.textColour(pen);
+            case DEGRADED -> STALL.textColour(pen);
+            case ROUTINE -> VOTER.textColour(pen);
+            default -> textColour(pen);
+        };
+    }
+
     public static String paper(Pen pen) {
         return pen.isDark() ? "#0d1117" : "#ffffff";
     }
@@ -138,28 +148,18 @@ public enum Symbol {
         edges(pen, x, y, width, height);
     }
 
-    /** These tell the bars apart without their colours. A narrow bar in trouble has the strong colour all over. */
+    /** These tell the bars apart without their colours.  */
     private void edges(Pen pen, double x, double y, double width, double height) {
-        boolean isNarrow = width < MARK / 2;
         switch (this) {
-            case DOWN -> {
-                double edge = isNarrow ? height : 3;
-                pen.fill(x, y + height - edge, width, edge, LOST.colour(pen));
-            }
+            case DEGRADED -> pen.fill(x, y + height - 2, width, 2, "#7a3d00");
+            case LEADER -> pen.fill(x, y + height - 2, width, 2, OBSERVER.colour(pen));
             case WENT_DOWN -> pen.fill(x, y + height - 2, width, 2, LOST.colour(pen));
-            case DEGRADED -> {
-                pen.fill(x, y, width, isNarrow ? height : 2, INCIDENT.textColour(pen));
-                pen.fill(x, y + height - 2, width, 2, INCIDENT.textColour(pen));
-            }
             case STALL -> {
                 for (double dash = 0; dash < width; dash += 6) {
                     pen.fill(x + dash, y + height - 2, Math.min(4, width - dash), 2, textColour(pen));
                 }
             }
-            case ROUTINE -> {
-                pen.fill(x, y, 2, height, textColour(pen));
-                pen.fill(x + Math.max(0, width - 2), y, 2, height, textColour(pen));
-            }
+            case ROUTINE -> pen.fill(x, y, Math.min(2, width), height, LEADER.textColour(pen));
             case INCIDENT, UNDONE -> pen.fill(x, y, width, 3, textColour(pen));
             case FAILED -> {
                 pen.fill(x, y + 1, width, 1, paper(pen));

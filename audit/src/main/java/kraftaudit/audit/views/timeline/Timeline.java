@@ -89,7 +89,8 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
     public Timeline within(Period part) {
         long end = Math.max(part.to(), part.from() + 1);
         List<Lane> kept = lanes.stream().map(lane -> lane.filtered(item -> item.isPlaced()
-            && (begins(part, lane, item) || goesOn(part, lane, item)))).filter(lane -> !lane.items().isEmpty()).toList();
+            && (begins(part, lane, item) || goesOn(part, lane, item))))
+            .filter(lane -> !lane.items().isEmpty() || lane.subject().is(Subject.Type.COMMITS)).toList();
         if (!hasTimes()) {
             return new Timeline(clusterId, kept, part.from(), end, 0, 0, clock);
         }

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
-import kraftaudit.audit.facts.history.Histories;
-import kraftaudit.audit.facts.history.StallOutages;
-import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.quorum.changes.QuorumChange;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 
 /**
  * The times in which something was wrong with a cluster. Outside them, an election, a shutdown or a few truncated records are
@@ -18,16 +19,13 @@ public record Troubles(List<Interval> times) {
     private static final long SLACK_MS = 2000;
 
     public static Troubles of(Analysis analysis) {
-        Histories histories = Histories.of(analysis);
-        Stream<Interval> incidents = analysis.unplanned().stream()
-            .map(incident -> Interval.at(incident.began()).with(Interval.at(incident.until().timestamp())));
-        Stream<Interval> faults = histories.chronicle().faults().stream().filter(fault -> fault.cause() != CauseKind.STOPPED)
-            .map(histories::interval);
-        Stream<Interval> stalls = Stream.concat(StallOutages.of(analysis).stream().map(StallOutages::during),
-            StallOutages.late(analysis).stream().map(StallOutages::during));
+        Stream<Interval> incidents = Accounts.of(analysis).incidents().stream().map(IncidentAccount::time);
+        // A lost voter change needs no fault of a node.
+        Stream<Interval> lost = QuorumChanges.of(analysis.quorum()).all().stream().filter(QuorumChange::isLost)
+            .flatMapToLong(change -> change.timestamp().stream()).mapToObj(Interval::at);
         Stream<Interval> breaks = analysis.lineage().breaks().stream()
             .map(event -> event.kind().isSuccession() ? event.during().with(event.undoneTime()) : event.during());
-        return new Troubles(Stream.of(incidents, faults, stalls, breaks).flatMap(Function.identity()).toList());
+        return new Troubles(Stream.of(incidents, lost, breaks).flatMap(Function.identity()).toList());
     }
 
     public boolean spare(long from, long until) {

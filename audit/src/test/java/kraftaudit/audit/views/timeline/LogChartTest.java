@@ -242,25 +242,6 @@ class LogChartTest {
         assertTrue(texts.contains("at least 16 records lost, on 2"), texts.toString());
     }
 
-    @Test
-    void outagesSideBySideShareOneCaption() {
-        long start = 1_700_000_000_000L;
-        long end = start + 800_000;
-        Clock.Builder times = new Clock.Builder();
-        times.add(0, start);
-        times.add(999, end);
-        List<Spell> spells = LongStream.of(300_000, 310_000, 600_000).mapToObj(after -> new Spell(start + after,
-            start + after + 5000, Symbol.DOWN, List.of("clients waited"), new Figure.Field("Clients", ""))).toList();
-        LogChart chart = new LogChart(new LogChart.Stretch(times.build(), offset -> true, new LogChart.Place(start, 0),
-            new LogChart.Place(end, 1000)), UNKNOWN, between(0, 1000), List.of(), List.of(), List.of(), spells);
-        StringBuilder svg = new StringBuilder();
-        SvgPen pen = new SvgPen(svg, Palette.LIGHT, "");
-        ChartBrush brush = new ChartBrush(chart, new Viewport(Axis.TIME, start, end, 800), 200, 0, ChartBrush.HEIGHT);
-        brush.lines(pen);
-        brush.captions(pen);
-        assertEquals(2, Pattern.compile(">clients waited</text>").matcher(svg).results().count(), svg.toString());
-    }
-
     @Slow
     @Test
     void aStallHasTheSameColourAtItsMarkAsInTheChart() throws Exception {
@@ -307,7 +288,7 @@ class LogChartTest {
             List.of("10 records lost"), false);
         LogChart week = new LogChart(new LogChart.Stretch(clock, offset -> true, new LogChart.Place(start, 0),
             new LogChart.Place(end, 10_000_000)), UNKNOWN, between(0, 10_000_000), List.of(), List.of(lost),
-            List.of(), List.of());
+            List.of());
         StringBuilder svg = new StringBuilder();
         SvgPen pen = new SvgPen(svg, Palette.LIGHT, "");
         ChartBrush brush = new ChartBrush(week, new Viewport(Axis.TIME, start, end, 800), 200, 0, ChartBrush.HEIGHT);

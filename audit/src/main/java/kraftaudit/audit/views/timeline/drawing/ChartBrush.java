@@ -12,10 +12,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.views.timeline.Axis;
-import kraftaudit.audit.views.timeline.Clock;
 import kraftaudit.audit.views.timeline.LogChart;
 import kraftaudit.audit.views.timeline.Pen;
-import kraftaudit.audit.views.timeline.Spell;
 import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.replay.quorum.QuorumAnswer.HighWatermark;
 
@@ -137,13 +135,17 @@ public final class ChartBrush {
         }
         pen.line(left - 3, bottom, left + viewport.width(), bottom, Pen.Rule.BORDER);
         double y = top + 7 + KEY_LINE;
-        pen.stroke(Symbol.LEADER.colour(pen), 15, y - 3, 25, y - 3);
+        pen.stroke(logColour(pen), 15, y - 3, 25, y - 3);
         pen.stroke(Symbol.COMMITTED.colour(pen), 15, y + KEY_LINE - 3, 25, y + KEY_LINE - 3);
         pen.fill(14, y + 2 * KEY_LINE - 7, 12, 8, rangeColour(pen));
         for (String words : List.of("leader's log end", "high watermark, probably", "its possible range")) {
             pen.text(30, y, words, Pen.Type.DETAIL, Pen.Align.LEFT);
             y += KEY_LINE;
         }
+    }
+
+    private static String logColour(Pen pen) {
+        return pen.isDark() ? "#79b8ff" : "#0b5cad";
     }
 
     /** Grey and without an edge, because a wide range means little evidence, and not a quorum that lags. */
@@ -160,18 +162,14 @@ public final class ChartBrush {
         Trace probably = estimate.map(offset -> offset < low || offset == 0 ? Double.NaN : y(offset));
         atMost.map(this::y).areas(atLeast.map(this::y), left).forEach(area -> pen.polygon(rangeColour(pen), area));
         stalls.forEach(stall -> stall(pen, stall));
-        line(pen, probably, Symbol.COMMITTED);
+        line(pen, probably, Symbol.COMMITTED.colour(pen));
         sides.forEach((side, trace) -> side(pen, side, trace.map(this::y)));
         drops.forEach(drop -> drop(pen, drop));
-        line(pen, logEnd.map(this::y), Symbol.LEADER);
-        boolean isAlone = chart.spells().stream()
-            .filter(spell -> axis != Axis.TIME || spell.until() >= viewport.from() && spell.from() <= viewport.to())
-            .count() == 1;
-        chart.spells().forEach(spell -> spell(pen, spell, isAlone));
+        line(pen, logEnd.map(this::y), logColour(pen));
     }
 
-    private void line(Pen pen, Trace line, Symbol symbol) {
-        line.lines(left).forEach(points -> pen.stroke(symbol.colour(pen), points));
+    private void line(Pen pen, Trace line, String colour) {
+        line.lines(left).forEach(points -> pen.stroke(colour, points));
         drawn.add(line);
     }
 
@@ -199,32 +197,11 @@ public final class ChartBrush {
         captions.add(new Caption(texts, new Box(from, to, floor - LEAST, floor), Symbol.STALL));
     }
 
-    /** A strip along an edge of the chart: the upper one for the quorum, and the lower one for clients. */
-    private void spell(Pen pen, Spell spell, boolean isAlone) {
-        Clock clock = chart.log().clock();
-        LogChart.Place from = new LogChart.Place(spell.from(), clock.offsetAt(spell.from()));
-        LogChart.Place until = new LogChart.Place(spell.until(), clock.offsetAt(spell.until()) + 1);
-        if (isInView(from, until)) {
-            double right = Math.max(x(until), LEAST);
-            double y = spell.symbol() == Symbol.STALL ? top - ABOVE + 1 : bottom;
-            Box strip = new Box(Math.min(x(from), right - LEAST), right, y, y + LEAST);
-            pen.titled(spell.field()::value,
-                () -> spell.symbol().draw(pen, left + strip.left(), y, strip.right() - strip.left(), LEAST));
-            taken.add(strip);
-            // A long caption could be taken for that of a neighbour.
-            List<String> texts = spell.captions();
-            Caption own = new Caption(isAlone ? texts : texts.subList(texts.size() - 1, texts.size()), strip, spell.symbol());
-            if (captions.stream().noneMatch(near -> near.texts().equals(own.texts()) && near.about().distanceTo(strip) < REACH)) {
-                captions.add(own);
-            }
-        }
-    }
-
     private void side(Pen pen, LogChart.Side side, Trace line) {
         double from = x(side.log().from());
         double to = x(side.log().until());
         double highest = line.known().min().orElse(y(side.log().until().offset()));
-        String colour = side.isRoutine() ? Symbol.ROUTINE.textColour(pen) : Symbol.LOST.colour(pen);
+        String colour = side.isRoutine() ? Symbol.ROUTINE.inkColour(pen) : Symbol.LOST.colour(pen);
         pen.titled(() -> side.captions().stream().findFirst().orElse("the earlier log"), () -> {
             if (to - from >= LEAST) {
                 line.lines(left).forEach(points -> pen.dashes(colour, points));
@@ -267,7 +244,7 @@ public final class ChartBrush {
             Optional<Box> place = places(caption.about(), FigureBrush.width(text)).filter(this::isFree).findFirst();
             if (place.isPresent()) {
                 taken.add(place.get());
-                pen.caption(left + place.get().left(), place.get().bottom() - 2.5, text, caption.symbol().textColour(pen));
+                pen.caption(left + place.get().left(), place.get().bottom() - 2.5, text, caption.symbol().inkColour(pen));
                 return;
             }
         }

@@ -6,6 +6,7 @@ import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Pen;
+import kraftaudit.audit.views.timeline.Symbol;
 
 /**
  * Draws a number of partitions over time, with a scale up to the greatest number in view. A column of pixels shows the greatest
@@ -89,7 +90,9 @@ public final class CountChart {
             double height = Math.max(LEAST_TROUBLE, height(item));
             double baseline = height > Picture.LABEL_SIZE + 4 ? bottom - 4 : bottom - height - 3;
             if (Widths.of(number, Picture.LABEL_SIZE) + 8 <= width) {
-                pen.text(left + x + 4, baseline, number, Pen.Type.LABEL, Pen.Align.LEFT);
+                Symbol symbol = Look.drawn(item, 0).symbol().orElseThrow();
+                pen.caption(left + x + 4, baseline, number,
+                    height > Picture.LABEL_SIZE + 4 ? symbol.textColour(pen) : symbol.inkColour(pen));
             }
         });
     }

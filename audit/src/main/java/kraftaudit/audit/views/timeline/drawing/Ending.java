@@ -22,6 +22,7 @@ import kraftaudit.audit.views.timeline.LaneItem;
 import kraftaudit.audit.views.timeline.LeaderFigure;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Pen;
+import kraftaudit.audit.views.timeline.SpanFigure;
 import kraftaudit.audit.views.timeline.StateFigure;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Symbol;
@@ -62,6 +63,8 @@ public record Ending(Map<String, List<LaneItem>> byRow) {
         // A row has room for one bar, and an emergency says more than the state of its broker.
         byRow.values().stream().filter(lasts -> lasts.stream().anyMatch(last -> last.item().kind().isFailure()))
             .forEach(lasts -> lasts.removeIf(last -> !last.item().kind().isFailure()));
+        byRow.values().stream().filter(lasts -> lasts.getLast().lane().shows(SpanFigure.class))
+            .forEach(lasts -> lasts.subList(0, lasts.size() - 1).clear());
         return new Ending(byRow);
     }
 
@@ -111,6 +114,8 @@ public record Ending(Map<String, List<LaneItem>> byRow) {
 
     private static boolean belongs(Figure figure, Item item, Timeline timeline, Lane lane) {
         return switch (figure) {
+            case SpanFigure bar -> bar.span().lasts() && item.timestampTo() >= timeline.clock().last()
+                && isShort(timeline, lane, item);
             case StateFigure bar -> bar.isLast() && bar.state().outage().isPresent();
             case LeaderFigure bar -> bar.isLast() && (bar.symbol().isAlarm() || isShort(timeline, lane, item));
             case ChangeFigure _, CheckFigure _, IncidentFigure _, BreakFigure _ ->
@@ -119,7 +124,7 @@ public record Ending(Map<String, List<LaneItem>> byRow) {
     }
 
     private static boolean isShort(Timeline timeline, Lane lane, Item item) {
-        return takesLessThan(SHORT, timeline, lane, item);
+        return takesLessThan(lane.shows(SpanFigure.class) ? SHORT_FOR_VOTERS : SHORT, timeline, lane, item);
     }
 
     private static boolean takesLessThan(double share, Timeline timeline, Lane lane, Item item) {
@@ -181,8 +186,9 @@ public record Ending(Map<String, List<LaneItem>> byRow) {
             }
             look.draw(pen, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : bar, high, item, 1);
             if (!mark && !folded) {
-                pen.text(axisEnd + GAP + 6, baseline, words(item), look.isDotted() ? Pen.Type.LABEL_ON_DOTS : Pen.Type.LABEL,
-                    Pen.Align.LEFT);
+                look.symbol().ifPresentOrElse(sign -> pen.caption(axisEnd + GAP + 6, baseline, words(item), sign.textColour(pen)),
+                    () -> pen.text(axisEnd + GAP + 6, baseline, words(item),
+                        look.isDotted() ? Pen.Type.LABEL_ON_DOTS : Pen.Type.LABEL, Pen.Align.LEFT));
             }
         }
         if (!lasts.isEmpty() && lasts.get(0).item().kind().isFinding() && !folded) {

@@ -17,9 +17,9 @@ import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.LeaderFigure;
 import kraftaudit.audit.views.timeline.Pen;
+import kraftaudit.audit.views.timeline.SpanFigure;
 import kraftaudit.audit.views.timeline.StateFigure;
 import kraftaudit.audit.views.timeline.Symbol;
-import kraftaudit.reader.batch.Sorted;
 
 /**
  * Draws a lane of {@link Figure}s. Bars are at the bottom of their row.
@@ -61,16 +61,21 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
         return gutter + viewport.width();
     }
 
-    void bands(double top, double bottom) {
-        // Its upper edge lies on the ruler.
-        inView().forEach(band -> widened(band, LEAST_BAND, top - 3, bottom - top + 3));
+    /** A strip on the lower edge of the ruler. */
+    void bands(double top) {
+        inView().forEach(band -> widened(band, LEAST_BAND, top - 3, 3));
     }
 
     void row(Row row, double y, double height) {
         boolean isTall = height >= BAR_ROW + MARK_ROW;
         if (!lane.shows(ChangeFigure.class)) {
             double bar = Math.min(Symbol.BAR, height - 4);
-            bars(y + height - bar - 2, bar, marksOnBars(row, isTall));
+            List<SpanBrush.Extent> taken = covered(row, isTall);
+            if (lane.shows(SpanFigure.class)) {
+                new SpanBrush(pen, lane, viewport, gutter).draw(y + height - bar - 2, bar, taken);
+            } else {
+                bars(y + height - bar - 2, bar, taken);
+            }
         } else if (isTall) {
             marks(y + 1, true);
         } else if (row.shows(StateFigure.class)) {
@@ -80,17 +85,22 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
         }
     }
 
-    /** Their places in ascending order. Captions keep clear of them. */
-    private double[] marksOnBars(Row row, boolean isTall) {
+    /** What the marks and the later lanes of a row cover, from left to right. Captions keep clear of it. */
+    private List<SpanBrush.Extent> covered(Row row, boolean isTall) {
         Axis axis = viewport.axis();
-        return row.lanes().stream().filter(other -> other.shows(ChangeFigure.class) ? !isTall : !other.hasFigures())
-            .flatMapToDouble(other -> other.between(axis, viewport.from(), viewport.to()).stream()
-                .mapToDouble(mark -> x(other.from(mark, axis)))).sorted().toArray();
+        List<Lane> later = row.lanes().subList(row.lanes().indexOf(lane) + 1, row.lanes().size());
+        Stream<SpanBrush.Extent> marks = later.stream()
+            .filter(other -> other.shows(ChangeFigure.class) ? !isTall : !other.hasFigures())
+            .flatMap(other -> other.between(axis, viewport.from(), viewport.to()).stream().map(mark -> x(other.from(mark, axis))))
+            .map(x -> new SpanBrush.Extent(x - Symbol.MARK / 2, x + Symbol.MARK / 2));
+        return Stream.concat(marks, later.stream().filter(other -> other.shows(SpanFigure.class))
+            .flatMap(other -> new SpanBrush(pen, other, viewport, gutter).covered().stream()))
+            .sorted(Comparator.comparingDouble(SpanBrush.Extent::left)).toList();
     }
 
     // ---- bars ----
 
-    private void bars(double top, double height, double[] marks) {
+    private void bars(double top, double height, List<SpanBrush.Extent> marks) {
         List<Placed> all = inView();
         List<Placed> slivers = new ArrayList<>();
         int first = 0;
@@ -117,17 +127,18 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
         pen.titled(bar.figure::tooltip, () -> bar.symbol().draw(pen, left, top, width, height));
     }
 
-    private void bar(Placed bar, double top, double height, double[] marks) {
+    private void bar(Placed bar, double top, double height, List<SpanBrush.Extent> marks) {
         pen.titled(bar.figure::tooltip, () -> {
             bar.symbol().draw(pen, bar.left, top, Math.max(1, bar.width() - 1), height);
             if (bar.width() >= DENSE) {
-                caption(bar.symbol(), bar.figure.captions(), widestPart(bar.left, bar.right, marks), top, height);
+                caption(bar.symbol(), bar.figure.captions(), new SpanBrush.Extent(bar.left, bar.right).beside(marks), top,
+                    height);
             }
         });
     }
 
     /** One bar with a count. A red line along its lower edge shows where there was an outage. */
-    private void crowd(List<Placed> run, double top, double height, double[] marks) {
+    private void crowd(List<Placed> run, double top, double height, List<SpanBrush.Extent> marks) {
         double left = run.getFirst().left;
         double width = run.getLast().right - left;
         String words = counted(run);
@@ -135,7 +146,7 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
             Symbol.CROWDED.draw(pen, left, top, width, height);
             run.stream().filter(bar -> bar.symbol().isAlarm()).mapToLong(bar -> Math.round(bar.left / 2) * 2).distinct()
                 .forEach(x -> pen.fill(x, top + height - 3, 2, 3, Symbol.LOST.colour(pen)));
-            caption(Symbol.CROWDED, List.of(words), widestPart(left, left + width, marks), top, height);
+            caption(Symbol.CROWDED, List.of(words), new SpanBrush.Extent(left, left + width).beside(marks), top, height);
         });
     }
 
@@ -145,29 +156,13 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
             return Names.count(counts.getOrDefault(Symbol.PLAIN, 0L) + counts.getOrDefault(Symbol.SPLIT, 0L), "election");
         }
         List<String> parts = Stream.of(Symbol.LEADER, Symbol.DOWN).filter(counts::containsKey)
-            .map(symbol -> symbol.words() + " " + Names.count(counts.get(symbol), "time")).toList();
+            .map(symbol -> (symbol == Symbol.DOWN ? "down " : "leader ") + Names.count(counts.get(symbol), "time")).toList();
         return parts.isEmpty() ? Names.count(run.size(), "change") : String.join(", ", parts);
     }
 
-    private record Room(double left, double width) {
-    }
-
-    /** The widest part of a bar that has no mark on it. */
-    private static Room widestPart(double left, double right, double[] marks) {
-        Room widest = new Room(left, 0);
-        double free = left;
-        for (int i = Sorted.first(marks.length, at -> marks[at] > left - Symbol.MARK); i < marks.length && free < right; i++) {
-            double mark = marks[i];
-            double width = Math.min(right, mark - Symbol.MARK / 2) - free;
-            widest = width > widest.width ? new Room(free, width) : widest;
-            free = Math.max(free, mark + Symbol.MARK / 2);
-        }
-        return right - free > widest.width ? new Room(free, right - free) : widest;
-    }
-
-    private void caption(Symbol symbol, List<String> captions, Room room, double top, double height) {
-        double left = room.left;
-        double width = room.width;
+    private void caption(Symbol symbol, List<String> captions, SpanBrush.Extent room, double top, double height) {
+        double left = room.left();
+        double width = room.width();
         if (height >= Symbol.BAR) {
             fitting(captions, width - PADDING).ifPresent(text -> {
                 double margin = Math.min(PADDING, (width - width(text)) / 2);
@@ -255,7 +250,7 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
     /** Which of several figures on the same pixels is shown and selected. */
     static int weight(Symbol symbol) {
         if (symbol.isAlarm()) {
-            return 3;
+            return symbol == Symbol.DEGRADED ? 3 : 4;
         }
         return symbol == Symbol.ABORTED || symbol == Symbol.UNDECIDED || symbol == Symbol.STALLED ? 2 : 1;
     }
@@ -270,7 +265,7 @@ record FigureBrush(Pen pen, Lane lane, Viewport viewport, double gutter) {
                 .thenComparingDouble(item -> Math.min(place - lane.from(item, axis), lane.to(item, axis) - place)));
     }
 
-    private static Optional<String> fitting(List<String> captions, double room) {
+    static Optional<String> fitting(List<String> captions, double room) {
         // Most texts are too long even if all their letters are narrow, which is quicker to see than their width.
         return captions.stream().filter(text -> text.length() * NARROWEST_LETTER <= room && width(text) <= room).findFirst();
     }

@@ -1,12 +1,14 @@
 package kraftaudit.audit.views.timeline.drawing;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.views.timeline.Group;
 
 /**
@@ -18,9 +20,8 @@ import kraftaudit.audit.views.timeline.Group;
 public record Layout(List<Line> lines, double height) {
     private static final double HEADING = 22;
     private static final double FOLDED = 10;
-    /** Width of the heading of a closed group, and how many of them fit below the names of the rows. */
-    private static final double CLOSED = 64;
-    private static final int BESIDE = 3;
+    /** The headings of closed groups stand side by side, in lines of this width. */
+    private static final double CLOSED_WIDTH = 800;
 
     public Layout {
         lines = List.copyOf(lines);
@@ -48,9 +49,9 @@ public record Layout(List<Line> lines, double height) {
      * @param hidden keys of the rows that are left out
      */
     public record Choice(List<String> pinned, List<String> order, Set<String> folded, Set<String> hidden) {
-        /** Every row in its usual place, with levels and records folded. */
-        public static final Choice DEFAULT =
-            new Choice(List.of(), List.of(), Set.of(Group.LEVELS.name(), Group.RECORDS.name()), Set.of());
+        /** Every row in its usual place, with all groups folded. The rows on top of the picture belong to none. */
+        public static final Choice DEFAULT = new Choice(List.of(), List.of(),
+            Stream.of(Group.values()).map(Group::name).collect(Collectors.toSet()), Set.of());
 
         public Choice {
             pinned = List.copyOf(pinned);
@@ -79,34 +80,32 @@ public record Layout(List<Line> lines, double height) {
             if (choice.hidden().contains(row.key()) || choice.pinned().contains(row.key())) {
                 continue;
             }
-            boolean heading = row.group() != Group.FINDINGS && row.group() != Group.QUORUM;
-            if (heading && choice.folded().contains(row.group().name())) {
+            if (choice.folded().contains(row.group().name())) {
                 closed.add(row.group());
                 continue;
             }
-            if (row.group() != group && heading) {
+            if (row.group() != group) {
                 lines.add(new Line(row.group(), Optional.empty(), 0, Double.MAX_VALUE, y, HEADING, false, false));
                 y += HEADING;
             }
             group = row.group();
             y = add(lines, row, y, choice, false);
         }
-        int beside = 0;
+        double left = 0;
         for (Group its : closed) {
-            double left = beside % BESIDE * CLOSED;
-            lines.add(new Line(its, Optional.empty(), left, left + CLOSED, y, HEADING, true, false));
-            beside++;
-            if (beside % BESIDE == 0 || beside == closed.size()) {
-                y += HEADING;
-            }
+            double width = Math.ceil(Widths.of(its.folded(), Picture.LABEL_SIZE)) + 28;
+            y += left + width > CLOSED_WIDTH ? HEADING : 0;
+            left = left + width > CLOSED_WIDTH ? 0 : left;
+            lines.add(new Line(its, Optional.empty(), left, left + width, y, HEADING, true, false));
+            left += width;
         }
-        return new Layout(lines, y);
+        return new Layout(lines, y + (closed.isEmpty() ? 0 : HEADING));
     }
 
-    /** The same without the sign of a pin on some rows: it is only for those that the user has pinned. */
-    public Layout withoutPins(Collection<String> keys) {
-        return new Layout(lines.stream().map(line -> line.row().filter(row -> keys.contains(row.key())).isEmpty() ? line
-            : new Line(line.group, line.row, line.left, line.right, line.y, line.height, line.folded, false)).toList(), height);
+    /** Only some of the lines at the top, or all but some at the bottom. */
+    public Layout only(Predicate<Line> wanted) {
+        List<Line> kept = lines.stream().filter(wanted).toList();
+        return new Layout(kept, kept.stream().mapToDouble(line -> line.y() + line.height()).max().orElse(0));
     }
 
     private static int rank(Choice choice, Row row) {

@@ -21,6 +21,7 @@ import kraftaudit.audit.views.timeline.LaneItem;
 import kraftaudit.audit.views.timeline.LogChart;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Pen;
+import kraftaudit.audit.views.timeline.SpanFigure;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.Timeline;
@@ -88,7 +89,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         double last = Math.min(to, top + layout.height());
         if (last > top) {
             timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class))
-                .forEach(lane -> new FigureBrush(pen, lane, viewport, gutter).bands(top, last));
+                .forEach(lane -> new FigureBrush(pen, lane, viewport, gutter).bands(top));
             timeline.lanes().stream().filter(lane -> lane.shows(BreakFigure.class))
                 .forEach(lane -> new FigureBrush(pen, lane, viewport, gutter).undone(top, last));
         }
@@ -97,14 +98,14 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             pen.line(x, Math.max(from, top), x, last, Pen.Rule.GRID);
         }
         double endingWidth = ending.width();
-        boolean amongControllers = false;
+        int part = 0;
         for (Layout.Line line : layout.lines()) {
             double y = top + line.y();
-            boolean isController = line.row().filter(Row::isOfController).isPresent();
-            if (isController != amongControllers) {
+            int its = line.row().filter(_ -> line.pinned()).map(Row::part).orElse(-1);
+            if (its != part && line.left() == 0 && line.y() > 0) {
                 pen.line(12, y, gutter + viewport.width(), y, Pen.Rule.BORDER);
             }
-            amongControllers = isController;
+            part = its;
             if (y + line.height() < from || y > to) {
                 continue;
             }
@@ -124,8 +125,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
 
     private void heading(Pen pen, Layout.Line line, double y) {
         pen.open(line.group().title());
-        pen.text(line.left() + 12, y + 16, (line.folded() ? "▸ " : "▾ ") + line.group().title(),
-            line.folded() ? Pen.Type.DETAIL : Pen.Type.HEADING, Pen.Align.LEFT);
+        pen.text(line.left() + 12, y + 16, (line.folded() ? "▸ " : "▾ ") + line.group().folded(),
+            line.folded() ? Pen.Type.LABEL : Pen.Type.HEADING, Pen.Align.LEFT);
         pen.close();
     }
 
@@ -146,7 +147,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
 
     private void chart(Pen pen, Layout.Line line, Row row, double y) {
         pen.open(row.title());
-        pen.text(14, y + 14, (line.pinned() ? "• " : "") + row.title(), Pen.Type.NAME, Pen.Align.LEFT);
+        pen.text(14, y + 14, row.title(), Pen.Type.NAME, Pen.Align.LEFT);
         ChartBrush brush = new ChartBrush(row.chart().orElseThrow(), viewport, gutter, y, line.height());
         brush.key(pen);
         pen.clip(gutter, y, viewport.width(), line.height());
@@ -160,17 +161,18 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     private void row(Pen pen, Layout.Line line, Row row, double y, double endingWidth) {
         pen.open(row.name());
         if (!line.folded()) {
-            double room = gutter - 24;
+            double indent = row.has(Subject.Type.PARTITION) ? 26 : 14;
+            double room = gutter - 10 - indent;
             double baseline = y + line.height() - barRow(row, line) / 2 + 4;
-            String name = (line.pinned() ? "• " : "") + row.title();
+            String name = row.title();
             if (Widths.of(name, 12) <= room) {
-                pen.text(14, baseline, name, Pen.Type.NAME, Pen.Align.LEFT);
+                pen.text(indent, baseline, name, Pen.Type.NAME, Pen.Align.LEFT);
             } else {
-                detail(pen, name, 14, baseline, room);
+                detail(pen, row.isOfPartitions() ? shortened(name, room) : name, indent, baseline, room);
             }
             double left = Widths.of(name, 12) + 12;
-            if (room - left > LEAST_DETAIL) {
-                detail(pen, row.detail(), 14 + left, baseline, room - left);
+            if (room - left > LEAST_DETAIL && !row.isOfPartitions()) {
+                detail(pen, row.detail(), indent + left, baseline, room - left);
             }
         }
         Optional<CountChart> chart = row.lanes().stream().filter(lane -> CountChart.draws(lane) && !line.folded()).findFirst()
@@ -183,10 +185,15 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         if (chart.isPresent()) {
             chart.get().columns(pen);
         } else {
-            if (!row.isOfController()) {
+            if (row.hasTrack()) {
+                track(pen, y, line.height(), true);
+            } else if (!row.isOfController()) {
                 pen.line(gutter, middle, gutter + viewport.width(), middle, Pen.Rule.BASE);
             }
             row.lanes().forEach(lane -> lane(pen, words, lane, line, y));
+            if (row.has(Subject.Type.PARTITION) && row.detail().isEmpty()) {
+                track(pen, y, line.height(), false);
+            }
         }
         boolean isOfVoters = row.isOfMain() && row.has(Subject.Type.VOTER_SETS);
         if ((row.has(Subject.Type.BROKER) || isOfVoters) && viewport.axis() == Axis.TIME) {
@@ -195,7 +202,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 .mapToLong(Item::timestampTo).reduce(timeline.clock().last(), Math::max);
             double from = Math.max(0, viewport.x(known));
             double to = Math.min(viewport.width(), viewport.x(timeline.timeTo()));
-            if (to - from > MARK) {
+            if (to - from > MARK && !endsWithFault(row)) {
                 Symbol.UNKNOWN.draw(pen, gutter + from, y + GRAIN, to - from, line.height() - 2 * GRAIN);
             }
         }
@@ -205,12 +212,37 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         if (isOfVoters) {
             StallBars.draw(pen, timeline, viewport, gutter, y, line.height());
         }
-        words.forEach(its -> pen.text(its.x(), its.y(), its.text(), its.type(), its.align()));
+        words.forEach(its -> its.draw(pen));
         chart.ifPresent(its -> its.numbers(pen));
         pen.unclip();
         double bars = barRow(row, line);
         ending.draw(pen, row, gutter + viewport.width(), endingWidth, y + line.height() - bars, bars, line.folded());
         pen.close();
+    }
+
+    /** Long names of topics and partitions differ at their end. */
+    private static String shortened(String name, double room) {
+        int start = 0;
+        while (start < name.length() && Widths.of((start > 0 ? "…" : "") + name.substring(start), DETAIL_SIZE) > room) {
+            start++;
+        }
+        return (start > 0 ? "…" : "") + name.substring(start);
+    }
+
+    /** The grey bar of a row that only has items for trouble. It is hatched where no copy has the log. */
+    private void track(Pen pen, double y, double height, boolean withGrey) {
+        Axis axis = viewport.axis();
+        double bar = Math.min(Symbol.BAR, height - 4);
+        for (Lane voters : timeline.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS)).toList()) {
+            for (Item set : voters.between(axis, viewport.from(), viewport.to())) {
+                double from = Math.max(0, viewport.x(voters.from(set, axis)));
+                double to = Math.min(viewport.width(), viewport.x(voters.to(set, axis)));
+                boolean isUncopied = set.kind() == Kind.UNKNOWN && !(set.fact() instanceof Fact.Changing);
+                if (isUncopied || withGrey) {
+                    (isUncopied ? Symbol.UNKNOWN : Symbol.PLAIN).draw(pen, gutter + from, y + height - bar - 2, to - from, bar);
+                }
+            }
+        }
     }
 
     /** The height of a row without the marks above its bars. */
@@ -233,12 +265,21 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         }
     }
 
+    private static boolean endsWithFault(Row row) {
+        return row.lanes().stream().flatMap(lane -> lane.figures().stream())
+            .anyMatch(figure -> figure instanceof SpanFigure fault && fault.span().lasts());
+    }
+
     private void lane(Pen pen, List<Words> words, Lane lane, Layout.Line line, double y) {
         if (lane.items().isEmpty()) {
             return;
         }
         Row row = line.row().orElseThrow();
         if (lane.hasFigures()) {
+            if (lane.shows(SpanFigure.class) && !words.isEmpty()) {
+                new SpanBrush(pen, lane, viewport, gutter).covered()
+                    .forEach(bar -> words.replaceAll(its -> its.beside(bar.left(), bar.right())));
+            }
             new FigureBrush(pen, lane, viewport, gutter).row(row, y, line.height());
             return;
         }
@@ -248,11 +289,18 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     }
 
     /** A label that waits until all bars of its row are drawn. */
-    private record Words(double x, double y, double width, String text, Pen.Type type, Pen.Align align) {
+    private record Words(double x, double y, double width, String text, Pen.Type type, Pen.Align align,
+        Optional<Symbol> on) {
+        /** On a bar of strong colour, it has the colour that goes with that. */
+        void draw(Pen pen) {
+            on.filter(symbol -> symbol.isAlarm() || symbol == Symbol.ROUTINE).filter(_ -> !text.isEmpty()).ifPresentOrElse(
+                symbol -> pen.caption(x, y, text, symbol.textColour(pen)), () -> pen.text(x, y, text, type, align));
+        }
+
         /** Nothing, if a shape of a later lane covers a part of it. */
         Words beside(double from, double to) {
             double left = align == Pen.Align.RIGHT ? x - width : x;
-            return left >= to || left + width <= from ? this : new Words(x, y, 0, "", type, align);
+            return left >= to || left + width <= from ? this : new Words(x, y, 0, "", type, align, on);
         }
     }
 
@@ -412,7 +460,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         }
 
         private void write(double x, double baseline, String text, Pen.Type type, Pen.Align align) {
-            words.add(new Words(x, baseline, Widths.of(text, LABEL_SIZE), text, type, align));
+            words.add(new Words(x, baseline, Widths.of(text, LABEL_SIZE), text, type, align, look.symbol()));
         }
 
         /** Puts the text to the right of the shape if there is room, or else on it, or else to its left. */
@@ -457,6 +505,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             Optional<LaneItem> on = hit(lane, x - gutter);
             // The user aims at a mark or an item with more weight, not at the bar behind it.
             if (on.isPresent() && (best.isEmpty() || on.get().item().kind().isMark()
+                || on.get().lane().shows(SpanFigure.class)
                 || on.get().item().weight() >= best.get().item().weight())) {
                 best = on;
             }

@@ -11,15 +11,18 @@ import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.account.SpanWords;
+import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.BreakFigure;
 import kraftaudit.audit.views.timeline.CheckFigure;
+import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Figure;
-import kraftaudit.audit.views.timeline.IncidentFigure;
+import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.LeaderFigure;
 import kraftaudit.audit.views.timeline.Look;
-import kraftaudit.audit.views.timeline.Spell;
+import kraftaudit.audit.views.timeline.SpanFigure;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Symbol;
 import kraftaudit.audit.views.timeline.Timeline;
@@ -31,27 +34,52 @@ public final class QuorumView {
         Look.BOOTSTRAP, Look.RECORD);
     /** More items of one lane show no new look. */
     private static final int ENOUGH = 10_000;
+    /** An ordinary election takes no longer. */
+    private static final long ELECTION_MS = 5_000;
     /** The window asks again after each filter, and most of its lanes stay the same. */
     private static final Map<Lane, Set<Look>> LOOKS = Collections.synchronizedMap(new WeakHashMap<>());
 
     private QuorumView() {
     }
 
-    /** The committed voters, the cluster id check, the leader and the controllers of each side, and the chart. */
-    public static List<Row> top(List<Row> rows) {
+    /**
+     * The committed voters, the cluster id check, the commits and the voters to spare. Then the topics that took no writes,
+     * and the nodes that a picture is about. Each side of a split has its own voters, leader and controllers.
+     */
+    public static List<Row> top(List<Row> rows, Spotlight spotlight) {
         List<Row> leaders = rows.stream().filter(row -> row.shows(LeaderFigure.class)).toList();
+        boolean isSplit = leaders.size() > 1;
         List<Row> top = new ArrayList<>(votersOf(Optional.empty(), rows));
-        // Both sides of a split that lasts have rows of their own.
-        rows.stream().filter(row -> row.shows(BreakFigure.class) && leaders.size() == 1).forEach(top::add);
+        rows.stream().filter(row -> row.shows(BreakFigure.class) && !isSplit).forEach(top::add);
         rows.stream().filter(row -> row.shows(CheckFigure.class)).forEach(top::add);
-        for (Row leader : leaders) {
+        rows.stream().filter(row -> row.has(Subject.Type.COMMITS) || row.has(Subject.Type.MARGIN) && !isSplit).forEach(top::add);
+        leaders.stream().filter(leader -> !isSplit && saysMoreThanCommits(leader, rows)).forEach(top::add);
+        rows.stream().filter(Row::isOfPartitions).forEach(top::add);
+        for (Row leader : isSplit ? leaders : List.<Row>of()) {
             top.addAll(votersOf(leader.onlyOn(), rows));
             top.add(leader);
             rows.stream().filter(row -> row.isOfController() && row.detail().equals(leader.detail())).forEach(top::add);
         }
-        rows.stream().filter(Row::isOfController).forEach(top::add);
-        rows.stream().filter(Row::hasCurve).forEach(top::add);
+        rows.stream().filter(row -> row.isOfController() && spotlight.has(row)).forEach(top::add);
+        spotlight.brokersAmong(rows).forEach(top::add);
+        rows.stream().filter(row -> spotlight.hasChart() && !isSplit && (row.hasCurve() || isOfUndoneChanges(row)))
+            .forEach(top::add);
         return top.stream().distinct().toList();
+    }
+
+    /** Whether it has a time without a leader, or a second leader, that the lane of the commits does not show. */
+    private static boolean saysMoreThanCommits(Row leader, List<Row> rows) {
+        Lane own = leader.lanes().getFirst();
+        List<Lane> commits = rows.stream().filter(row -> row.has(Subject.Type.COMMITS)).map(row -> row.lanes().getFirst())
+            .toList();
+        return own.items().stream().filter(bar -> own.figure(bar).orElseThrow().symbol().isAlarm()).anyMatch(bar ->
+            commits.stream().allMatch(lane -> lane.between(Axis.TIME, bar.timestampFrom(), bar.timestampTo()).isEmpty())
+                && (bar.timestampTo() - bar.timestampFrom() > ELECTION_MS || bar == own.items().getLast()));
+    }
+
+    private static boolean isOfUndoneChanges(Row row) {
+        return row.group() == Group.CLUSTER && (row.onlyOn().isPresent()
+            || row.lanes().getFirst().items().stream().limit(1).anyMatch(item -> item.fact() instanceof Fact.Undone));
     }
 
     private static List<Row> votersOf(Optional<List<String>> branch, List<Row> rows) {
@@ -60,14 +88,17 @@ public final class QuorumView {
 
     /** The symbols for the legend of a layout. */
     public static List<Symbol> symbols(Timeline timeline, Layout layout) {
-        Stream<Symbol> ofFigures = Stream
-            .concat(lanes(layout), timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class)))
-            .flatMap(lane -> lane.figures().stream()).map(Figure::symbol);
+        Stream<Symbol> ofFigures = lanes(layout).flatMap(lane -> lane.figures().stream()).flatMap(QuorumView::symbols);
         Stream<Symbol> ofOthers = used(layout).flatMap(look -> look.symbol().stream());
         Stream<Symbol> ofStalls = StallBars.of(timeline).stream().map(stall -> Symbol.STALL);
-        Stream<Symbol> ofChart = Spell.between(timeline, 0, Double.MAX_VALUE).stream().map(Spell::symbol);
-        return Stream.of(ofFigures, ofOthers, ofStalls, ofChart).flatMap(Function.identity()).distinct()
+        return Stream.of(ofFigures, ofOthers, ofStalls).flatMap(Function.identity()).distinct()
             .filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
+    }
+
+    private static Stream<Symbol> symbols(Figure figure) {
+        boolean isHatched = figure instanceof SpanFigure bar && bar.symbol().isAlarm() && (!bar.isCertain()
+            || !SpanWords.isExact(bar.span().from()) || bar.span().until().filter(end -> !SpanWords.isExact(end)).isPresent());
+        return isHatched ? Stream.of(figure.symbol(), Symbol.WENT_DOWN) : Stream.of(figure.symbol());
     }
 
     /** The looks that follow the symbols in the legend. */

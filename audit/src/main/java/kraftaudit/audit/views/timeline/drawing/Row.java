@@ -13,6 +13,7 @@ import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.LeaderFigure;
 import kraftaudit.audit.views.timeline.LogChart;
+import kraftaudit.audit.views.timeline.SpanFigure;
 import kraftaudit.audit.views.timeline.StateFigure;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
@@ -47,6 +48,11 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
         }
         if (hasCurve()) {
             return "metadata log";
+        }
+        if (isOfPartitions()) {
+            // The other topics, or the other partitions of one, have their number as the detail.
+            return !detail.isEmpty() ? detail + (has(Subject.Type.TOPIC) ? " more topics" : " more partitions")
+                : has(Subject.Type.TOPIC) ? name : name.substring(name.indexOf(' ') + 1);
         }
         int end = name.length() - detail.length();
         boolean said = !detail.isEmpty() && end > 1 && name.endsWith(detail);
@@ -85,14 +91,28 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
     /** Whether it is about the main branch. Copies and findings say themselves what is proven. */
     boolean isOfMain() {
         return group != Group.FINDINGS && group != Group.COPIES && onlyOn().isEmpty() && !isOfController()
-            && !shows(LeaderFigure.class);
+            && !shows(LeaderFigure.class) && !hasTrack() && !isOfPartitions() && !shows(SpanFigure.class);
     }
 
-    boolean shows(Class<? extends Figure> type) {
+    public boolean isOfPartitions() {
+        return has(Subject.Type.TOPIC) || has(Subject.Type.PARTITION);
+    }
+
+    /** Whether it only has bars for trouble, or for some of the time. */
+    boolean hasTrack() {
+        return has(Subject.Type.COMMITS) || has(Subject.Type.MARGIN) || has(Subject.Type.TOPIC);
+    }
+
+    /** A line parts the quorum, the topics and the nodes on top of a picture. */
+    int part() {
+        return isOfPartitions() ? 1 : isOfController() || has(Subject.Type.BROKER) ? 2 : 0;
+    }
+
+    public boolean shows(Class<? extends Figure> type) {
         return lanes.stream().anyMatch(lane -> lane.shows(type));
     }
 
-    boolean isOfController() {
+    public boolean isOfController() {
         return shows(StateFigure.class) || shows(ChangeFigure.class);
     }
 

@@ -68,7 +68,7 @@ final class ItemWords {
             case LEVEL, LEADER, CONTROLLER_STATE, INCIDENT, BREAK, CHECK_NOT_APPLICABLE, ONLINE, FENCED,
                 STARTING_OR_STOPPING -> capital(lane.row()) + " is " + item.label();
             case DEAD_BRANCH -> "From here on, " + lane.copy() + " diverges from the main branch";
-            case SILENCE -> capital(item.label());
+            case SILENCE, FAULT -> capital(item.label());
             default -> capital(lane.subject().is(Subject.Type.CLUSTER) ? item.label()
                 : (lane.copy().isEmpty() ? lane.row() : lane.copy()) + ": " + item.label());
         };

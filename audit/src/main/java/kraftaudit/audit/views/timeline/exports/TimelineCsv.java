@@ -19,7 +19,9 @@ public final class TimelineCsv {
         .with("lane", row -> row.lane().name(), "The line of the timeline that it is on.")
         .with("kind", row -> row.item().kind(), "The type of item, such as EPOCH, VOTERS, or BREAK for a restore, "
             + "a wipe or a split. The controllers' lanes have LEADER, CONTROLLER_STATE, VOTER_CHANGE and INCIDENT, and the "
-            + "cluster id check has CHECK_PASSED, CHECK_FAILED, CHECK_UNDECIDED and CHECK_NOT_APPLICABLE.")
+            + "cluster id check has CHECK_PASSED, CHECK_FAILED, CHECK_UNDECIDED and CHECK_NOT_APPLICABLE. "
+            + "The account of the incidents has FAULT, COMMITS_HELD_UP, VOTERS_TO_SPARE and NO_WRITES. They cover all the time "
+            + "in which they can have held, and their offsets are estimates.")
         .with("offset_from", row -> row.item().isPlaced() ? row.item().offsetFrom() : "", "Its first offset.")
         .with("offset_to", row -> row.item().isPlaced() ? row.item().offsetTo() : "", "The offset after its last one.")
         .with("timestamp_from", row -> Times.iso(row.item().timestampFrom()), "When it began.")

@@ -40,6 +40,7 @@ public final class TimelineText {
                 Kind.DEAD_BRANCH,
         Kind.GAP, Kind.DAMAGE, Kind.CHECKPOINT, Kind.UNPROVEN, Kind.VIOLATION, Kind.IRREGULAR, Kind.NOTE,
         Kind.SILENCE, Kind.LEADERLESS, Kind.UNDER_MIN_ISR, Kind.UNCLEAN_LEADER, Kind.ONLINE, Kind.FENCED,
+        Kind.FAULT,
         Kind.STARTING_OR_STOPPING, Kind.CREATED, Kind.CHANGED, Kind.DELETED);
 
     private TimelineText() {
@@ -162,6 +163,7 @@ public final class TimelineText {
             // Single voters and the other features are on the lanes and in the CSV.
             boolean each = switch (lane.subject().type()) {
                 case VOTER, FEATURE -> false;
+                case BROKER -> true;
                 default -> !lane.hasFigures();
             };
             for (Item item : lane.items()) {

@@ -1,7 +1,6 @@
 package kraftaudit.audit.views.timeline.lanes;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -9,12 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Locator;
-import kraftaudit.audit.rules.controllers.Controllers;
-import kraftaudit.audit.rules.controllers.Outage;
+import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.audit.views.timeline.Clock;
 import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Group;
@@ -23,11 +21,11 @@ import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.Troubles;
 import kraftaudit.audit.views.timeline.drawing.Row;
+import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
-import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Origin;
 
 /** A lane for each broker. Pictures show the brokers of incidents, and one lane for all the others. */
@@ -54,65 +52,48 @@ public final class BrokerLanes {
         Map<Integer, List<Health.BrokerPhase>> phases = new TreeMap<>();
         analysis.health().brokers().forEach(phase -> phases.computeIfAbsent(phase.broker(), id -> new ArrayList<>()).add(phase));
         Set<Integer> order = new LinkedHashSet<>();
-        Map<Integer, List<Episode>> trouble = new HashMap<>();
-        for (Incident incident : analysis.unplanned()) {
-            order.addAll(phases.size() > FEW ? incident.brokers() : List.of());
-            incident.of(Episode.Type.BROKER_DOWN).forEach(down -> trouble.computeIfAbsent(down.node(), id -> new ArrayList<>())
-                .add(down));
-        }
+        Accounts.of(analysis).incidents().stream().filter(_ -> phases.size() > FEW).flatMap(incident -> incident.faults()
+            .stream())
+            .forEach(fault -> order.addAll(fault.nodes()));
+        Troubles troubles = Troubles.of(analysis);
+        Map<Integer, List<Fault>> down = Accounts.of(analysis).faults().stream().filter(Fault::isDown)
+            .collect(Collectors.groupingBy(fault -> fault.nodes().getFirst()));
         order.retainAll(phases.keySet());
         order.addAll(phases.keySet());
         return order.stream().map(id -> ClusterLanes.lane(Subject.Type.BROKER, "broker " + id, clock,
-            withDowntimes(items(phases.get(id), ClusterLanes.during(trouble.getOrDefault(id, List.of())),
-                ClusterLanes.end(analysis), copy), Controllers.downtimes(analysis, id), clock))).toList();
+            items(phases.get(id), troubles, ClusterLanes.end(analysis), copy).stream()
+                .flatMap(bar -> withoutDowntimes(bar, down.getOrDefault(id, List.of()), clock)).toList())).toList();
     }
 
     /** The metadata calls a silent broker online until its session expires, and for as long as the quorum has no leader. */
-    private static List<Item> withDowntimes(List<Item> bars, List<Outage> downtimes, Clock clock) {
-        List<Item> items = new ArrayList<>();
-        for (Item bar : bars) {
-            Item rest = bar;
-            for (int i = 0; bar.kind() == Kind.ONLINE && i < downtimes.size(); i++) {
-                Outage down = downtimes.get(i);
-                boolean hasEnded = down.type() == Outage.Type.DOWN;
-                // A frozen process can be killed before it goes on.
-                long next = hasEnded || i + 1 == downtimes.size() ? Outage.OPEN : downtimes.get(i + 1).from();
-                long from = Math.max(rest.timestampFrom(), down.from());
-                long until = Math.min(rest.timestampTo(), Math.min(down.until(), next));
-                if (until - from >= SHORTEST_DOWNTIME_MS) {
-                    items.add(part(rest, rest.timestampFrom(), from, clock));
-                    Item gone = part(rest, from, until, clock);
-                    items.add(new Item(Kind.FENCED, gone.offsetFrom(), gone.offsetTo(), from, until, Optional.empty(),
-                        hasEnded ? "down, but not fenced yet" : "frozen, but not fenced", Locator.offset("", -1)));
-                    rest = part(rest, until, rest.timestampTo(), clock);
-                    rest = hasEnded && down.from() > bar.timestampFrom() ? restarted(rest) : rest;
-                }
-            }
-            if (rest == bar || rest.timestampFrom() < rest.timestampTo()) {
-                items.add(rest);
+    private static Stream<Item> withoutDowntimes(Item bar, List<Fault> faults, Clock clock) {
+        List<Item> parts = new ArrayList<>();
+        long free = bar.timestampFrom();
+        for (Fault fault : bar.kind() == Kind.ONLINE ? faults : List.<Fault>of()) {
+            long from = Math.max(free, fault.span().core().first());
+            long until = Math.min(bar.timestampTo(), fault.span().core().last());
+            if (until - from >= SHORTEST_DOWNTIME_MS) {
+                parts.add(part(bar, free, from, clock));
+                // A new process is only online after a registration of its own, which ends the bar.
+                free = fault.hasEnded() && from > bar.timestampFrom() ? bar.timestampTo() : until;
             }
         }
-        return items;
-    }
-
-    /** A new process is only online after a registration of its own, which ends the bar. */
-    private static Item restarted(Item bar) {
-        return new Item(Kind.STARTING_OR_STOPPING, bar.offsetFrom(), bar.offsetTo(), bar.timestampFrom(), bar.timestampTo(),
-            Optional.empty(), "started again, but not registered yet", Locator.offset("", -1));
+        return parts.isEmpty() ? Stream.of(bar) : Stream.concat(parts.stream(), Stream.of(part(bar, free, bar.timestampTo(),
+            clock)))
+            .filter(part -> part.timestampFrom() < part.timestampTo());
     }
 
     private static Item part(Item bar, long from, long until, Clock clock) {
         long first = from == bar.timestampFrom() ? bar.offsetFrom() : offsetIn(bar, from, clock);
         long end = until == bar.timestampTo() ? bar.offsetTo() : offsetIn(bar, until, clock);
-        return new Item(bar.kind(), first, Math.max(first, end), from, until, bar.status(), bar.label(), bar.locator(), 1,
-            bar.planned(), bar.fact());
+        return bar.over(first, Math.max(first, end), from, until);
     }
 
     private static long offsetIn(Item bar, long time, Clock clock) {
-        return Math.max(bar.offsetFrom(), Math.min(bar.offsetTo(), (long) clock.offsetAt(time) + 1));
+        return Math.clamp((long) clock.offsetAt(time) + 1, bar.offsetFrom(), bar.offsetTo());
     }
 
-    private static List<Item> items(List<Health.BrokerPhase> phases, LongPredicate inTrouble, Origin end, String copy) {
+    private static List<Item> items(List<Health.BrokerPhase> phases, Troubles troubles, Origin end, String copy) {
         List<Item> items = new ArrayList<>();
         for (int i = 0; i < phases.size(); i++) {
             Broker.Phase phase = phases.get(i).phase();
@@ -127,22 +108,23 @@ public final class BrokerLanes {
                 };
                 items.add(new Item(kind, first, until.offset(), from.timestamp(), until.timestamp(), Optional.empty(),
                     phase.name().toLowerCase(Locale.ROOT).replace('_', ' '), Locator.offset(copy, first), 1, phase.isDown()
-                    && !inTrouble.test(from.offset()), new Fact.Phase(phase)));
+                    && troubles.spare(from.timestamp(), from.timestamp()), new Fact.Phase(phase)));
             }
         }
         return items;
     }
 
     static boolean isOne(Lane lane) {
-        return lane.subject().is(Subject.Type.BROKER) && !lane.items().isEmpty();
+        return lane.subject().is(Subject.Type.BROKER) && !lane.items().isEmpty() && !lane.hasFigures();
     }
 
     /** The brokers that need no lane of their own; empty in a small cluster. */
     public static Optional<Others> others(Timeline timeline) {
         List<Lane> rest = new ArrayList<>(timeline.lanes().stream().filter(BrokerLanes::isOne).toList());
         int all = rest.size();
-        Set<String> withErrors = timeline.lanes().stream().filter(lane -> lane.subject().is(Subject.Type.TEXT_LOG)
-            && lane.items().stream().anyMatch(item -> item.kind() == Kind.LOGGED_ERROR)).map(Lane::row)
+        Set<String> withErrors = timeline.lanes().stream().filter(lane -> lane.group() == Group.CLUSTER
+            && lane.items().stream().anyMatch(item -> item.kind() == Kind.LOGGED_ERROR || item.kind() == Kind.FAULT
+                && !item.planned())).map(Lane::row)
             .collect(Collectors.toSet());
         rest.removeAll(rest.stream().filter(lane -> withErrors.contains(lane.row())
             || lane.items().stream().anyMatch(item -> item.kind() != Kind.ONLINE

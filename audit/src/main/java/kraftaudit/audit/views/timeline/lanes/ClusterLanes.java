@@ -3,10 +3,7 @@ package kraftaudit.audit.views.timeline.lanes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.LongPredicate;
 import java.util.function.ToIntFunction;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
@@ -22,6 +19,7 @@ import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.Troubles;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
@@ -73,8 +71,8 @@ public final class ClusterLanes {
         List<Lane> lanes = new ArrayList<>();
         silences().ifPresent(lanes::add);
         lanes.addAll(BrokerLanes.of(analysis, clock, copy));
-        lanes.add(lane("partitions without leader", clock, counts(Kind.LEADERLESS, Episode.Type.OFFLINE, Health.Count::offline)));
-        lanes.add(lane("partitions below min ISR", clock, counts(Kind.UNDER_MIN_ISR, Episode.Type.BELOW_MIN_ISR,
+        lanes.add(lane("partitions without leader", clock, counts(Kind.LEADERLESS, Health.Count::offline)));
+        lanes.add(lane("partitions below min ISR", clock, counts(Kind.UNDER_MIN_ISR,
             Health.Count::belowMinIsr)));
         lanes.add(lane("unclean leaders", clock, uncleanLeaders(analysis.health().episodes(), copy)));
         lanes.add(lane(CHANGES, clock, changes));
@@ -140,9 +138,9 @@ public final class ClusterLanes {
     }
 
     /** An item for each number of partitions, as high as its share of the greatest. */
-    private List<Item> counts(Kind kind, Episode.Type type, ToIntFunction<Health.Count> number) {
+    private List<Item> counts(Kind kind, ToIntFunction<Health.Count> number) {
         List<Health.Count> counts = analysis.health().counts();
-        LongPredicate inTrouble = during(analysis.unplanned().stream().flatMap(incident -> incident.of(type).stream()).toList());
+        Troubles troubles = Troubles.of(analysis);
         double most = counts.stream().mapToInt(number).max().orElse(1);
         List<Item> items = new ArrayList<>();
         int first = 0;
@@ -155,7 +153,7 @@ public final class ClusterLanes {
                     long ended = next == counts.size() ? -1 : until.timestamp();
                     items.add(new Item(kind, offset(from), until.offset(), from.timestamp(), ended, Optional.empty(),
                         English.count(count, "partition") + " " + kind.words(), Locator.offset(copy, offset(from)), count / most,
-                        !inTrouble.test(until.offset() - 1), new Fact.Partitions(count)));
+                        troubles.spare(from.timestamp(), from.timestamp()), new Fact.Partitions(count)));
                 }
                 first = next;
             }
@@ -172,18 +170,5 @@ public final class ClusterLanes {
     static Origin end(Analysis analysis) {
         Origin last = analysis.coverage().until().orElse(analysis.last());
         return new Origin(last.offset() + 1, last.epoch(), last.timestamp(), false);
-    }
-
-    /** Whether one of these episodes is under way at an offset. */
-    static LongPredicate during(List<Episode> episodes) {
-        TreeMap<Long, Long> ends = new TreeMap<>();
-        episodes.forEach(episode -> ends.merge(episode.from().offset(), episode.ended().map(end -> end.at().offset())
-            .orElse(Long.MAX_VALUE), Math::max));
-        long latest = 0;
-        for (Map.Entry<Long, Long> entry : ends.entrySet()) {
-            latest = Math.max(latest, entry.getValue());
-            entry.setValue(latest);
-        }
-        return offset -> ends.floorKey(offset) != null && offset <= ends.floorEntry(offset).getValue();
     }
 }

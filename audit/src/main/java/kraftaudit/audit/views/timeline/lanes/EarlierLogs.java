@@ -23,11 +23,13 @@ import kraftaudit.audit.views.timeline.CheckFigure;
 import kraftaudit.audit.views.timeline.Clock;
 import kraftaudit.audit.views.timeline.Fact;
 import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.LeaderFigure;
+import kraftaudit.audit.views.timeline.SpanFigure;
 import kraftaudit.audit.views.timeline.StateFigure;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
@@ -43,7 +45,6 @@ import kraftaudit.replay.lineage.Lineage;
  * @param isUndone whether the earlier log had left a common past by then, so that its records were undone
  */
 public record EarlierLogs(Timeline present, Timeline earlier, Interval time, long fork, boolean isUndone) {
-
     /**
      * @param timeline that of a generation. Only the present one gets other logs
      * @param reportOn gives the report on another generation
@@ -135,7 +136,8 @@ public record EarlierLogs(Timeline present, Timeline earlier, Interval time, lon
                     own -> others.set(others.indexOf(own), joined(own, changes)), () -> others.add(changes));
             }
         }
-        List<Lane> all = Stream.concat(lanes.values().stream(), others.stream()).filter(lane -> !lane.items().isEmpty())
+        List<Lane> all = Stream.concat(lanes.values().stream(), others.stream()).filter(lane -> !lane.items().isEmpty()
+            || lane.subject().is(Subject.Type.COMMITS))
             .sorted(Comparator.comparing(Lane::group)).toList();
         return new Timeline(present.clusterId(), all, present.offsetFrom(), present.offsetTo(),
             Math.min(present.timeFrom(), time.first()), present.timeTo(), present.clock());
@@ -143,9 +145,9 @@ public record EarlierLogs(Timeline present, Timeline earlier, Interval time, lon
 
     /** Whether the lane goes on in the other log. */
     private static boolean continues(Lane lane) {
-        return lane.subject().isMain(Subject.Type.VOTER_SETS) || lane.subject().onlyOn().isEmpty()
-            && (lane.shows(LeaderFigure.class) || lane.shows(StateFigure.class) || lane.shows(ChangeFigure.class)
-                || lane.shows(BreakFigure.class));
+        boolean isOfQuorum = lane.group() != Group.CLUSTER && lane.hasFigures() && !lane.shows(CheckFigure.class);
+        return lane.subject().isMain(Subject.Type.VOTER_SETS) || lane.subject().is(Subject.Type.COMMITS)
+            || isOfQuorum && lane.subject().onlyOn().isEmpty();
     }
 
     /** Both can have a break, and a text log can show a voter change in both. */
@@ -205,7 +207,7 @@ public record EarlierLogs(Timeline present, Timeline earlier, Interval time, lon
         return switch (figure) {
             case LeaderFigure bar -> new LeaderFigure(bar.period(), false, bar.isSplit(), bar.isCalm());
             case StateFigure bar -> new StateFigure(bar.state(), false, bar.isCalm());
-            case ChangeFigure _, CheckFigure _, IncidentFigure _, BreakFigure _ -> figure;
+            case ChangeFigure _, CheckFigure _, IncidentFigure _, BreakFigure _, SpanFigure _ -> figure;
         };
     }
 

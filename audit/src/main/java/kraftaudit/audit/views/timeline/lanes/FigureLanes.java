@@ -10,7 +10,6 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Locator;
-import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.rules.catalogue.UndoneChanges;
@@ -24,7 +23,6 @@ import kraftaudit.audit.views.timeline.ChangeFigure;
 import kraftaudit.audit.views.timeline.Clock;
 import kraftaudit.audit.views.timeline.Clocks;
 import kraftaudit.audit.views.timeline.Figure;
-import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.LeaderFigure;
@@ -36,7 +34,6 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.changes.QuorumChanges;
@@ -51,11 +48,13 @@ final class FigureLanes {
     private final QuorumTable table;
     private final List<QuorumChange> changes;
     private final Troubles troubles;
+    private final AccountLanes account;
     /** When the first split began; -1 if there was none. */
     private final long splitAt;
     private final List<Lane> lanes = new ArrayList<>();
 
-    private FigureLanes(Analysis analysis, QuorumTable table, Clocks clocks) {
+    private FigureLanes(Analysis analysis, QuorumTable table, Clocks clocks, AccountLanes account) {
+        this.account = account;
         this.clocks = clocks;
         this.table = table;
         this.analysis = analysis;
@@ -66,10 +65,10 @@ final class FigureLanes {
             .orElse(-1);
     }
 
-    static List<Lane> of(Analysis analysis, QuorumTable table, Clocks clocks) throws IOException {
-        FigureLanes figures = new FigureLanes(analysis, table, clocks);
+    static List<Lane> of(Analysis analysis, QuorumTable table, Clocks clocks, AccountLanes account) throws IOException {
+        FigureLanes figures = new FigureLanes(analysis, table, clocks, account);
         figures.quorum(table.controllers().sides().stream().map(side -> side.dividedAt(figures.splitAt)).toList());
-        figures.incidents();
+        figures.add(account.incidents());
         figures.breaks();
         return figures.lanes;
     }
@@ -86,6 +85,7 @@ final class FigureLanes {
                 Subject subject = Subject.ofVoter(controller.getKey());
                 add(subject, row, row, detail, clocks.of(side.branch()),
                     states(controller.getValue(), side.branch(), offsets));
+                add(account.ofController(controller.getKey(), detail, controller.getValue()));
                 add(subject, row, "voter changes of " + row, detail, clocks.main(), marks(subject.voter(), onMain));
             }
         }
@@ -122,7 +122,11 @@ final class FigureLanes {
         for (int i = 0; i < states.size(); i++) {
             ControllerState state = states.get(i);
             Figure figure = new StateFigure(state, i == states.size() - 1, troubles.spare(state.from(), state.until()));
-            bars.put(bar(figure, state.from(), state.until(), branch, offsets), figure);
+            // Tables keep the outage. In a picture, the fault of the account lies over the role alone.
+            bars.put(bar(figure, state.from(), state.until(), branch, offsets), !account.tells(state, i == states.size() - 1)
+                ? figure
+                : new StateFigure(new ControllerState(state.node(), state.from(), state.until(), state.role(), Optional.empty()),
+                    i == states.size() - 1, true));
         }
         return bars;
     }
@@ -176,17 +180,6 @@ final class FigureLanes {
             .map(copy -> Locator.offset(copy.id().name(), offset)).findFirst().orElse(none);
     }
 
-    private void incidents() {
-        Map<Item, Figure> bands = new LinkedHashMap<>();
-        for (Incident incident : analysis.unplanned().stream().filter(one -> !Accounts.isOfOtherLog(one, analysis)).toList()) {
-            Figure figure = new IncidentFigure(incident);
-            long from = Math.max(0, incident.from().offset());
-            bands.put(new Item(figure.kind(), from, Math.max(from, incident.until().offset()), incident.began(),
-                incident.until().timestamp(), Optional.empty(), figure.title(), Locator.offset("", -1)), figure);
-        }
-        add(Subject.of(Subject.Type.CLUSTER), "incidents", "incidents", "", clocks.main(), bands);
-    }
-
     /** A restore covers the time whose records it took back. A break outside this log is drawn at its nearer end. */
     private void breaks() throws IOException {
         Map<Item, Figure> marks = new LinkedHashMap<>();
@@ -214,8 +207,12 @@ final class FigureLanes {
     }
 
     private void add(Subject subject, String row, String name, String detail, Clock clock, Map<Item, Figure> figures) {
-        if (!figures.isEmpty()) {
-            lanes.add(new Lane(subject, row, name, detail, clock, figures));
+        add(new Lane(subject, row, name, detail, clock, figures));
+    }
+
+    private void add(Lane lane) {
+        if (lane.hasFigures()) {
+            lanes.add(lane);
         }
     }
 }

@@ -17,10 +17,12 @@ import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.LeaderFigure;
 import kraftaudit.audit.views.timeline.LogChart;
+import kraftaudit.audit.views.timeline.SpanFigure;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.health.Health;
 import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
@@ -68,20 +70,33 @@ public final class TimelineBuilder {
         QuorumTable table = QuorumTable.of(report);
         List<Item> findings = FindingItems.of(report).stream().map(this::placedByTime).toList();
         List<Lane> ofLog = logLanes(() -> LogChart.of(table, clocks));
+        AccountLanes account = new AccountLanes(report.analysis(), clocks.main());
         List<Lane> ofCluster = ClusterLanes.of(analysis, ofLog, clocks.main());
-        List<Lane> figures = FigureLanes.of(report.analysis(), table, clocks);
-        // The axis covers the metadata log, and the time without a leader after it. Figures can begin earlier, by the text logs.
-        long end = figures.stream().filter(lane -> lane.shows(LeaderFigure.class)).flatMap(lane -> lane.items().stream())
+        List<Lane> committed = CommittedLane.among(ofLog, table);
+        List<Lane> figures = joined(ofAccount(account, report.analysis(), committed),
+            FigureLanes.of(report.analysis(), table, clocks, account));
+        // The axis covers the metadata log, and the trouble after it. Figures can begin earlier, by the text logs.
+        long end = figures.stream().filter(lane -> lane.shows(LeaderFigure.class) || lane.shows(SpanFigure.class))
+            .flatMap(lane -> lane.items().stream())
             .mapToLong(Item::timestampTo).filter(LogClock::isTime).max().orElse(0);
         Timeline axis = timeline(joined(findings(findings), ofLog, ofCluster)).until(end);
 
         List<QuorumChange> changes = QuorumChanges.of(report.analysis().quorum()).all();
         return axis.withLanes(joined(
             findings(findings.stream().map(finding -> FindingItems.atLostChange(finding, changes)).toList()),
-            CommittedLane.among(ofLog, table),
-            ofCluster,
-            figures,
+            committed, ofCluster, figures,
             List.of(CheckLane.of(table, clocks.main()))));
+    }
+
+    private List<Lane> ofAccount(AccountLanes account, Analysis analysis, List<Lane> committed) {
+        if (clocks.main().isEmpty()) {
+            return List.of();
+        }
+        return joined(List.of(account.commits()),
+            committed.stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS)).map(account::margin).toList(),
+            new TopicLanes(analysis, clocks.main()).of(TopicOutages.of(analysis).topics()),
+            analysis.health().brokers().stream().map(Health.BrokerPhase::broker).distinct().sorted().map(account::ofBroker)
+                .filter(Lane::hasFigures).toList());
     }
 
     private List<Lane> logLanes(Supplier<LogChart> chart) {

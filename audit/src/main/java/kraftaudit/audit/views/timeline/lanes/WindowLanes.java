@@ -1,15 +1,11 @@
 package kraftaudit.audit.views.timeline.lanes;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
@@ -28,6 +24,7 @@ import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Subject;
 import kraftaudit.audit.views.timeline.Timeline;
+import kraftaudit.audit.views.timeline.Troubles;
 import kraftaudit.audit.views.timeline.drawing.CountChart;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -71,6 +68,12 @@ public final class WindowLanes {
         emergencies.forEach((row, mark) ->
             addToRow(lanes, Subject.Type.CLUSTER, row, "emergency of " + row, timeline.clock(), List.of(mark)));
         return timeline.withLanes(ordered(lanes));
+    }
+
+    /** The same axis with other lanes of topics and partitions. */
+    public static Timeline withTopics(Timeline timeline, List<Lane> topics) {
+        return timeline.withLanes(ordered(Stream.concat(topics.stream(), timeline.lanes().stream()
+            .filter(lane -> !lane.subject().is(Subject.Type.TOPIC) && !lane.subject().is(Subject.Type.PARTITION))).toList()));
     }
 
     /** Leaves out the lane of the cluster id check. */
@@ -147,9 +150,7 @@ public final class WindowLanes {
             steps.merge(episode.from(), 1, Integer::sum);
             steps.merge(episode.until(ClusterLanes.end(analysis)), -1, Integer::sum);
         }
-        Set<Episode> unplanned = Collections.newSetFromMap(new IdentityHashMap<>());
-        analysis.unplanned().forEach(incident -> unplanned.addAll(incident.episodes()));
-        LongPredicate inTrouble = ClusterLanes.during(episodes.stream().filter(unplanned::contains).toList());
+        Troubles troubles = Troubles.of(analysis);
         List<Item> items = new ArrayList<>();
         int count = 0;
         for (Map.Entry<Origin, Integer> step : steps.entrySet()) {
@@ -159,7 +160,7 @@ public final class WindowLanes {
             if (count > 0 && until != null && until.offset() > from) {
                 items.add(new Item(kind, from, until.offset(), step.getKey().timestamp(), until.timestamp(), Optional.empty(),
                     English.count(count, "partition") + " " + kind.words(), Locator.offset(copy, from), 1,
-                    !inTrouble.test(until.offset() - 1), new Fact.Partitions(count)));
+                    troubles.spare(step.getKey().timestamp(), step.getKey().timestamp()), new Fact.Partitions(count)));
             }
         }
         return items;

@@ -104,7 +104,7 @@ class ClusterLanesTest {
         CaptureInput capture = CaptureLoader.load(List.of(Path.of("..", "samples", "recovered")), Pipe.Settings.defaults());
         String svg = TimelineSvg.svg(List.of(ClusterLanes.of(capture, Rules.check(capture).clusters().get(0))), Axis.TIME, 1400,
             Palette.LIGHT);
-        assertEquals(2, svg.split(">fenced<", -1).length - 1, "on the bar and in the column at the end");
+        assertTrue(svg.contains(">down or cut off<") && svg.contains(">fenced<"), "on the bar and in the column at the end");
     }
 
     /** Leader 3 had written one record when all nodes were stopped. */

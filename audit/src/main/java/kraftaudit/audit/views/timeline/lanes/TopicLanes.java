@@ -1,0 +1,200 @@
+package kraftaudit.audit.views.timeline.lanes;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.views.timeline.Clock;
+import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.audit.views.timeline.Lane;
+import kraftaudit.audit.views.timeline.SpanFigure;
+import kraftaudit.audit.views.timeline.Subject;
+import kraftaudit.audit.views.timeline.Symbol;
+import kraftaudit.replay.account.facts.PartitionSpell;
+import kraftaudit.replay.account.facts.Span;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.state.Entity;
+
+/** A lane for each topic with the times in which it took no writes, and lanes for the partitions of a topic. */
+public final class TopicLanes {
+    /** A picture begins with this many topics. One more lane stands for the others. */
+    public static final int FIRST_TOPICS = 3;
+    public static final String TOPIC = "topic ";
+    public static final String OTHER_TOPICS = "other topics";
+    public static final String OTHER_PARTITIONS = "other partitions of ";
+
+    /** Brokers act on a record within this time, so two spells that are no further apart had no break between them. */
+    private static final long SEAMLESS_MS = 1_000;
+
+    /**
+     * The leader and the ISR of a partition from a time on.
+     *
+     * @param leader such as {@code leader 11}
+     */
+    public record State(long from, String leader, String isr) {
+    }
+
+    private final TopicOutages outages;
+    private final SpanBars bars;
+
+    public TopicLanes(Analysis analysis, Clock clock) {
+        outages = TopicOutages.of(analysis);
+        bars = new SpanBars(clock, Accounts.of(analysis).filesEnd());
+    }
+
+    /** The lanes of a picture that cannot be unfolded. */
+    public List<Lane> of(List<String> topics) {
+        int shown = shown(topics.size(), FIRST_TOPICS);
+        return Stream.concat(topics.stream().limit(shown).map(this::topic), others(topics.subList(shown, topics.size())).stream())
+            .toList();
+    }
+
+    /** A lane for the others would be no shorter than that of the last one. */
+    public static int shown(int all, int wanted) {
+        return all <= wanted + 1 ? all : wanted;
+    }
+
+    public Lane topic(String name) {
+        return bars.lane(Subject.of(Subject.Type.TOPIC), TOPIC + name, TOPIC + name, "",
+            figures("Topic " + name, outages.of(name), outages.longestOf(name)));
+    }
+
+    /** Empty if there are none. */
+    public Optional<Lane> others(List<String> topics) {
+        Map<PartitionSpell, List<Entity>> bySpell = new IdentityHashMap<>();
+        topics.forEach(topic -> outages.of(topic)
+            .forEach(part -> bySpell.computeIfAbsent(part.spell(), _ -> new ArrayList<>()).addAll(part.partitions())));
+        List<TopicOutages.Part> parts = bySpell.entrySet().stream()
+            .map(spell -> new TopicOutages.Part(spell.getKey(), spell.getValue())).toList();
+        return topics.stream().findAny().map(_ -> bars.lane(Subject.of(Subject.Type.TOPIC), OTHER_TOPICS, OTHER_TOPICS,
+            Names.number(topics.size()), figures(Names.count(topics.size(), "other topic"), parts, List.of())));
+    }
+
+    /** Spells that follow each other without a break share a bar. */
+    private List<SpanFigure> figures(String subject, List<TopicOutages.Part> parts, List<Span> longest) {
+        record Sort(boolean isRoutine, boolean isCertain) {
+        }
+        Map<Sort, List<TopicOutages.Part>> open = new HashMap<>();
+        Map<Sort, Span> spans = new HashMap<>();
+        List<SpanFigure> figures = new ArrayList<>();
+        for (TopicOutages.Part part : parts.stream()
+            .sorted(Comparator.comparingLong((TopicOutages.Part its) -> its.spell().span().from().earliest())
+                .thenComparing(its -> its.spell().state())).toList()) {
+            Sort sort = new Sort(part.spell().isRoutine(), part.spell().isCertain());
+            Span span = part.spell().span();
+            if (spans.containsKey(sort) && span.from().earliest() > spans.get(sort).end().earliest() + SEAMLESS_MS) {
+                figures.add(figure(subject, open.remove(sort), spans.remove(sort), longest));
+            }
+            open.computeIfAbsent(sort, _ -> new ArrayList<>()).add(part);
+            spans.merge(sort, span, Span::with);
+        }
+        open.keySet().stream().sorted(Comparator.comparing(Sort::isRoutine).thenComparing(Sort::isCertain))
+            .forEach(sort -> figures.add(figure(subject, open.get(sort), spans.get(sort), longest)));
+        return figures;
+    }
+
+    /** Its length is that of the worst partition, as in the headline. The bar is longer if they failed one after another. */
+    private SpanFigure figure(String subject, List<TopicOutages.Part> parts, Span span, List<Span> longest) {
+        PartitionSpell worst = parts.stream().map(TopicOutages.Part::spell).min(Comparator.comparing(PartitionSpell::state))
+            .orElseThrow();
+        String count = Names.count(parts.stream().flatMap(part -> part.partitions().stream()).distinct().count(), "partition");
+        String what = worst.isCertain() ? "no writes" : "perhaps no writes";
+        String acks = parts.stream().allMatch(part -> part.spell().state().stopsAllClients()) ? "" : " with acks=all";
+        String length = longest.stream().filter(its -> !worst.isRoutine() && its.from().earliest() >= span.from().earliest()
+            && its.end().latest() <= span.end().latest()).findFirst().map(its -> " " + bars.length(its)).orElse("");
+        return new SpanFigure(Kind.NO_WRITES, symbol(worst), span, worst.isCertain(),
+            List.of(count + ": " + what + acks + length, what + acks + length, what + length, what),
+            subject + ": " + what + acks + " to " + count, bars.fields(span, worst.evidence()), Optional.of(worst.evidence()));
+    }
+
+    private static Symbol symbol(PartitionSpell spell) {
+        return spell.isRoutine() ? Symbol.ROUTINE : spell.state().stopsAllClients() ? Symbol.DOWN : Symbol.DEGRADED;
+    }
+
+    // ---- partitions ----
+
+    /**
+     * The numbers of a topic's partitions. Those that took no writes for the longest part of a time come first.
+     *
+     * @param count how many it has at the end
+     */
+    public int[] worstFirst(String topic, int count, Interval time) {
+        List<TopicOutages.Part> parts = outages.of(topic);
+        long[] lengths = new long[Math.max(count,
+            parts.stream().flatMap(part -> part.partitions().stream()).mapToInt(Entity::partition).max().orElse(-1) + 1)];
+        for (TopicOutages.Part part : parts) {
+            Span span = part.spell().span();
+            if (!part.spell().isRoutine() && span.possible().overlaps(time)) {
+                long length = 1 + (part.spell().isCertain() ? span.atLeast(bars.filesEnd()) : 0);
+                part.partitions().forEach(partition -> lengths[partition.partition()] += length);
+            }
+        }
+        return IntStream.range(0, lengths.length).boxed().sorted(Comparator.comparingLong(number -> -lengths[number]))
+            .mapToInt(Integer::intValue).toArray();
+    }
+
+    /**
+     * Two lanes on one row for each partition: its leader and its ISR, and over them its outages.
+     *
+     * @param states by the number of the partition, in the order of the rows
+     */
+    public List<Lane> partitions(String topic, SequencedMap<Integer, List<State>> states) {
+        Map<Integer, List<SpanFigure>> spells = new HashMap<>();
+        outages.of(topic).forEach(part -> part.partitions().stream().filter(its -> states.containsKey(its.partition()))
+            .forEach(its -> spells.computeIfAbsent(its.partition(), _ -> new ArrayList<>()).add(figure(its, part.spell()))));
+        Subject subject = Subject.of(Subject.Type.PARTITION);
+        return states.keySet().stream().flatMap(number -> {
+            String row = "partition " + topic + "-" + number;
+            return Stream.of(bars.lane(subject, row, row, "", figures(row, states.get(number))),
+                bars.lane(subject, row, "outages of " + row, "", spells.getOrDefault(number, List.of())));
+        }).toList();
+    }
+
+    /** A row without bars, for the partitions that have no row yet. */
+    public Lane otherPartitions(String topic, int count) {
+        return bars.lane(Subject.of(Subject.Type.PARTITION), OTHER_PARTITIONS + topic, OTHER_PARTITIONS + topic,
+            Names.number(count), List.of());
+    }
+
+    private List<SpanFigure> figures(String row, List<State> states) {
+        return IntStream.range(0, states.size()).filter(i -> !states.get(i).leader().isEmpty()).mapToObj(i -> {
+            State state = states.get(i);
+            long until = i + 1 < states.size() ? states.get(i + 1).from() : bars.clock().last();
+            String both = state.leader() + ", " + state.isr();
+            return SpanBars.usual(Kind.PARTITION_STATE, new Interval(state.from(), Math.max(state.from(), until)),
+                List.of(both, state.leader()), "P" + row.substring(1) + ": " + both);
+        }).toList();
+    }
+
+    private SpanFigure figure(Entity partition, PartitionSpell spell) {
+        List<String> captions = captions(spell);
+        return new SpanFigure(Kind.NO_WRITES, symbol(spell), spell.span(), spell.isCertain(), captions,
+            "Partition " + partition.name() + ": " + captions.getFirst(), bars.fields(spell.span(), spell.evidence()),
+            Optional.of(spell.evidence()));
+    }
+
+    /** What a spell meant for one partition, the longest words first. */
+    public static List<String> captions(PartitionSpell spell) {
+        List<Integer> lacked = spell.faults().stream().filter(fault -> !fault.isOfLink()).map(fault -> fault.nodes().getFirst())
+            .distinct().sorted().toList();
+        // The follower that a write waits for can be cut off from a leader that is at fault.
+        boolean namesOne = lacked.size() == 1 && spell.faults().getFirst().isDown();
+        List<String> words = switch (spell.state()) {
+            case NO_LEADER -> List.of("no leader");
+            case LEADER_DOWN -> List.of(namesOne ? "its leader " + lacked.getFirst() + " was down" : "no working leader",
+                "no leader");
+            case REFUSES -> List.of("below min ISR, acks=all refused", "below min ISR");
+            case WAITS -> List.of("acks=all waited" + (namesOne ? " for broker " + lacked.getFirst() : ""), "waited");
+        };
+        return words.stream().map(text -> (spell.isCertain() ? "" : "perhaps ") + text).toList();
+    }
+}

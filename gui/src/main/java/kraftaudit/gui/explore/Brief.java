@@ -1,0 +1,87 @@
+package kraftaudit.gui.explore;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.facts.account.Glance;
+import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.lineage.BreakWords;
+import kraftaudit.audit.facts.nodes.Nodes;
+import kraftaudit.audit.print.English;
+import kraftaudit.audit.print.Names;
+import kraftaudit.audit.print.Times;
+import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.views.timeline.BreakFigure;
+import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.lineage.Break;
+
+/**
+ * What the top of the window says about a story: a headline, and the fields that answer the first questions.
+ *
+ * @param fields only those that the files give
+ */
+public record Brief(String headline, List<Glance.Field> fields) {
+    /** Empty unless it is a diagnosis, or an incident of the account. */
+    public static Optional<Brief> of(Story story, Explorer explorer) {
+        Analysis analysis = explorer.analysis();
+        Optional<Figure> broken = explorer.quorumMarks().breakOf(story).flatMap(explorer.quorumMarks()::figure);
+        if (story.account().isPresent()) {
+            IncidentAccount account = story.account().get();
+            // A diagnosis that is not over says how things stand now.
+            return Optional.of(new Brief(story.diagnosis().filter(its -> its.urgency() != Urgency.OVER
+                || !Accounts.didHarm(account))
+                .map(Diagnosis::summary).orElseGet(() -> PostMortem.headline(account, analysis)),
+                new Glance(account, analysis).fields()));
+        }
+        return story.diagnosis().map(diagnosis -> new Brief(diagnosis.summary(), fields(diagnosis, broken, explorer)));
+    }
+
+    private static List<Glance.Field> fields(Diagnosis diagnosis, Optional<Figure> broken, Explorer explorer) {
+        QuorumMarks marks = explorer.quorumMarks();
+        return switch (broken.or(() -> marks.splitOf(diagnosis)).or(() -> marks.changeOf(diagnosis).flatMap(marks::figure))
+            .orElse(null)) {
+            case BreakFigure mark -> ofBreak(mark, diagnosis);
+            case ChangeFigure mark -> mark.fields().stream().filter(field -> !field.name().equals("Offset"))
+                .map(field -> field(field.name(), field.value())).toList();
+            case null, default -> ofDiagnosis(diagnosis, explorer.analysis());
+        };
+    }
+
+    private static Glance.Field field(String name, String value) {
+        return new Glance.Field(name, "", English.sentences(List.of(value)).replaceFirst("\\.+$", ""));
+    }
+
+    private static List<Glance.Field> ofBreak(BreakFigure mark, Diagnosis diagnosis) {
+        Break event = mark.event();
+        List<Glance.Field> fields = new ArrayList<>();
+        fields.add(field("Cause", BreakWords.label(event) + ": " + BreakWords.change(event)));
+        fields.add(field(mark.undidTime() ? "When" : "Began", Times.second(diagnosis.time().orElse(event.time()))));
+        Interval time = mark.undidTime() ? event.undoneTime() : event.during();
+        if (!time.hasEnd()) {
+            fields.add(field("Lasted", "until the files end"));
+        } else if (Times.isTime(time.first())) {
+            fields.add(field(mark.undidTime() ? "Time undone" : "Lasted", Times.lasted(time.last() - time.first())));
+        }
+        fields.add(field("Affected", "the metadata of the cluster"));
+        mark.undone().stream().findFirst().or(() -> BreakWords.loss(event)).ifPresent(lost -> fields.add(field("Lost", lost)));
+        return fields;
+    }
+
+    private static List<Glance.Field> ofDiagnosis(Diagnosis diagnosis, Analysis analysis) {
+        List<Glance.Field> fields = new ArrayList<>();
+        diagnosis.shortWhy().stream().findFirst().ifPresent(why -> fields.add(field("Why", why)));
+        diagnosis.time().ifPresent(time -> fields.add(field("Began", Times.second(time))));
+        if (!diagnosis.partitions().isEmpty()) {
+            fields.add(field("Affected", Names.count(diagnosis.partitions().size(), "partition")));
+        } else if (!diagnosis.nodes().isEmpty()) {
+            fields.add(field("Affected", Nodes.of(analysis).brief(diagnosis.nodes())));
+        }
+        return fields;
+    }
+}
