@@ -225,7 +225,11 @@ class QuestionsTest {
         assertEquals(3, marks.items().stream().filter(item -> item.kind() == Kind.STARTED).count());
         assertEquals(Kind.LOGGED_ERROR, opened.get(() -> opened.model().selected().get().orElseThrow().kind()));
 
-        opened.run(() -> tables().logs().table().getSelectionModel().selectFirst());
+        LogEntry start = rows.stream().filter(row -> row.mark().filter(mark -> mark.kind() == Kind.STARTED).isPresent())
+            .findFirst()
+            .orElseThrow();
+        opened.run(tables().logs()::clearSelection);
+        opened.run(() -> tables().logs().table().getSelectionModel().select(start));
         assertEquals(Kind.STARTED, opened.get(() -> opened.model().selected().get().orElseThrow().kind()));
 
         opened.run(() -> opened.window().zone(ZoneId.of("Asia/Kolkata")));

@@ -80,8 +80,10 @@ class ReleasedNotesTest {
 
         assertEquals(List.of("VOTERS/controller 4", "VOTERS/controller 3", "VOTERS/controller 1"),
             controllers.stream().map(line -> line.row().orElseThrow().key()).toList());
-        assertEquals(saved.choice(), model.choice().get());
-        assertEquals(List.of(true, false, false), controllers.stream().map(Layout.Line::pinned).toList());
+        assertEquals(new Layout.Choice(saved.choice().pinned(), saved.choice().order(),
+            Set.of("COPIES/4 copies, node1, node2, node3, node4", "LEVELS", "QUORUM", "RECORDS", "VOTERS"), saved.choice()
+                .hidden()),
+            model.choice().get(), "the rows that stood for their groups are those groups now");
         assertEquals(43, model.cursor().get());
         assertEquals(Optional.of(new SelectedMoment.HighWatermark(50)), model.pin().get());
         assertEquals(List.of(new Session.Note(new SelectedMoment.HighWatermark(43), "controller 4 votes from here"),

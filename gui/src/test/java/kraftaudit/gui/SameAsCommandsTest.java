@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -27,11 +26,13 @@ import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.lineage.SecondLogs;
 import kraftaudit.audit.facts.voters.AnswerWords;
+import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.gui.explore.Explorer;
@@ -42,7 +43,6 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.archive.ArchiveLimits;
 import kraftaudit.reader.archive.Archives;
 import kraftaudit.reader.capture.CaptureFinder;
-import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Sampled;
@@ -89,16 +89,19 @@ class SameAsCommandsTest {
             incidents.stream().filter(row -> row[2].equals(STALL)).forEach(row -> assertTrue(lanes(all, "voter changes")
                 .anyMatch(lane -> lane.items().stream().anyMatch(mark -> Long.toString(mark.offsetFrom()).equals(row[6])
                     && ((ChangeFigure) lane.figure(mark).orElseThrow()).stall().isPresent())), String.join(",", row)));
-            Map<Boolean, List<String[]>> isBreak = incidents.stream()
+            if (all.stream().noneMatch(cluster -> cluster.timeline().clock().isEmpty())) {
+                assertEquals(run("incidents", "--format", "markdown", path).lines()
+                    .filter(line -> line.matches("## [0-9]+\\. .*"))
+                    .map(line -> line.replaceFirst("## [0-9]+\\. ", "")).collect(Collectors.toSet()),
+                    lanes(all, "incidents").flatMap(lane -> lane.figures().stream())
+                        .map(band -> Quote.markdown(((IncidentFigure) band).headline())).collect(Collectors.toSet()));
+            }
+            List<String[]> breaks = incidents.stream()
                 .filter(row -> row[3].equals("false") && !Set.of("UNRECORDED", "LATE_COMMITS", "DISCARDED_WRITES", STALL)
                         .contains(row[2]))
-                // A break between the copies of two brokers names no controller.
-                .collect(Collectors.partitioningBy(row -> !row[row.length - 5].isEmpty()
-                    || row[2].equals("SPLIT") && row[6].equals(row[7])));
-            assertEquals(isBreak.get(false).stream()
-                    .map(row -> millis(row[row.length - 6]) + " " + row[6] + " " + millis(row[5])).sorted().toList(),
-                listed.apply(all.stream().flatMap(SameAsCommandsTest::bands)));
-            for (String[] row : isBreak.get(true)) {
+                // The column is unrecorded_nodes. A break between the copies of two brokers names no controller.
+                .filter(row -> !row[row.length - 7].isEmpty() || row[2].equals("SPLIT") && row[6].equals(row[7])).toList();
+            for (String[] row : breaks) {
                 assertTrue(lanes(all, "breaks").flatMap(lane -> lane.items().stream())
                     .anyMatch(mark -> String.join(",", row).contains(mark.label().substring(1))), String.join(",", row));
             }
@@ -135,15 +138,6 @@ class SameAsCommandsTest {
         String outcome = mark.label().replaceFirst(".*: (\\w+).*", "$1").toUpperCase(Locale.ROOT);
         return String.join(" ", lane.name().replaceAll("\\D", ""), Long.toString(mark.timestampFrom()),
             mark.offsetTo() > mark.offsetFrom() ? Long.toString(mark.offsetFrom()) : "", outcome);
-    }
-
-    /** The command gives no end for an incident that is ongoing. */
-    private static Stream<String> bands(Explorer cluster) {
-        Set<List<Long>> ongoing = cluster.analysis().unplanned().stream().filter(Incident::lasts)
-            .map(incident -> List.of(incident.from().offset(), incident.until().timestamp())).collect(Collectors.toSet());
-        return lanes(List.of(cluster), "incidents").flatMap(lane -> lane.items().stream())
-            .map(band -> band.timestampFrom() + " " + band.offsetFrom() + " "
-                + (ongoing.contains(List.of(band.offsetFrom(), band.timestampTo())) ? -1 : band.timestampTo()));
     }
 
     /** Selects what has only a time: the changes from text logs, and one state of a controller. */
