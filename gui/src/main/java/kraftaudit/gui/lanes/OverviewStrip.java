@@ -36,6 +36,9 @@ import kraftaudit.gui.widgets.Soon;
 public final class OverviewStrip extends Region {
     private static final double HEIGHT = 24;
     private static final double EDGE = 6;
+    /** Among this many incidents, those that are many times shorter than the longest are a thin line, so that it stands out. */
+    private static final int MANY = 30;
+    private static final int MINOR = 5;
 
     private enum Grip { NONE, MOVE, LEFT, RIGHT }
 
@@ -166,7 +169,7 @@ public final class OverviewStrip extends Region {
         }
         for (Bar bar : bars) {
             gc.setFill(Color.web(bar.symbol().colour(palette == Palette.DARK)));
-            gc.fillRect(bar.left(), 7, bar.width(), 12);
+            gc.fillRect(bar.left(), bar.isMinor() ? 18 : 7, bar.width(), bar.isMinor() ? 2 : 12);
         }
         double from = x(model.viewport().get().from());
         double to = x(model.viewport().get().to());
@@ -213,20 +216,23 @@ public final class OverviewStrip extends Region {
         List<Bar> found = new ArrayList<>();
         for (Lane lane : model.timeline().get().lanes()) {
             boolean isOfVoters = lane.subject().isMain(Subject.Type.VOTER_SETS);
+            long longest = !lane.shows(IncidentFigure.class) ? 0
+                : lane.items().stream().mapToLong(item -> item.timestampTo() - item.timestampFrom()).max().orElse(0);
             for (Item item : isOfVoters || lane.shows(IncidentFigure.class) ? lane.items() : List.<Item>of()) {
                 double from = all.x(lane.from(item, all.axis()));
                 double width = Math.max(EDGE / 2, all.x(lane.to(item, all.axis())) - from);
                 if (lane.figure(item).orElse(null) instanceof IncidentFigure strip) {
-                    found.add(new Bar(left() + from, width, Accounts.didHarm(strip.incident()) ? Symbol.DOWN : Symbol.DEGRADED));
+                    found.add(new Bar(left() + from, width, Accounts.didHarm(strip.incident()) ? Symbol.DOWN : Symbol.DEGRADED,
+                        lane.items().size() > MANY && item.timestampTo() - item.timestampFrom() < longest / MINOR));
                 } else if (item.kind() == Kind.UNKNOWN && !(item.fact() instanceof Fact.Changing) && width > EDGE) {
-                    found.addFirst(new Bar(left() + from, width, Symbol.UNKNOWN));
+                    found.addFirst(new Bar(left() + from, width, Symbol.UNKNOWN, false));
                 }
             }
         }
         return found;
     }
 
-    private record Bar(double left, double width, Symbol symbol) {
+    private record Bar(double left, double width, Symbol symbol, boolean isMinor) {
     }
 
     private record Mark(double x, Look look) {
