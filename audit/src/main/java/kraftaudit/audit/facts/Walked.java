@@ -35,7 +35,6 @@ import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.cluster.Observer;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.health.Departures;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.HealthObserver;
@@ -91,8 +90,7 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
         CaptureHistory cluster = analysis.cluster();
         Map<Integer, ServerSettings> settings = analysis.settingsInForce();
         HealthObserver observer = new HealthObserver(broker -> settings.containsKey(broker) ? settings.get(broker).minIsr()
-            : OptionalInt.empty(), uncappedUntil(main), analysis.absences().brief().stream()
-            .map(fault -> new Departures.Fault(fault.node(), fault.from())).toList(), Account.suspicions(analysis.quorum()));
+            : OptionalInt.empty(), uncappedUntil(main), Account.suspicions(analysis.quorum()));
         Journal journal = new Journal(0);
         List<CheckpointCheck.Result> checkpoints = new ArrayList<>();
         AclHistory acls = new AclHistory(main.held().epochAt(0).isEmpty() ? OptionalLong.empty()

@@ -26,8 +26,6 @@ public record Cause(Type type, int node, Origin at) {
         REGISTERED,
         UNFENCED,
         UNREGISTERED,
-        /** A broker went on before Kafka had moved its partitions. */
-        CAME_BACK,
         DIRECTORY_FAILED,
         /** The leader removed a replica from the ISR. */
         ISR_SHRANK,

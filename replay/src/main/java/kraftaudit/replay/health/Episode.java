@@ -15,7 +15,6 @@ import kraftaudit.replay.state.PartitionState;
  * @param amount    the min ISR that a partition is below; 1 if an elected replica was out of sync; the number of lost changes or
  *                  of elections; the new metadata.version; 1 if a broker came back without a restart; 1 if a time without a
  *                  leader may have begun later, because the log has no records while the cluster is idle.
- *                  While a leader or a replica is down, by how many milliseconds that can have begun earlier.
  *                  For a voter, how many milliseconds it ends before the others. 0 if that is unknown
  * @param trigger   what it goes back to. Episodes that follow from the same event share this object
  * @param ended     empty if it lasts at the end of the log
@@ -29,10 +28,6 @@ public record Episode(Type type, int node, Optional<Entity> partition, long amou
         OFFLINE,
         /** The partition has a leader, and fewer replicas in sync than its min ISR. */
         BELOW_MIN_ISR,
-        /** The partition's leader is down, and Kafka has not moved the lead yet. */
-        LEADER_DOWN,
-        /** A replica is down and still counts as in sync, so writes with acks=all wait for it. */
-        REPLICA_DOWN,
         /** A replica on a broker that is online is still out of sync at the end of the log. */
         OUT_OF_SYNC,
         /** A replica that was, or may have been, out of sync became the leader. */

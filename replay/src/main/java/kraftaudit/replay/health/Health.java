@@ -16,10 +16,10 @@ import kraftaudit.replay.state.Origin;
  * @param holes         what the records leave unknown
  */
 public record Health(List<Episode> episodes, List<BrokerPhase> brokers, List<Count> counts, boolean hasPartitions,
-    boolean assumedMinIsr, List<Coverage.Hole> holes, Departures departures, Dependencies dependencies) {
+    boolean assumedMinIsr, List<Coverage.Hole> holes, Dependencies dependencies) {
     /** Nothing is known. */
     public static final Health NONE = new Health(List.of(), List.of(), List.of(), false, false, List.of(),
-            new Departures(List.of()), new Dependencies(List.of()));
+        new Dependencies(List.of()));
 
     public Health {
         episodes = List.copyOf(episodes);

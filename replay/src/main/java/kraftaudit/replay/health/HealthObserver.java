@@ -25,18 +25,16 @@ public final class HealthObserver implements Observer {
     private final MinIsr minIsr;
     private final EarlyHealth early;
     private final PartitionHealth partitions;
-    private final Departures departures;
     private final Dependencies dependencies;
     private boolean hasPartitions;
 
     /**
      * @param uncappedUntil for each broker that ran a release before 3.7, the offset up to which it did
-     * @param faults        those that the text logs show, and that may be over before Kafka notices them
+     * @param suspicions    the faults that the text logs show, and that may be over before Kafka notices them
      */
     public HealthObserver(IntFunction<OptionalInt> minIsrOfFile, Map<Integer, Long> uncappedUntil,
-            List<Departures.Fault> faults, List<Dependencies.Suspicion> suspicions) {
+            List<Dependencies.Suspicion> suspicions) {
         dependencies = new Dependencies(suspicions);
-        departures = new Departures(faults);
         minIsr = new MinIsr(minIsrOfFile, uncappedUntil);
         early = new EarlyHealth(minIsr);
         partitions = new PartitionHealth(episodes::add, brokers, minIsr, early);
@@ -49,7 +47,6 @@ public final class HealthObserver implements Observer {
         List<PartitionChange> changes = decision.partitions();
         hasPartitions |= !changes.isEmpty();
         changes.forEach(change -> changed(state, change));
-        departures.decided(decision, state, brokers);
         dependencies.decided(decision, state, brokers);
         for (Change setting : settings) {
             Cause cause = new Cause(Cause.Type.MIN_ISR_CHANGED, -1, setting.at());
@@ -133,11 +130,9 @@ public final class HealthObserver implements Observer {
     /** Call it once, with the state at the end of the walk. */
     public Health finish(ClusterState end) {
         partitions.end(end);
-        departures.reach(Long.MAX_VALUE, end);
         dependencies.reach(Long.MAX_VALUE, end);
         brokers.end(null);
         episodes.sort(Incidents.BY_START);
-        return new Health(episodes, brokers.phases(), counts, hasPartitions, minIsr.wasAssumed(), early.close(), departures,
-            dependencies);
+        return new Health(episodes, brokers.phases(), counts, hasPartitions, minIsr.wasAssumed(), early.close(), dependencies);
     }
 }

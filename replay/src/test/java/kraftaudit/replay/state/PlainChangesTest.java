@@ -40,7 +40,7 @@ class PlainChangesTest {
     private List<String> told(CaptureHistory history, Map<Integer, Long> uncapped, Consumer<StateFold> way) throws IOException {
         List<String> told = new ArrayList<>();
         HealthObserver observer = new HealthObserver(broker -> broker == 2 ? OptionalInt.of(2) : OptionalInt.empty(), uncapped,
-            List.of(), List.of());
+            List.of());
         Observer teller = (decision, state) -> {
             told.add(decision.first() + " to " + decision.last());
             decision.partitions().forEach(change -> told.add(change.partition() + " " + change.at() + " " + change.baseOffset()

@@ -39,7 +39,6 @@ public final class CauseWords {
             case RESTARTED -> brokers + " restarted without a controlled shutdown";
             case REGISTERED -> brokers + " registered";
             case UNFENCED -> were + " unfenced";
-            case CAME_BACK -> were + " back";
             case UNREGISTERED -> were + " unregistered";
             case DIRECTORY_FAILED -> brokers + " lost a log directory";
             case ISR_SHRANK -> brokers + " fell out of sync";

@@ -1,14 +1,11 @@
 package kraftaudit.audit.rules.controllers;
 
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.account.nodes.CauseKind;
 
 /**
  * What the controllers of a cluster did until the files end.
@@ -34,13 +31,5 @@ public record Controllers(List<Side> sides) {
      */
     public static Controllers of(Analysis analysis, List<Map.Entry<Branch, List<Integer>>> apart) throws IOException {
         return new Controllers(analysis.cluster().main().isEmpty() ? List.of() : new SideFinder(analysis).sides(apart));
-    }
-
-    /** The times at which the process of any node is known to have been gone or frozen, the earliest first. */
-    public static List<Outage> downtimes(Analysis analysis, int node) {
-        return new Outages(analysis, node, new TreeSet<>()).until(analysis.last().timestamp()).stream()
-            .filter(outage -> outage.type() == Outage.Type.DOWN
-                || outage.type() == Outage.Type.UNREACHABLE && outage.cause() == CauseKind.FROZEN)
-            .sorted(Comparator.comparingLong(Outage::from)).toList();
     }
 }

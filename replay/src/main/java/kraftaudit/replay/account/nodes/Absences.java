@@ -25,8 +25,6 @@ public final class Absences {
 
     /** A silent broker is fenced within this time: its session of 9 s, or 18 s with Strimzi, and perhaps an election. */
     public static final long FENCED_WITHIN_MS = 25_000;
-    /** A shorter pause of a broker is no outage. */
-    private static final long FELT_MS = 3000;
     /** A broker without partitions stops within this time, and then its controller does. */
     private static final long SHUTDOWN_MS = 5_000;
 
@@ -309,13 +307,6 @@ public final class Absences {
                 .map(still -> frozen(log.nodeId().getAsInt(), still.from(), event, Optional.empty())).stream())).toList();
     }
 
-    /** The faults that can hold up clients, and yet be too short for the controller to fence a broker. */
-    public List<Absence> brief() {
-        return Stream.concat(Stream.of(standstills(), lostLeads, restarts, isolations()).flatMap(List::stream)
-            .filter(fault -> fault.isFault() && fault.frozenFor().orElse(Long.MAX_VALUE) >= FELT_MS), lostContacts().stream())
-            .toList();
-    }
-
     /** The times when requests between a node and the quorum timed out, after which it caught up. Their cause is not known. */
     public List<Absence> lostContacts() {
         Stream<Absence> followers = dated().map(log -> log.nodeId().getAsInt()).distinct().flatMap(stalls::unanswered);
@@ -463,10 +454,5 @@ public final class Absences {
         return lostLeads.stream().filter(lost -> lost.node() == notice.node() && notice.isOfFencing())
             .filter(lost -> lost.covers(notice.time())).flatMap(lost -> lost.lostTerm().stream())
             .filter(term -> term.last() >= notice.upSince()).findFirst();
-    }
-
-    /** The earliest time from which a broker that was fenced at a time can have been silent. Each new leader starts a session. */
-    public long silentSince(long fenced, long session) {
-        return terms.earliestLeave(fenced, session);
     }
 }
