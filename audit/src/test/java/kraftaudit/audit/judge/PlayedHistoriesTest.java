@@ -25,7 +25,7 @@ class PlayedHistoriesTest {
     @Test
     void overlappingFaultsGiveNoFalseFact() throws Exception {
         List<Path> histories = Truth.historiesIn(Captures.unpacked(OVERLAPPING));
-        assertEquals(4, histories.size());
+        assertEquals(6, histories.size());
         Scoreboard board = Scorer.score(histories, Logs.SHORT);
         assertFalse(board.missed().contains(Scoreboard.Claim.NO_FALSE_FACT), () -> String.join("\n", board.misses()));
     }
@@ -38,6 +38,30 @@ class PlayedHistoriesTest {
         assertHas(page, "It stopped because, at 10:53:37Z, controller 3 froze.",
             "controller 1 was stopped, which left no voter to spare.");
         assertTrue(page.indexOf("Broker 12 was killed") < page.indexOf("waited for a replica"), page);
+    }
+
+    /** Controller 2 was removed, and controller 3 was frozen 7 s later. */
+    @Test
+    void aRemovalThatLeftTooFewVotersIsAFactor() throws Exception {
+        Path copies = Captures.unpacked(OVERLAPPING).resolve("3.9.1-24103/short");
+        assertHas(Ran.run("incidents", "--details", copies.toString()).flat(), "controller 2 was removed from the voters, which",
+            "The leader wrote the voter change to remove controller 2");
+    }
+
+    /** Node 3 was cut off, and followed again at once when the cut ended. */
+    @Test
+    void aNodeThatWasNotCopiedAnswersAgainOnceItIsUnfenced() throws Exception {
+        Path copies = Captures.unpacked(OVERLAPPING).resolve("3.9.1-24113/short");
+        String screen = Ran.run("audit", copies.resolve("node1.tar").toString(), copies.resolve("node2.tar").toString()).flat();
+        assertTrue(screen.startsWith("OVER") && !screen.contains("does not answer"), screen);
+    }
+
+    /** Every port is forwarded. The calls to node 1 failed because it had been killed. */
+    @Test
+    void callsToAKilledBrokerBlameNoListener() throws Exception {
+        String screen =
+            Ran.run("audit", Captures.unpacked(HISTORIES.resolveSibling("killed-with-logs-at-warn.tar.xz")).toString()).flat();
+        assertFalse(screen.startsWith("DOWN") || screen.contains("keep failing to connect"), screen);
     }
 
     @ParameterizedTest

@@ -36,6 +36,8 @@ final class Causes {
     /** A shorter pause of the quorum delays a fencing by less than a session. */
     private static final long HOLDS_UP_MS = 9_000;
 
+    private static final long RECENT_MS = 15 * 60_000;
+
     private final Leadership leadership;
     private final FaultIndex faults;
 
@@ -54,7 +56,7 @@ final class Causes {
                 case Factor.RolledTooEarly(Fault stopped, Fault earlier) -> Stream.of(stopped, earlier);
                 case Factor.NobodyCouldFence(_, List<Trigger> own) -> Trigger.faults(own).stream();
                 case Factor.OtherFault(Fault fault) -> Stream.of(fault);
-                case Factor.WorkingVoterRemoved _ -> Stream.empty();
+                case Factor.WorkingVoterRemoved _, Factor.FewerVoters _ -> Stream.empty();
             });
             return Stream.concat(Trigger.faults(triggers).stream(), ofFactors);
         }
@@ -116,7 +118,7 @@ final class Causes {
             case Factor.NoVoterToSpare(Fault away, _) -> faults.contains(away);
             case Factor.OtherFault(Fault fault) -> faults.contains(fault);
             case Factor.NoReplicaToSpare _, Factor.RolledTooEarly _ -> false;
-            case Factor.NobodyCouldFence _, Factor.WorkingVoterRemoved _ -> false;
+            case Factor.NobodyCouldFence _, Factor.WorkingVoterRemoved _, Factor.FewerVoters _ -> false;
         };
     }
 
@@ -173,7 +175,16 @@ final class Causes {
         List<Fault> earlier = away.stream()
             .filter(fault -> !last.contains(fault) && fault.span().end().latest() >= from.earliest())
             .filter(fault -> last.isEmpty() || fault.span().from().latest() <= last.getFirst().span().from().latest()).toList();
-        return new Explanation(triggers, margin(earlier, last, voters, from));
+        return new Explanation(triggers, margin(earlier, last, voters, from))
+            .with(earlier.isEmpty() ? fewerVoters(last, from) : List.of());
+    }
+
+    private List<Factor> fewerVoters(List<Fault> last, When stopped) {
+        Predicate<Integer> isAway = node -> last.stream().anyMatch(fault -> fault.isOf(node));
+        return leadership.changes(new Interval(stopped.latest() - RECENT_MS, stopped.latest())).reversed().stream().limit(1)
+            .filter(change -> !change.removed().isEmpty() && Margins.spare(change.before(), isAway) >= 0
+                && Margins.spare(change.after(), isAway) < 0)
+            .<Factor>map(Factor.FewerVoters::new).toList();
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.replay.account.facts.Evidence;
+import kraftaudit.replay.account.facts.Factor;
 import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.Loss;
@@ -203,12 +204,15 @@ final class Grouping {
         List<QuorumSpell> quorum = Stream
             .concat(group.quorum.stream(), margins.near(group.time).filter(spell -> spell.span().core().overlaps(group.time)))
             .sorted(Comparator.comparingLong(spell -> spell.span().from().latest())).toList();
+        long firstChange = why.factors().stream()
+            .mapToLong(factor -> factor instanceof Factor.FewerVoters(VoterStep change) ? change.time() : told.first())
+            .reduce(told.first(), Math::min);
         long last = Math.min(told.last(), group.lastStart + TOGETHER_MS) + NO_BREAK_MS;
         Set<Integer> nodes = faults.stream().flatMap(fault -> fault.nodes().stream()).collect(Collectors.toSet());
         List<Milestone> own = milestones.subMap(told.first(), true, Math.max(told.first(), last), true).values().stream()
             .flatMap(List::stream).filter(one -> one.kind() == Milestone.Kind.ELECTED || nodes.contains(one.node())).toList();
         return new IncidentAccount(span(group), group.time, why.triggers(), why.factors(), impact,
-            group.losses, faults, quorum, group.partitions, leadership.changes(new Interval(told.first(), last)), own,
+            group.losses, faults, quorum, group.partitions, leadership.changes(new Interval(firstChange, last)), own,
             unseen(faults));
     }
 

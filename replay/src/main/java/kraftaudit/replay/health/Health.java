@@ -39,4 +39,10 @@ public record Health(List<Episode> episodes, List<BrokerPhase> brokers, List<Cou
     /** The partitions in trouble from a record on. One without a leader is not also below min ISR. */
     public record Count(Origin from, int offline, int belowMinIsr) {
     }
+
+    /** When a broker was last unfenced, in milliseconds since 1970; -1 if no record shows that. */
+    public long lastUnfenced(int broker) {
+        return brokers.stream().filter(one -> one.broker() == broker && one.phase() == Broker.Phase.ONLINE)
+            .filter(one -> !one.from().checkpoint()).mapToLong(one -> one.from().timestamp()).max().orElse(-1);
+    }
 }

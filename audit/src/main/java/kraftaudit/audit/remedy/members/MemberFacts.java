@@ -290,6 +290,7 @@ final class MemberFacts {
         boolean seenRunning = analysis.replicas().liveness(id) == Liveness.RUNNING || lines.seeksLeader(id);
         long lastSign = Math.max(machine.map(own -> own.copy().lastTime()).orElse(-1L), lines.lastLine(id));
         lastSign = Math.max(lastSign, listings.registration(id).map(last -> last.at().timestamp()).orElse(-1L));
+        lastSign = Math.max(lastSign, analysis.health().lastUnfenced(id));
         if (vote == NodeEnd.Vote.LEADS) {
             lastSign = Math.max(lastSign, analysis.last().timestamp());
         }

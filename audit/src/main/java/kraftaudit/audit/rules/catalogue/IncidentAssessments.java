@@ -193,7 +193,7 @@ record IncidentAssessments(Analysis analysis, Incident incident) {
         }
         long from = silences.get(0).began().time();
         long until = replaced.stream().mapToLong(absence -> absence.notice().back().orElseThrow()).max().orElseThrow();
-        String how = "restarted without a controlled shutdown";
+        String how = "restarted, and the metadata log shows no controlled shutdown";
         if (replaced.stream().allMatch(absence -> absence.family() == CauseKind.KILLED)) {
             boolean powerless = replaced.stream().anyMatch(absence -> absence.cause() == CauseKind.POWER_LOSS);
             how = powerless ? "lost power" : "was killed or lost power";

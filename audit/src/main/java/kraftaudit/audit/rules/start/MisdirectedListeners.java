@@ -28,6 +28,7 @@ import kraftaudit.replay.textlog.LogEvent;
 
 /** N09: a node advertises a listener at an address that leads somewhere else. Containers have checks of their own. */
 final class MisdirectedListeners {
+    private static final long OPENS_WITHIN_MS = 3_000;
 
     private final Analysis analysis;
     private final Nodes nodes;
@@ -110,10 +111,13 @@ final class MisdirectedListeners {
         if (isNew || !ClusterEnd.of(analysis).in(NodeEnd.State.UP).contains(node)) {
             return Optional.empty();
         }
+        // Calls also fail while a broker is down, and it opens its ports only after it has been unfenced.
+        long opened = analysis.health().lastUnfenced(node) + OPENS_WITHIN_MS;
         return Troubles.of(analysis).stream().filter(trouble -> trouble.lasts() && trouble.node().nodeId().orElse(node) != node)
             .filter(trouble -> !LogTrouble.isOutdated(analysis.cluster(), trouble.node()))
             .flatMap(trouble -> trouble.events().stream()).filter(event -> event.is("NODE_UNREACHABLE") && !event.mayBeForged())
             .filter(event -> event.peer().equals(Optional.of(Integer.toString(node))))
+            .filter(event -> event.last().utc().orElse(opened) > opened)
             .filter(event -> event.field(Field.ADDRESS).orElse("").endsWith(":" + address.port())).findFirst();
     }
 

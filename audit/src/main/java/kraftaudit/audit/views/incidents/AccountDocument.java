@@ -118,7 +118,7 @@ public record AccountDocument(List<NodeFact> nodes, List<LinkFact> links, List<Q
 
     /**
      * @param kind   FAULT or VOTER_CHANGE for a cause. For a factor: NO_VOTER_TO_SPARE, WORKING_VOTER_REMOVED,
-     *               NO_REPLICA_TO_SPARE, ROLLED_TOO_EARLY, NOBODY_COULD_FENCE or OTHER_FAULT
+     *               FEWER_VOTERS, NO_REPLICA_TO_SPARE, ROLLED_TOO_EARLY, NOBODY_COULD_FENCE or OTHER_FAULT
      * @param nodes  those at which it lies
      * @param link   two nodes, if it lies with one of them or between them
      * @param states those that the nodes can have had
@@ -140,6 +140,7 @@ public record AccountDocument(List<NodeFact> nodes, List<LinkFact> links, List<Q
                 case Factor.NoVoterToSpare(Fault away, _) -> of("NO_VOTER_TO_SPARE", away);
                 case Factor.WorkingVoterRemoved(VoterStep change) -> new Reason("WORKING_VOTER_REMOVED", change.removed(),
                     List.of(), List.of());
+                case Factor.FewerVoters(VoterStep change) -> new Reason("FEWER_VOTERS", change.removed(), List.of(), List.of());
                 case Factor.NoReplicaToSpare(Fault away) -> of("NO_REPLICA_TO_SPARE", away);
                 case Factor.RolledTooEarly(_, Fault earlier) -> of("ROLLED_TOO_EARLY", earlier);
                 case Factor.NobodyCouldFence(_, List<Trigger> triggers) -> of("NOBODY_COULD_FENCE", triggers);

@@ -17,7 +17,6 @@ import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.account.facts.IncidentAccount;
-import kraftaudit.replay.account.facts.Loss;
 
 /**
  * The incidents as people read them: the breaks of the history, then a page for each incident of the account, and then the
@@ -104,8 +103,8 @@ public final class IncidentPages {
 
     /** The messages that are known to be lost in a page's incident count once, in its first row. */
     long messagesLost(Object entry) {
-        return !firstRows.contains(entry) ? 0 : pageOf.get(entry).losses().stream().filter(Loss::costsMessages)
-            .mapToLong(loss -> loss.count().orElse(0)).sum();
+        return !firstRows.contains(entry) ? 0 : pageOf.get(entry).losses().stream()
+            .filter(loss -> loss.isCertain() && !loss.partitions().isEmpty()).mapToLong(loss -> loss.count().orElse(0)).sum();
     }
 
     /** The breaks, and the entries that have a number of their own. */

@@ -12,6 +12,10 @@ public sealed interface Factor {
     record WorkingVoterRemoved(VoterStep change) implements Factor {
     }
 
+    /** A voter had been removed shortly before, and the voters until then would have kept their majority. */
+    record FewerVoters(VoterStep change) implements Factor {
+    }
+
     /** A replica of the same partitions was away already. */
     record NoReplicaToSpare(Fault away) implements Factor {
     }
