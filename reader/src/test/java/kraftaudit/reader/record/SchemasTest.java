@@ -111,6 +111,7 @@ class SchemasTest {
             .filter(l -> !secrets(l.struct).isEmpty())
             .map(l -> l.source + " " + l.name + secrets(l.struct)).collect(Collectors.joining("\n"));
         assertEquals("""
+            newest RegisterBrokerRecord rack=RACK
             newest ConfigRecord name=NAME value=NAMED
             newest UserScramCredentialRecord salt=ALWAYS storedKey=ALWAYS serverKey=ALWAYS
             3.2 UserScramCredentialRecord salt=ALWAYS saltedPassword=ALWAYS""", secrets);
