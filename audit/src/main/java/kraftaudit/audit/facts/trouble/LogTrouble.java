@@ -203,7 +203,9 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         List<EpochSpan> all = cluster.copies().stream().flatMap(copy -> copy.epochs().stream()).toList();
         boolean beforeCluster = log.clusterId().isEmpty() && !all.isEmpty()
             && all.stream().allMatch(epoch -> epoch.firstTimestamp() > end);
-        boolean startedAgain = log.nodeId().stream().anyMatch(node -> registeredAfter(end, node, cluster));
+        // A time without a zone is in UTC if the node's own copy ends just after it.
+        long logged = last.utc().isEmpty() && log.coverage().wentOnAfter(last) ? last.written() : end;
+        boolean startedAgain = log.nodeId().stream().anyMatch(node -> registeredAfter(logged, node, cluster));
         boolean wentOn = own.stream().anyMatch(epoch -> epoch.lastTimestamp() > end)
             || last.utc().isEmpty() && log.coverage().ranOnAfter(last) > Absences.SLACK_MS;
         return last.isKnown() && (beforeCluster || startedAgain || wentOn);
