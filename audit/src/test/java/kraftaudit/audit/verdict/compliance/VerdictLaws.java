@@ -24,6 +24,7 @@ import kraftaudit.audit.cli.CliAccess;
 import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.print.Times;
+import kraftaudit.written.Sweep;
 import org.apache.commons.csv.CSVRecord;
 import tools.jackson.databind.JsonNode;
 
@@ -80,7 +81,8 @@ final class VerdictLaws {
             if (!period.isEmpty()) {
                 halves(folder, points);
             }
-            if (random.nextBoolean() && run("check", folder, asked).code() != ExitCode.INPUT) {
+            // The quick tier has too few captures to leave this to chance.
+            if ((random.nextBoolean() || !Sweep.isThorough()) && run("check", folder, asked).code() != ExitCode.INPUT) {
                 viewsAgree(folder, asked);
             }
         }
