@@ -61,6 +61,12 @@ public record Happening(long time, String what, String basis, Optional<Locator> 
             .toList();
     }
 
+    /** The source without the folders of its file. */
+    public String shortSource() {
+        return line.map(at -> new LogLine(at.file().substring(at.file().lastIndexOf('/') + 1), at.number()).toString())
+            .orElse(source);
+    }
+
     /** The same rows with the user's notes among them. */
     public static List<Happening> withNotes(List<Happening> rows, Map<Long, List<String>> notes) {
         Stream<Happening> noted = notes.entrySet().stream().flatMap(at -> at.getValue().stream()

@@ -22,8 +22,7 @@ public final class ChronologyTable {
 
     public static RowTable<Happening> of(Exploration exploration, WindowServices services, Links links) {
         ClusterViewModel model = exploration.model();
-        Column<Happening> source = new Column<>("Source", row -> row.source().replaceFirst(".*/", ""), null, Happening::source,
-            true);
+        Column<Happening> source = new Column<>("Source", Happening::shortSource, null, Happening::source, true);
         RowTable<Happening> table = new RowTable<>("chronology", "event", List.of(Column.time("Time", Happening::time),
             Column.text("What happened", Happening::what), Column.text("Basis", Happening::basis), source),
             services.queries(), services);
