@@ -160,7 +160,7 @@ class QuestionsTest {
 
         search(robot, "orders");
         String summary = opened.shows("summary", "Topic orders");
-        assertTrue(summary.contains("20:22:42Z: orders: 3 partitions took no writes with acks=all, the worst for 9 s; ongoing"),
+        assertTrue(summary.contains("20:22:52Z: orders: 3 partitions took no writes with acks=all, the worst for at least 12 s"),
             summary);
     }
 

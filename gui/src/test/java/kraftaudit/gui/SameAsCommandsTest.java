@@ -65,7 +65,8 @@ class SameAsCommandsTest {
     }
 
     static Stream<String> captures() throws IOException {
-        return Sweep.share(Stream.concat(Stream.of("samples/lost-voter-change"), Captures.archives())).map(name -> "../" + name);
+        return Sweep.share(Stream.concat(Stream.of("samples/lost-voter-change"), Captures.archives())).map(name -> "../" + name)
+            .filter(path -> path.matches(System.getProperty("capture", ".*")));
     }
 
     @Sampled

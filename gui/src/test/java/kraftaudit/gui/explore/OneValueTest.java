@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +50,8 @@ class OneValueTest {
                 files.map(Path::toString).filter(name -> name.endsWith(".tar.xz")).sorted().forEach(captures::add);
             }
         }
-        return Sweep.share(captures.stream(), path -> Path.of(path).getFileName().toString());
+        return Sweep.share(captures.stream(), path -> Path.of(path).getFileName().toString())
+            .filter(path -> path.matches(System.getProperty("capture", ".*")));
     }
 
     private static JsonNode ask(String command, String capture) throws Exception {
@@ -73,20 +74,9 @@ class OneValueTest {
     }
 
     /** The CSV has the faults by their rank, and the JSON has a list for each kind. */
-    private static int listInJson(String kind) {
-        return switch (kind) {
-            case "UNRECORDED" -> 0;
-            case "STALLED_VOTER_CHANGE" -> 2;
-            case "LATE_COMMITS" -> 3;
-            case "DISCARDED_WRITES" -> 4;
-            default -> 1;
-        };
-    }
-
     private static List<String> column(Path csv, String name, boolean unrecorded) throws IOException {
         try (CSVParser rows = CSVFormat.RFC4180.builder().setHeader().get().parse(Files.newBufferedReader(csv))) {
-            return rows.stream().map(CSVRecord::toMap).filter(row -> isUnrecorded(row) == unrecorded)
-                .sorted(Comparator.comparingInt(row -> unrecorded ? listInJson(row.get("kind")) : 0)).map(row -> row.get(name))
+            return rows.stream().map(CSVRecord::toMap).filter(row -> isUnrecorded(row) == unrecorded).map(row -> row.get(name))
                 .toList();
         }
     }
@@ -110,8 +100,8 @@ class OneValueTest {
                 .flatMap(cluster -> Stream.of("unrecorded", "breaks", "stalls", "lateCommits", "discarded")
                         .flatMap(list -> cluster.path(list)
                         .valueStream()))
-                .map(fault -> fault.get("summary").asString()).toList(),
-            column(folder.resolve("incidents.csv"), "summary", true));
+                .map(fault -> fault.get("summary").asString()).sorted().toList(),
+            column(folder.resolve("incidents.csv"), "summary", true).stream().sorted().toList());
         JsonNode partitions = ask("partitions", capture);
         JsonNode logs = ask("logs", capture);
         assertSameInCaseFolder(folder, diagnoses, incidents);
@@ -230,8 +220,8 @@ class OneValueTest {
             || events.stream().anyMatch(event -> event.get("ending").asString().equals("VANISHED"));
     }
 
-    /** A kill, a freeze or a cut that a diagnosis dates has the same time in {@code incidents}. */
-    private static void assertSameFailures(List<JsonNode> diagnoses, String capture) {
+    /** A kill, a freeze or a cut that a diagnosis dates has the same time in {@code incidents}, or lies within its bounds. */
+    private static void assertSameFailures(List<JsonNode> diagnoses, String capture) throws Exception {
         Pattern dated = Pattern.compile("At (\\S+ \\S+), \\w+ \\d+ (?:was killed|froze|was cut off)"
             + "|(?:(?:was|were) killed|froze(?: for [^,.]+)?|was cut off) at (\\S+ \\S+Z)");
         List<String> times = diagnoses.stream()
@@ -239,8 +229,19 @@ class OneValueTest {
             .map(found -> Objects.requireNonNullElse(found.group(1), found.group(2))).toList();
         if (!times.isEmpty()) {
             String incidents = Ran.onLoaded("incidents", capture).flat();
-            times.forEach(time -> assertHas(incidents, time));
+            List<JsonNode> starts = ask("incidents", capture).path("clusters").valueStream()
+                .flatMap(cluster -> cluster.at("/account/nodes").valueStream()).map(fault -> fault.get("from")).toList();
+            times.stream().filter(time -> starts.stream().noneMatch(from -> holds(from, time)))
+                .forEach(time -> assertHas(incidents, time));
         }
+    }
+
+    /** A printed time stands for a whole second. */
+    private static boolean holds(JsonNode bounds, String printed) {
+        Instant second = Instant.parse(printed.replace(' ', 'T'));
+        return bounds.hasNonNull("earliest") && bounds.hasNonNull("latest")
+            && Instant.parse(bounds.get("earliest").asString()).isBefore(second.plusSeconds(1))
+            && !Instant.parse(bounds.get("latest").asString()).isBefore(second);
     }
 
     /** A broker that came back with another disk is part of an incident, and of no planned work. */

@@ -61,6 +61,7 @@ import kraftaudit.replay.state.Change;
  * @param endedBy    the restore or wipe that replaced this log
  * @param accounts   the incidents of the account, worst first
  * @param byTime     finds the incidents that are near a time
+ * @param postMortems the same, with those that the list tells as a part of a restore or a wipe
  * @param discards   the writes that were discarded, beyond the usual end of a term
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
@@ -68,7 +69,8 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
                               Map<Incident, List<String>> lostMajorities, long truncatedChanges,
                               Map<Break, List<String>> breaks, List<Stall> stalls, List<LateSpell> late,
                                       Optional<Break> endedBy, List<Discard> discards, List<IncidentAccount> accounts,
-                                      Analysis analysis, TimeIndex<Incident> byTime, TimeIndex<Unrecorded> unrecordedByTime) {
+                                      Analysis analysis, TimeIndex<Incident> byTime, TimeIndex<Unrecorded> unrecordedByTime,
+                                      List<IncidentAccount> postMortems) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -112,9 +114,10 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         // These three are chosen whatever they did to the partitions that were asked for.
         Predicate<Told> tellsOthers = page -> filter.things().name().isEmpty() && (unrecorded.stream().anyMatch(page::tells)
             || stalls.stream().anyMatch(page::tells) || late.stream().anyMatch(page::tells));
-        List<IncidentAccount> accounts = Accounts.incidents(period).stream().map(Told::new)
+        List<Told> pages = Accounts.incidents(period).stream().map(Told::new)
             .filter(page -> filter.wants(page.account()) || byTime.near(page.account().time()).anyMatch(page::tells)
-                || tellsOthers.test(page))
+                || tellsOthers.test(page)).toList();
+        List<IncidentAccount> accounts = pages.stream()
             .filter(page -> page.account().hasSeriousLoss() || !isToldAsBreak(page, byTime, breaks.keySet()))
             .map(Told::account).toList();
         return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents, unrecorded,
@@ -123,7 +126,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             late, Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()),
             DiscardedWrites.of(period).all().stream().filter(lost -> lost.isNotable()
                 && filter.wants(FaultFilter.Own.DISCARDED_WRITES) && Interval.at(lost.from()).overlaps(period.times())).toList(),
-            accounts, period, byTime, unrecordedByTime);
+            accounts, period, byTime, unrecordedByTime, pages.stream().map(Told::account).toList());
     }
 
     private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents, FaultFilter filter) {

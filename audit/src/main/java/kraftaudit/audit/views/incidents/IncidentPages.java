@@ -2,6 +2,7 @@ package kraftaudit.audit.views.incidents;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +99,7 @@ public final class IncidentPages {
         Stream<Map.Entry<Object, Unrecorded>> ofPages = chosen.accounts().stream().filter(pageOf::containsKey)
             .map(page -> Map.entry(page, Unrecorded.of(page, chosen.analysis())));
         return Stream.concat(chosen.unrecorded().stream().map(fault -> Map.<Object, Unrecorded>entry(fault, fault)), ofPages)
-            .toList();
+            .sorted(Comparator.comparingInt(row -> rankOf(row.getKey()))).toList();
     }
 
     /** The messages that are known to be lost in a page's incident count once, in its first row. */

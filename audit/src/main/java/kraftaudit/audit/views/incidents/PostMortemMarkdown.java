@@ -28,15 +28,15 @@ public final class PostMortemMarkdown {
     private void cluster(ChosenIncidents chosen) {
         text.append("# ").append(Quote.markdown(IncidentsText.title(chosen))).append("\n\n");
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(this::paragraph);
-        for (int i = 0; i < chosen.accounts().size(); i++) {
-            IncidentAccount account = chosen.accounts().get(i);
+        for (int i = 0; i < chosen.postMortems().size(); i++) {
+            IncidentAccount account = chosen.postMortems().get(i);
             page(i + 1, PostMortem.of(account, chosen.analysis(), LISTED), new Told(account).further(chosen, LISTED));
         }
         List<String> others = new IncidentPages(chosen).others();
         if (!others.isEmpty()) {
             text.append("## Other events\n\n");
             list(others);
-        } else if (chosen.accounts().isEmpty()) {
+        } else if (chosen.postMortems().isEmpty()) {
             paragraph(chosen.coverage().from().isEmpty() ? "No record could be examined." : "No incident was found.");
         }
     }
