@@ -54,7 +54,7 @@ public final class Accounts {
         }
         return period.derivedForPeriod(InPeriod.class,
             _ -> new InPeriod(of(period).incidents().stream().filter(incident -> incident.time().overlaps(period.times()))
-                .filter(incident -> !isOfOtherLog(incident.time().last(), period))
+                .filter(incident -> !isOfOtherLog(incident.time().last(), period) && !followsThisLog(incident, period))
                 .filter(incident -> incident.hasSeriousLoss() || !hasSkew(incident, period)).toList()))
             .incidents();
     }
@@ -68,6 +68,12 @@ public final class Accounts {
         return analysis.whole().coverage().from().filter(first -> first.offset() == 0 && end < first.timestamp()).isPresent()
             && analysis.neighbours().stream()
                 .anyMatch(other -> other.cluster().clusterIds().equals(analysis.cluster().clusterIds()));
+    }
+
+    /** The text logs of its nodes go on after a restore or a wipe has replaced a log. */
+    private static boolean followsThisLog(IncidentAccount incident, Analysis analysis) {
+        return analysis.quorum().generation().endedBy()
+            .filter(end -> end.kind().isSuccession() && incident.time().first() >= end.time()).isPresent();
     }
 
     private static boolean hasSkew(IncidentAccount incident, Analysis analysis) {
