@@ -156,11 +156,12 @@ public final class Accounts {
         long time = election.began().time();
         return loss.holder().stream().filter(holder -> holder.discard().orElseThrow().losesCommitted()).map(holder -> {
             Replica.Discard lost = holder.discard().orElseThrow();
-            long committed = lost.messages().all().isPresent() ? lost.messages().committed() : lost.highWatermark() - lost.from();
+            OptionalLong messages =
+                lost.messages().all().isPresent() ? OptionalLong.of(lost.messages().committed()) : OptionalLong.empty();
             return new Loss(Loss.Kind.COMMITTED, true, List.of(holder.partition()), OptionalLong.of(lost.from()),
                 OptionalLong.of(lost.end() - lost.from()), OptionalInt.empty(), When.by(time), time, Optional.empty(),
                 Evidence.ofCopy(holder.broker(), Inference.FOLDERS_DIFFER),
-                committed < lost.end() - lost.from() ? OptionalLong.of(committed) : OptionalLong.empty());
+                Optional.of(new Loss.Committed(lost.committedOffsets(), messages)));
         });
     }
 

@@ -2,6 +2,7 @@ package kraftaudit.audit.facts.account;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.facts.words.IncidentWords;
@@ -23,13 +24,19 @@ public record LostWords(Nodes nodes, long named) {
             String count = Names.count(same.stream().mapToLong(loss -> loss.count().orElse(0)).sum(), "message");
             List<String> all = same.stream().map(loss -> loss.partitions().getFirst()).distinct().toList();
             String names = (all.size() > 3 ? "" : all.size() == 1 ? "partition " : "partitions ") + ImpactWords.partitions(all);
-            if (same.stream().anyMatch(loss -> loss.committed().isPresent())) {
-                long least = same.stream().mapToLong(loss -> loss.committed().orElse(loss.count().orElse(0))).sum();
+            if (same.stream().anyMatch(loss -> fewerMessages(loss).isPresent())) {
+                long least = same.stream().mapToLong(loss -> fewerMessages(loss).orElse(loss.count().orElse(0))).sum();
                 return names + " lost at least " + Names.count(least, "committed message");
             }
             return worst.kind() == Loss.Kind.COMMITTED ? names + " lost " + count.replace(" message", " committed message")
                 : names + " lost " + count + " that had not been replicated";
         });
+    }
+
+    /** The committed messages, if there are fewer of them than offsets. */
+    private static OptionalLong fewerMessages(Loss loss) {
+        return loss.committed().stream().mapToLong(committed -> committed.messages().orElse(committed.offsets()))
+            .filter(messages -> messages < loss.count().orElseThrow()).findFirst();
     }
 
     /** For the losses that nobody has acknowledged for sure. After an unclean election, writes with acks=all can be gone too. */
@@ -71,8 +78,8 @@ public record LostWords(Nodes nodes, long named) {
             When.isKnown(written.earliest()) || When.isKnown(written.latest()) ? time : "",
             loss.leader().isPresent() ? Integer.toString(loss.leader().getAsInt()) : "",
             (loss.isCertain() ? "" : "perhaps, ") + switch (loss.kind()) {
-                case COMMITTED -> loss.committed().isPresent()
-                    ? "at least " + Names.number(loss.committed().getAsLong()) + " committed" : "committed";
+                case COMMITTED -> fewerMessages(loss).isPresent()
+                    ? "at least " + Names.number(fewerMessages(loss).getAsLong()) + " committed" : "committed";
                 case UNREPLICATED -> "not replicated";
                 case HANDED_OVER -> "not replicated in a restart";
                 case COMMITTED_METADATA -> "committed";

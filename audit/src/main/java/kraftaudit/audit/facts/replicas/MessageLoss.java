@@ -58,7 +58,7 @@ public record MessageLoss(Evidence evidence, long atLeast, OptionalLong atMost, 
     /** The committed offsets that the new leader lacks, if the copy has no batch headers to count their messages by. */
     public long uncountedOffsets() {
         return holder.flatMap(Replica::discard).filter(discard -> discard.messages().equals(MessageCount.UNKNOWN))
-            .map(discard -> Math.max(0, Math.min(discard.end(), discard.highWatermark()) - discard.from())).orElse(0L);
+            .map(Replica.Discard::committedOffsets).orElse(0L);
     }
 
     private static MessageCount count(Replica replica) {

@@ -20,7 +20,12 @@ public record Replica(String partition, int broker, Optional<Disk> disk, Optiona
     public record Discard(long from, long end, long highWatermark, MessageCount messages) {
         /** Whether something committed is among them. Without batch headers, committed offsets have to do. */
         public boolean losesCommitted() {
-            return messages.committed() > 0 || messages.all().isEmpty() && highWatermark > from;
+            return messages.committed() > 0 || messages.all().isEmpty() && committedOffsets() > 0;
+        }
+
+        /** How many of them lie below the high watermark. */
+        public long committedOffsets() {
+            return Math.max(0, Math.min(end, highWatermark) - from);
         }
     }
 

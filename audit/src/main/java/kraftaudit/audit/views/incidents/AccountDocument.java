@@ -104,7 +104,7 @@ public record AccountDocument(List<NodeFact> nodes, List<LinkFact> links, List<Q
      * @param certain   false if the loss is only possible
      * @param count     of offsets; null if it is not known
      * @param leader    the node under which they were written
-     * @param committedAtLeast how many were certainly committed, if that is only a part of them
+     * @param committedAtLeast how many of the offsets were certainly committed, if that is only a part of them
      */
     public record LossFact(List<String> partitions, Loss.Kind kind, boolean certain, OptionalLong firstOffset,
                            OptionalLong lastOffset, OptionalLong count, OptionalInt leader, Between written, Evidence.Basis basis,
@@ -112,7 +112,7 @@ public record AccountDocument(List<NodeFact> nodes, List<LinkFact> links, List<Q
         static LossFact of(Loss loss) {
             return new LossFact(loss.partitions(), loss.kind(), loss.isCertain(), loss.first(), loss.last(), loss.count(),
                 loss.leader(), Between.of(loss.written()), loss.evidence().basis(), Chronology.source(loss.evidence()),
-                loss.evidence().rule(), loss.committed());
+                loss.evidence().rule(), loss.committedPart());
         }
     }
 

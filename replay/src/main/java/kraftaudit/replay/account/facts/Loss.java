@@ -15,11 +15,11 @@ import java.util.OptionalLong;
  * @param leader     the node under which they were written
  * @param time       when they were discarded, or their leader was replaced
  * @param fault      what had happened to that leader
- * @param committed  how many of them were certainly committed, if that is only a part
+ * @param committed  what a copy that still has them shows to be committed
  */
 public record Loss(Kind kind, boolean isCertain, List<String> partitions, OptionalLong first, OptionalLong count,
                    OptionalInt leader, When written, long time, Optional<Fault> fault, Evidence evidence,
-                   OptionalLong committed) {
+                   Optional<Committed> committed) {
     /** Certain before possible, then by kind, and then the largest. */
     public static final Comparator<Loss> WORST_FIRST = Comparator.comparing((Loss loss) -> !loss.isCertain)
         .thenComparing(Loss::kind).thenComparingLong(loss -> -loss.count.orElse(0)).thenComparingLong(Loss::time);
@@ -32,7 +32,11 @@ public record Loss(Kind kind, boolean isCertain, List<String> partitions, Option
 
     public Loss(Kind kind, boolean isCertain, List<String> partitions, OptionalLong first, OptionalLong count, OptionalInt leader,
                 When written, long time, Optional<Fault> fault, Evidence evidence) {
-        this(kind, isCertain, partitions, first, count, leader, written, time, fault, evidence, OptionalLong.empty());
+        this(kind, isCertain, partitions, first, count, leader, written, time, fault, evidence, Optional.empty());
+    }
+
+    /** @param messages without markers and aborted messages; empty if the copy has no batch headers to count them by */
+    public record Committed(long offsets, OptionalLong messages) {
     }
 
     /** The worst comes first. */
@@ -61,6 +65,11 @@ public record Loss(Kind kind, boolean isCertain, List<String> partitions, Option
 
     public boolean isSerious() {
         return costsMessages() && (kind == Kind.COMMITTED || !isSmall());
+    }
+
+    /** How many of the offsets were certainly committed, if that is only a part of them. */
+    public OptionalLong committedPart() {
+        return committed.stream().mapToLong(Committed::offsets).filter(offsets -> offsets < count.orElseThrow()).findFirst();
     }
 
     public OptionalLong last() {
