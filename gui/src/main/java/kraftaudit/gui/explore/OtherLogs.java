@@ -46,7 +46,7 @@ public final class OtherLogs {
         Optional<SelectedMoment.HighWatermark> place = switch (moment) {
             case SelectedMoment.HighWatermark given -> Optional.of(given);
             case SelectedMoment.Time(long time) -> Optional.of(Generations.analysisOf(shown.lineage().inUseAt(time), shown))
-                .filter(log -> log != shown).map(log -> in(log, (long) clockOf(log).offsetAt(time) + 1));
+                .filter(log -> log != shown).map(log -> in(log, clockOf(log).endAt(time)));
             case SelectedMoment.End _ -> Optional.empty();
         };
         return place.filter(its -> !its.generation().isEmpty());

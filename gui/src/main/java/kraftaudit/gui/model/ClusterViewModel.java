@@ -314,9 +314,9 @@ public final class ClusterViewModel {
 
     private Place at(Viewport view, SelectedMoment wanted, Optional<Item> item) {
         return new Place(view, wanted, switch (wanted) {
-            case SelectedMoment.Time time -> clamped((long) clockOf(item).offsetAt(time.millis()) + 1);
+            case SelectedMoment.Time time -> clamped(clockOf(item).endAt(time.millis()));
             case SelectedMoment.HighWatermark given when given.generation().isEmpty() -> given.value();
-            case SelectedMoment.HighWatermark other -> clamped((long) whole.clock().offsetAt(timeOf(other)) + 1);
+            case SelectedMoment.HighWatermark other -> clamped(whole.clock().endAt(timeOf(other)));
             case SelectedMoment.End _ -> logEnd();
         }, item);
     }

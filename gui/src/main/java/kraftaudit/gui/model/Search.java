@@ -144,7 +144,7 @@ public final class Search {
         if (at.isEmpty()) {
             return Optional.empty();
         }
-        long h = (long) Math.floor(timeline.clock().offsetAt(at.getAsLong())) + 1;
+        long h = timeline.clock().endAt(at.getAsLong());
         return Optional.of(Result.at("go to " + Instant.ofEpochMilli(at.getAsLong()), h));
     }
 

@@ -58,6 +58,11 @@ public final class Clock {
         return interpolated(times, offsets, time);
     }
 
+    /** The offset after the last record of a time. It does not overflow if a damaged batch has the highest offset. */
+    public long endAt(double time) {
+        return (long) (offsetAt(time) + 1);
+    }
+
     /** The value of {@code to} that corresponds to a value of {@code from}; 0 if there are none. */
     private static double interpolated(long[] from, long[] to, double value) {
         if (from.length == 0) {

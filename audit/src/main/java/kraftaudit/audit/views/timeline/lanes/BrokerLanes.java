@@ -90,7 +90,7 @@ public final class BrokerLanes {
     }
 
     private static long offsetIn(Item bar, long time, Clock clock) {
-        return Math.clamp((long) clock.offsetAt(time) + 1, bar.offsetFrom(), bar.offsetTo());
+        return Math.clamp(clock.endAt(time), bar.offsetFrom(), bar.offsetTo());
     }
 
     private static List<Item> items(List<Health.BrokerPhase> phases, Troubles troubles, Origin end, String copy) {

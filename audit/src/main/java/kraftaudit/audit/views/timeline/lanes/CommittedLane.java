@@ -109,7 +109,7 @@ final class CommittedLane {
             long from = Math.max(rest.timestampFrom(), undone.first());
             long until = Math.min(rest.timestampTo(), undone.last());
             if (from < until && LogClock.isTime(rest.timestampFrom())) {
-                long kept = isRestore ? event.undoneFrom() : (long) clock.offsetAt(from) + 1;
+                long kept = isRestore ? event.undoneFrom() : clock.endAt(from);
                 long cut = Math.max(rest.offsetFrom(), Math.min(rest.offsetTo(), kept));
                 parts.add(during(rest, cut, rest.timestampFrom(), from));
                 parts.add(new Item(Kind.UNKNOWN, cut, cut, from, until, Optional.empty(), "unknown", Locator.offset("", -1)));

@@ -87,7 +87,7 @@ public record EarlierLogs(Timeline present, Timeline earlier, Interval time, lon
         }
         long left = Math.max(from, Math.max(kept, older));
         if (left < until) {
-            long fork = kept > 0 ? (long) clock.offsetAt(kept) + 1 : present.offsetFrom();
+            long fork = kept > 0 ? clock.endAt(kept) : present.offsetFrom();
             all = new EarlierLogs(all, earlier, new Interval(left, until), fork, true).merged();
         }
         return kept > 0 || until >= clock.first() ? all : bridged(all, end, until);

@@ -43,7 +43,7 @@ record SpanBars(Clock clock, long filesEnd) {
     }
 
     private long offsetAfter(long time) {
-        return (long) clock.offsetAt(time) + (time < clock.first() ? 0 : 1);
+        return time < clock.first() ? (long) clock.offsetAt(time) : clock.endAt(time);
     }
 
     Lane lane(Subject subject, String row, String name, String detail, List<SpanFigure> figures) {
