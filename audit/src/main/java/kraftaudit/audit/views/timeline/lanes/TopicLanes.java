@@ -3,7 +3,6 @@ package kraftaudit.audit.views.timeline.lanes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,11 +69,7 @@ public final class TopicLanes {
 
     /** Empty if there are none. */
     public Optional<Lane> others(List<String> topics) {
-        Map<PartitionSpell, List<Entity>> bySpell = new IdentityHashMap<>();
-        topics.forEach(topic -> outages.of(topic)
-            .forEach(part -> bySpell.computeIfAbsent(part.spell(), _ -> new ArrayList<>()).addAll(part.partitions())));
-        List<TopicOutages.Part> parts = bySpell.entrySet().stream()
-            .map(spell -> new TopicOutages.Part(spell.getKey(), spell.getValue())).toList();
+        List<TopicOutages.Part> parts = topics.stream().flatMap(topic -> outages.of(topic).stream()).toList();
         return topics.stream().findAny().map(_ -> bars.lane(Subject.of(Subject.Type.TOPIC), OTHER_TOPICS, OTHER_TOPICS,
             Names.number(topics.size()), figures(Names.count(topics.size(), "other topic"), parts, List.of())));
     }
