@@ -38,7 +38,7 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
             Optional.of(lost())).flatMap(Optional::stream).toList();
     }
 
-    /** The time that the headline is about: that of the worst topic, or else of the quorum, or else of the faults. */
+    /** What the headline is about: the outage of the worst topic, or else the delay of the quorum, or else the faults. */
     public Span worst() {
         return incident.impact().stream().filter(TopicImpact::isCertain).map(TopicImpact::longest).findFirst()
             .or(() -> longestDelay().map(QuorumSpell::span))
@@ -104,9 +104,7 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
     }
 
     private Field lasted() {
-        Span span = worst();
-        String length = SpanWords.length(span, filesEnd()).replaceFirst("^for ", "").replace("until the files end", "ongoing");
-        return field("Lasted", "", span.lasts() && span.atLeast(filesEnd()) < 1000 ? "ongoing" : length);
+        return field("Lasted", "", SpanWords.duration(worst(), filesEnd()));
     }
 
     private Field affected() {

@@ -51,20 +51,29 @@ public final class SpanWords {
             : "by " + listed;
     }
 
-    /** Such as {@code for 41 s}, {@code for 41 s to 1 min} or {@code for at least 41 s}. */
+    /** Such as {@code for 41 s}, {@code for 41 s to 1 min} or {@code for at least 41 s, until the files end}. */
     public static String length(Span span, long filesEnd) {
+        if (!span.lasts()) {
+            return "for " + duration(span, filesEnd);
+        }
+        long least = span.atLeast(filesEnd);
+        return least < 1000 ? "when the files end" : "for at least " + Times.lasted(least) + ", until the files end";
+    }
+
+    /** The same as the value of a field, such as {@code about 41 s} or {@code at least 41 s, ongoing}. */
+    public static String duration(Span span, long filesEnd) {
         long least = span.atLeast(filesEnd);
         long most = span.atMost(filesEnd);
         if (span.lasts()) {
-            return least < 1000 ? "when the files end" : "for at least " + Times.lasted(least) + ", until the files end";
+            return least < 1000 ? "ongoing" : "at least " + Times.lasted(least) + ", ongoing";
         }
         if (!When.isKnown(most) || !When.isKnown(span.end().latest())) {
-            return least < 1000 ? "for an unknown time" : "for at least " + Times.lasted(least);
+            return least < 1000 ? "an unknown time" : "at least " + Times.lasted(least);
         }
         if (most - least <= 2 * EXACT_MS && least >= most / 2) {
-            return "for " + Times.lasted((least + most) / 2);
+            return (most - least > EXACT_MS ? "about " : "") + Times.lasted((least + most) / 2);
         }
-        return least < 1000 ? "for up to " + Times.lasted(most) : "for " + Times.lasted(least) + " to " + Times.lasted(most);
+        return least < 1000 ? "up to " + Times.lasted(most) : Times.lasted(least) + " to " + Times.lasted(most);
     }
 
     /** Such as {@code 2027-01-08 11:02:09Z to 11:03:09Z}. Vague ends give the period within which it lay. */

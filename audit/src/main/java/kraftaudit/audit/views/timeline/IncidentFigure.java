@@ -29,6 +29,6 @@ public record IncidentFigure(IncidentAccount incident, String headline, long fil
     @Override
     public List<Figure.Field> fields() {
         return List.of(new Figure.Field("Began", SpanWords.at(incident.span().from(), -1)),
-            new Figure.Field("Lasted", SpanWords.length(incident.span(), filesEnd).replaceFirst("^for ", "")));
+            new Figure.Field("Lasted", SpanWords.duration(incident.span(), filesEnd)));
     }
 }

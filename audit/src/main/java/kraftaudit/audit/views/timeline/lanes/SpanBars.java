@@ -58,8 +58,8 @@ record SpanBars(Clock clock, long filesEnd) {
     }
 
     List<Figure.Field> fields(Span span, Evidence evidence) {
-        return List.of(new Figure.Field("Began", SpanWords.at(span.from(), -1)), new Figure.Field("Lasted", length(span)
-            .replaceFirst("^for ", "")),
+        return List.of(new Figure.Field("Began", SpanWords.at(span.from(), -1)),
+            new Figure.Field("Lasted", SpanWords.duration(span, filesEnd)),
             new Figure.Field("Basis", evidence.basis().name().toLowerCase(Locale.ROOT) + ": " + Chronology.source(evidence)));
     }
 
