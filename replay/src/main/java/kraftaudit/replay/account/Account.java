@@ -93,8 +93,9 @@ public record Account(List<Fault> faults, List<QuorumSpell> quorum, List<Partiti
             new PartitionSpells(quorum, replayed, leadership, timeouts, index, recorded, filesEnd).all().stream()
                 .flatMap(spell -> asFarAsShown(spell.span(), quorum, replayed.coverage()).map(spell::during).stream()).toList();
         List<Loss> losses = new Losses(quorum, replayed, index).all();
+        Causes causes = new Causes(leadership, index, timeouts);
         List<IncidentAccount> incidents =
-            new Grouping(new Causes(leadership, index), leadership, replayed.health(), recorded, quorum, filesEnd).of(faults,
+            new Grouping(causes, leadership, replayed.health(), recorded, quorum, filesEnd).of(faults,
                 spells, partitions, losses);
         return new Account(faults, spells, partitions, losses, incidents, ReleaseMove.in(Faults.dated(quorum.textLogs())),
             filesEnd);

@@ -21,6 +21,7 @@ import kraftaudit.replay.account.facts.Trigger;
 import kraftaudit.replay.account.facts.VoterStep;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.faults.Leadership;
+import kraftaudit.replay.account.faults.Timeouts;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.account.nodes.Term;
 
@@ -40,8 +41,10 @@ final class Causes {
 
     private final Leadership leadership;
     private final FaultIndex faults;
+    private final Timeouts timeouts;
 
-    Causes(Leadership leadership, FaultIndex faults) {
+    Causes(Leadership leadership, FaultIndex faults, Timeouts timeouts) {
+        this.timeouts = timeouts;
         this.leadership = leadership;
         this.faults = faults;
     }
@@ -91,7 +94,7 @@ final class Causes {
         for (QuorumSpell spell : heldUp) {
             Explanation ofQuorum = of(spell);
             if (spell.state() == QuorumSpell.State.NO_COMMITS && spell.span().atMost(filesEnd) >= HOLDS_UP_MS
-                && partitions.stream().anyMatch(partition -> waitedFor(spell, partition))) {
+                && partitions.stream().anyMatch(partition -> waitedFor(spell, partition) && isOverdue(partition, filesEnd))) {
                 List<Trigger> others = new ArrayList<>(ofQuorum.triggers());
                 others.removeAll(main.triggers());
                 main = main.with(List.of(new Factor.NobodyCouldFence(spell, others)));
@@ -131,6 +134,12 @@ final class Causes {
             && (partition.endedBy().isPresent() || partition.span().lasts());
     }
 
+    /** Whether it lasted longer than a working quorum takes to fence a broker, or a leader to drop a follower. */
+    private boolean isOverdue(PartitionSpell partition, long filesEnd) {
+        boolean keptSession = partition.faults().stream().noneMatch(Fault::takesVote);
+        return partition.span().atLeast(filesEnd) > (keptSession ? timeouts.lag().least() * 3 / 2 : timeouts.session().least());
+    }
+
     private static Explanation ofFirst(List<Fault> own) {
         return new Explanation(
             own.stream().filter(fault -> areTogether(fault, own.getFirst())).<Trigger>map(Trigger.OfFault::new).toList(),
@@ -154,8 +163,10 @@ final class Causes {
             lacking.stream().filter(fault -> areTogether(fault, last)).<Trigger>map(Trigger.OfFault::new).toList(), earlier);
     }
 
+    /** Nodes that may have been stopped at once were no rolling restart. */
     private static boolean isRoll(Fault stopped, Fault earlier) {
-        return stopped.states().equals(Set.of(NodeState.STOPPED)) && earlier.states().equals(Set.of(NodeState.STOPPED));
+        return stopped.states().equals(Set.of(NodeState.STOPPED)) && earlier.states().equals(Set.of(NodeState.STOPPED))
+            && stopped.span().from().earliest() > earlier.span().from().latest() + TOGETHER_MS;
     }
 
     Explanation of(QuorumSpell spell) {
