@@ -50,7 +50,7 @@ public final class IncidentFactSheet {
             + IncidentWords.end(incident)));
         DiscardedWrites.of(analysis).in(incident).forEach(lost -> facts.add(List.of("Discarded", DiscardWords.clause(lost))));
         ClockWords.at(analysis, incident.began()).ifPresent(sentence -> facts.add(List.of("Clocks", sentence)));
-        List<String> before = changedBefore(incident, analysis, most);
+        List<String> before = changedBefore(incident, clock.of(incident), analysis, most);
         for (int i = 0; i < before.size(); i++) {
             facts.add(List.of(i == 0 ? "Changed before" : "", before.get(i)));
         }
@@ -58,8 +58,8 @@ public final class IncidentFactSheet {
     }
 
     /** What people changed shortly before it, the most closely related first. */
-    public static List<String> changedBefore(Incident incident, Analysis analysis, int most) {
-        List<String> all = IncidentWords.before(incident, CommonClock.at(analysis, incident.began()), Integer.MAX_VALUE);
+    public static List<String> changedBefore(Incident incident, long began, Analysis analysis, int most) {
+        List<String> all = IncidentWords.before(incident, began, CommonClock.at(analysis, incident.began()), Integer.MAX_VALUE);
         List<String> before = new ArrayList<>(all.subList(0, Math.min(most, all.size())));
         if (all.size() > most) {
             before.add("and " + Names.count(all.size() - most, "more change"));

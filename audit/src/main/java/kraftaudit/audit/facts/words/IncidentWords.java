@@ -246,6 +246,11 @@ public final class IncidentWords {
      * all the time explains nothing, and one that changed twice gets one line.
      */
     public static List<String> before(Incident incident, CommonClock clock, int most) {
+        return before(incident, clock.of(incident), clock, most);
+    }
+
+    /** The same, counted from another beginning. Kafka can have recorded the incident long after that. */
+    public static List<String> before(Incident incident, long began, CommonClock clock, int most) {
         Map<Object, List<Change>> alike = new LinkedHashMap<>();
         for (Change change : incident.before()) {
             Object key = change.entity().kind() != Kind.CONFIG ? change
@@ -253,9 +258,12 @@ public final class IncidentWords {
             alike.computeIfAbsent(key, first -> new ArrayList<>()).add(change);
         }
         return alike.values().stream().filter(same -> same.size() < OFTEN).limit(most).map(same ->
-            Times.lasted(Math.max(0, clock.of(incident) - clock.of(same.get(0).at()))) + " before: "
-                + shortened(ChangeSentences.of(same.get(0)))
+            distance(began - clock.of(same.get(0).at())) + ": " + shortened(ChangeSentences.of(same.get(0)))
                 + (same.size() == 1 ? "" : ", after " + Names.count(same.size() - 1, "earlier change") + " of it")).toList();
+    }
+
+    private static String distance(long before) {
+        return before > -1000 ? Times.lasted(Math.max(0, before)) + " before" : Times.lasted(-before) + " after it began";
     }
 
     /** A value can have many kilobytes. */

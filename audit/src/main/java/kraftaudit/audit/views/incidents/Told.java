@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.account.IncidentFactSheet;
 import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.account.SpanWords;
 import kraftaudit.audit.facts.account.Tells;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.StallOutages;
@@ -79,7 +80,8 @@ public record Told(IncidentAccount account) {
             .filter(fault -> fault.nodes().isEmpty() || !Tells.isOnlyState(fault.blame()) || new Tells(account).hasStatedReason())
             .forEach(fault -> add.accept(fault.nodes().isEmpty() ? "The quorum" : "Also", IncidentWords.sentence(fault.event())));
         // The changes before a later entry are those of the first one again.
-        incidents(chosen).stream().map(incident -> IncidentFactSheet.changedBefore(incident, chosen.analysis(), CHANGES))
+        long began = SpanWords.listed(account.span().from());
+        incidents(chosen).stream().map(incident -> IncidentFactSheet.changedBefore(incident, began, chosen.analysis(), CHANGES))
             .filter(changes -> !changes.isEmpty()).findFirst().ifPresent(changes -> fields.put("Changed before", changes));
         chosen.stallsByThemselves().stream().filter(this::tells).forEach(stall -> {
             add.accept("The quorum", StallWords.why(stall));
