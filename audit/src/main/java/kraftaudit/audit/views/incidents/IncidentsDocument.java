@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.account.Tells;
 import kraftaudit.audit.facts.account.Unnoticed;
 import kraftaudit.audit.facts.history.Discard;
@@ -22,6 +24,7 @@ import kraftaudit.audit.views.audit.AnswersDocument;
 import kraftaudit.audit.views.audit.Words;
 import kraftaudit.audit.views.voters.BreakEntry;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
@@ -161,14 +164,16 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
         Optional<Origin> until = incident.lasts() ? Optional.empty() : Optional.of(incident.until());
         Unnoticed felt = Unnoticed.of(incident, cluster.analysis());
         Origin end = cluster.analysis().last();
+        Optional<IncidentAccount> corrected = pages.pageOf(incident).filter(page -> Accounts.replaces(page, incident));
         return new IncidentEntry(pages.rankOf(incident), incident.type(), incident.planned(),
             Times.iso(incident.from().timestamp()),
             until.flatMap(at -> Times.iso(at.timestamp())), incident.from().offset(),
             until.stream().mapToLong(Origin::offset).findFirst(), incident.status(), incident.brokers(),
             incident.offline().partitions(), incident.belowMinIsr().partitions(), incident.unclean().partitions(),
-            IncidentWords.summary(incident), incident.reach(Episode.Type.LAST_LEADER_RETURNED).partitions(),
-            until.map(at -> IncidentWords.end(incident)), incident.planned() ? Optional.empty()
-            : Optional.of(IncidentWords.trigger(incident)),
+            corrected.map(page -> PostMortem.summary(page, cluster.analysis())).orElseGet(() -> IncidentWords.summary(incident)),
+            incident.reach(Episode.Type.LAST_LEADER_RETURNED).partitions(), until.map(at -> IncidentWords.end(incident)),
+            corrected.flatMap(page -> PostMortem.cause(page, cluster.analysis()))
+                .or(() -> Optional.of(incident).filter(its -> !its.planned()).map(IncidentWords::trigger)),
             topics(incident.offline().topics()), topics(incident.belowMinIsr().topics()), topics(incident.unclean().topics()),
             incident.before().stream().map(change -> new EarlierChange(Times.iso(change.at().timestamp()), change.at().offset(),
             ChangeSentences.of(change))).toList(),
