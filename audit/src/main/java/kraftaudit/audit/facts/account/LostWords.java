@@ -108,6 +108,6 @@ public record LostWords(Nodes nodes, long named) {
         }
         return incident.replacedLeader()
             ? "No messages. The text logs cover the return of each replaced leader, and show no truncation."
-            : "No loss is known. No replica took over from a failed leader.";
+            : "No loss of messages is known. No replica took over from a failed leader.";
     }
 }

@@ -60,8 +60,8 @@ import kraftaudit.replay.state.Change;
  * @param late       the times in which it committed late or not at all
  * @param endedBy    the restore or wipe that replaced this log
  * @param accounts   the incidents of the account, worst first
- * @param byTime     finds the incidents that are near a time
  * @param postMortems the same, with those that the list tells as a part of a restore or a wipe
+ * @param byTime     finds the incidents that are near a time
  * @param discards   the writes that were discarded, beyond the usual end of a term
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
@@ -156,6 +156,13 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             .toList();
         return new WorstFirst(List.copyOf(breaks.keySet()), worse, stallsByThemselves(), late,
             own.subList(worse.size(), own.size()));
+    }
+
+    /** The incidents of the account that have no number, because they are a part of a restore or a wipe. */
+    List<IncidentAccount> ofBreaks() {
+        Set<IncidentAccount> numbered = Collections.newSetFromMap(new IdentityHashMap<>());
+        numbered.addAll(accounts);
+        return postMortems.stream().filter(account -> !numbered.contains(account)).toList();
     }
 
     /** The faults of followers during a time of late commits. */

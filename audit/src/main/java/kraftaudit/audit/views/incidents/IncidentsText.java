@@ -59,15 +59,10 @@ public final class IncidentsText {
         }
         PrimitiveIterator.OfInt ranks = IntStream.rangeClosed(1, count).iterator();
         faults.breaks().forEach(event -> historyBreak(page, ranks.next(), event, chosen));
-        int named = details ? NAMED_IN_DETAIL : NAMED;
-        for (IncidentAccount account : chosen.accounts()) {
-            PostMortem report = PostMortem.of(account, chosen.analysis(), named);
-            PostMortemText.writeTop(page, ranks.next(), report, new Told(account).further(chosen, named),
-                details || account.hasSeriousLoss());
-            if (details) {
-                PostMortemText.writeCourse(page, report);
-            }
+        if (details) {
+            chosen.ofBreaks().forEach(account -> postMortem(page, "With it:", account, chosen, true));
         }
+        chosen.accounts().forEach(account -> postMortem(page, ranks.next().toString(), account, chosen, details));
         faults.worse().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
         faults.stalls().forEach(stall -> stall(page, ranks.next(), stall));
         faults.late().forEach(spell -> late(page, ranks.next(), spell, chosen));
@@ -84,7 +79,17 @@ public final class IncidentsText {
             page.blank().line(0, 2, "The text logs also show " + English.count(chosen.truncatedChanges(), "lost voter change")
                 + ". See `kraft-audit voters --changes`.");
         }
-        RoutineText.write(page, chosen, details);
+        RoutineText.write(page, chosen, pages, details);
+    }
+
+    private static void postMortem(Page page, String label, IncidentAccount account, ChosenIncidents chosen, boolean details) {
+        int named = details ? NAMED_IN_DETAIL : NAMED;
+        PostMortem report = PostMortem.of(account, chosen.analysis(), named);
+        PostMortemText.writeTop(page, label, report, new Told(account).further(chosen, named),
+            details || account.hasSeriousLoss());
+        if (details) {
+            PostMortemText.writeCourse(page, report);
+        }
     }
 
     static String title(ChosenIncidents chosen) {

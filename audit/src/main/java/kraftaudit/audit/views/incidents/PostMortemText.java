@@ -14,8 +14,9 @@ final class PostMortemText {
     private PostMortemText() {
     }
 
-    static void writeTop(Page page, int number, PostMortem report, List<PostMortem.Field> further, boolean withLosses) {
-        page.blank().line(0, INDENT, number + "  " + report.headline());
+    /** @param label its number in the list, or what stands in the place of that */
+    static void writeTop(Page page, String label, PostMortem report, List<PostMortem.Field> further, boolean withLosses) {
+        page.blank().line(0, INDENT, label + "  " + report.headline());
         report.fields().forEach(field -> field(page, field));
         page.table(INDENT + 2, withLosses ? report.losses() : List.of());
         further.forEach(field -> field(page, field));

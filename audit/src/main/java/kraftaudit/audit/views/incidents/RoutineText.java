@@ -15,6 +15,7 @@ import kraftaudit.replay.account.Account;
 import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.ReleaseMove;
 import kraftaudit.replay.account.facts.Span;
+import kraftaudit.replay.account.facts.Trigger;
 import kraftaudit.replay.account.nodes.Absences;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.account.nodes.TimeIndex;
@@ -26,10 +27,14 @@ final class RoutineText {
     private record Entry(long time, String words) {
     }
 
+    /** @param incident its number in the list */
+    private record Cause(Fault fault, int incident) {
+    }
+
     private RoutineText() {
     }
 
-    static void write(Page page, ChosenIncidents chosen, boolean details) {
+    static void write(Page page, ChosenIncidents chosen, IncidentPages pages, boolean details) {
         RoutineWords.line(chosen.incidents(), chosen.changes(), ids -> Names.nodes("broker", ids))
             .ifPresent(line -> page.blank().line(0, 2, "Routine: " + line));
         List<Incident> routine = chosen.incidents().stream().filter(Incident::planned).toList();
@@ -42,8 +47,22 @@ final class RoutineText {
             .forEach(fault -> stops.add(fault, fault.span().end().earliest(), fault.span().end().earliest()));
         Stream<Entry> moves = account.releases().stream()
             .filter(move -> chosen.analysis().times().overlaps(Interval.at(move.time()))).map(RoutineText::entry);
-        Stream.concat(routine.stream().map(one -> entry(one, stops)), moves).sorted(Comparator.comparingLong(Entry::time))
+        TimeIndex<Cause> causes = new TimeIndex<>();
+        chosen.accounts().forEach(incident -> Trigger.faults(incident.triggers())
+            .forEach(fault -> causes.add(new Cause(fault, pages.numberOf(incident).orElseThrow()), fault.span().core())));
+        Stream.concat(routine.stream().map(one -> withHarm(entry(one, stops), one, causes)), moves)
+            .sorted(Comparator.comparingLong(Entry::time))
             .forEach(entry -> page.line(2, 4, Times.second(entry.time()) + "  " + entry.words()));
+    }
+
+    /** A restart can be planned, and yet cause an incident. */
+    private static Entry withHarm(Entry entry, Incident routine, TimeIndex<Cause> causes) {
+        Interval time = new Interval(entry.time(), Math.max(entry.time(), routine.until().timestamp()));
+        List<Integer> controllers = routine.nodes(Episode.Type.CONTROLLER_RESTART);
+        return causes.near(time).filter(cause -> cause.fault().mayBeOrderly() && cause.fault().span().core().overlaps(time))
+            .filter(cause -> Stream.concat(controllers.stream(), routine.brokers().stream()).anyMatch(cause.fault()::isOf))
+            .map(Cause::incident).min(Comparator.naturalOrder())
+            .map(number -> new Entry(entry.time(), entry.words() + ", which caused incident " + number)).orElse(entry);
     }
 
     private static Entry entry(ReleaseMove move) {

@@ -155,14 +155,31 @@ class AccountCasesTest {
         Stream.of(1, 2, 3, 11, 12)
             .forEach(node -> assertTrue(upgrade.contains("node " + node + " moved from Kafka 3.9.1 to 4.4.0"), upgrade));
         String restart = Ran.run("incidents", "--details", folder("late-commits-blamed-on-burst")).flat();
-        assertTrue(restart.matches(".*10:47:1[12]Z 5[12] s restart of controller 3.*"), restart);
+        assertTrue(restart.matches(".*10:47:1[12]Z 5[12] s restart of controller 3, which caused incident 2.*"), restart);
     }
 
     @Test
     void anIncidentBeforeASecondLogIsOnlyListedForTheFirst() {
         String[] clusters = Ran.run("incidents", folder("incident-listed-in-both-logs")).flat().split("Cluster enI");
-        assertTrue(clusters[1].matches(".*committed nothing for 1[45] s.*"), clusters[1]);
-        assertFalse(clusters[2].matches(".*(committed nothing|no working leader) for 1[45] s.*"), clusters[2]);
+        assertTrue(clusters[1].matches(".*committed nothing for about 1[45] s.*"), clusters[1]);
+        assertFalse(clusters[2].matches(".*(committed nothing|no working leader) for (about )?1[45] s.*"), clusters[2]);
+    }
+
+    /** Node 1 was cut off from the other brokers, and dropped the healthy broker 3 from an ISR. */
+    @Test
+    void theRowOfAFaultOfReplicationNamesTheNodeThatWasCutOff() throws Exception {
+        JsonNode row = Ran.run("incidents", "--format", "json", folder("replication-cut-blames-victim")).json().path("clusters")
+            .get(0).path("incidents").get(0);
+        Stream.of("summary", "trigger").map(field -> row.path(field).asString())
+            .forEach(words -> assertTrue(words.matches(".*node 1 .*could not replicate.*"), words));
+    }
+
+    /** All three nodes got SIGTERM in the same second, and were started on an older backup. */
+    @Test
+    void theOutageOfARestoreHasAPageAndIsNoRollingRestart() {
+        String details = Ran.run("incidents", "--details", "src/test/histories/restore-of-combined-nodes.tar.xz").flat();
+        assertTrue(details.matches(".*With it: Partition old-0 .*Node 3 was stopped.*"), details);
+        assertFalse(details.contains("too early"), details);
     }
 
     @Test
