@@ -41,9 +41,8 @@ final class FieldCards extends GridPane {
     }
 
     private static int weight(Glance.Field field) {
-        return Math.clamp(Math.max(field.value().length(), 3 * (field.name().length() + field.note().length()) / 2) + 6,
-            NARROWEST,
-            WIDEST);
+        int heading = 3 * (field.name().length() + field.note().length()) / 2;
+        return Math.clamp(Math.max(field.value().length(), heading) + 6, NARROWEST, WIDEST);
     }
 
     private static Node card(Glance.Field field) {

@@ -55,8 +55,8 @@ import kraftaudit.replay.quorum.QuorumAnswer;
 import kraftaudit.replay.quorum.QuorumHistory;
 
 /**
- * The headline and the fields of what is selected, which is at first the most urgent diagnosis. Its colour stays that of the
- * most urgent one. The state at the end is always there, and what was examined is one click away.
+ * The headline and the fields of what is selected, which is at first the most urgent diagnosis. That diagnosis always decides
+ * the colour. The state at the end is always there, and what was examined is one click away.
  */
 final class VerdictBanner extends VBox {
     /** In large type, more characters would take more than two lines from the timeline of a small window. */
@@ -67,7 +67,6 @@ final class VerdictBanner extends VBox {
 
     /**
      * @param cluster the one that the window shows
-     *
      * @param differ  whether it matters which copy one takes
      * @param check   the verdict of {@code check}, which stands on the right
      */

@@ -16,7 +16,12 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.timeline.BreakFigure;
 import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.CheckFigure;
 import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.audit.views.timeline.IncidentFigure;
+import kraftaudit.audit.views.timeline.LeaderFigure;
+import kraftaudit.audit.views.timeline.SpanFigure;
+import kraftaudit.audit.views.timeline.StateFigure;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.lineage.Break;
@@ -44,12 +49,14 @@ public record Brief(String headline, List<Glance.Field> fields) {
 
     private static List<Glance.Field> fields(Diagnosis diagnosis, Optional<Figure> broken, Explorer explorer) {
         QuorumMarks marks = explorer.quorumMarks();
+        Analysis analysis = explorer.analysis();
         return switch (broken.or(() -> marks.splitOf(diagnosis)).or(() -> marks.changeOf(diagnosis).flatMap(marks::figure))
             .orElse(null)) {
             case BreakFigure mark -> ofBreak(mark, diagnosis);
             case ChangeFigure mark -> mark.fields().stream().filter(field -> !field.name().equals("Offset"))
                 .map(field -> field(field.name(), field.value())).toList();
-            case null, default -> ofDiagnosis(diagnosis, explorer.analysis());
+            case LeaderFigure _, StateFigure _, CheckFigure _, IncidentFigure _, SpanFigure _ -> ofDiagnosis(diagnosis, analysis);
+            case null -> ofDiagnosis(diagnosis, analysis);
         };
     }
 

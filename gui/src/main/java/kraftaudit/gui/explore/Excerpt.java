@@ -34,7 +34,6 @@ import kraftaudit.replay.state.Origin;
  * The history of one scope.
  *
  * @param episodes what the metadata log recorded
- *
  * @param changes  empty until the changes have been read
  */
 public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Episode> episodes,
@@ -178,14 +177,16 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
             return new Impact(story, SpanWords.listed(spells.getFirst().span().from()), PartitionEntry.words(spells, filesEnd),
                 cause);
         }
-        boolean isOngoing = topic.filter(its -> !its.longest().lasts()).isPresent() && TopicOutages.of(analysis)
-            .of(scope.topic().get())
-            .stream().map(TopicOutages.Part::spell).anyMatch(spell -> spell.span().lasts() && incident.partitions()
-            .contains(spell));
-        return new Impact(story, SpanWords.listed(topic.map(TopicImpact::longest).orElse(incident.span()).from()),
-            topic.map(its -> new ImpactWords(filesEnd).topic(its, 0) + (isOngoing ? "; ongoing when the files end" : ""))
-            .orElseGet(() -> PostMortem.headline(incident, analysis)),
-                cause);
+        String words = topic.map(its -> new ImpactWords(filesEnd).topic(its, 0)
+            + (hasShorterOngoing(its, incident) ? "; ongoing when the files end" : ""))
+            .orElseGet(() -> PostMortem.headline(incident, analysis));
+        return new Impact(story, SpanWords.listed(topic.map(TopicImpact::longest).orElse(incident.span()).from()), words, cause);
+    }
+
+    /** Whether the longest outage of a topic is over, but another one is not. */
+    private boolean hasShorterOngoing(TopicImpact topic, IncidentAccount incident) {
+        return !topic.longest().lasts() && TopicOutages.of(explorer.analysis()).of(topic.topic().name()).stream()
+            .map(TopicOutages.Part::spell).anyMatch(spell -> spell.span().lasts() && incident.partitions().contains(spell));
     }
 
     /** The diagnoses that are not over and name no partition, so that they leave open whether they affect this scope. */

@@ -167,7 +167,7 @@ public final class Explorer {
         }
     }
 
-    /** The page of an incident. That of a large one takes too long to work out after a click, so it is kept. */
+    /** The page of an incident. It is kept, because a large incident takes too long to work out after a click. */
     public PostMortem postMortem(IncidentAccount incident) {
         return pages.computeIfAbsent(incident, _ -> PostMortem.of(incident, analysis(), LISTED));
     }

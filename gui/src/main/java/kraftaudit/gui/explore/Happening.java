@@ -15,11 +15,15 @@ import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.views.timeline.BreakFigure;
 import kraftaudit.audit.views.timeline.ChangeFigure;
+import kraftaudit.audit.views.timeline.CheckFigure;
 import kraftaudit.audit.views.timeline.Figure;
+import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.LeaderFigure;
+import kraftaudit.audit.views.timeline.SpanFigure;
+import kraftaudit.audit.views.timeline.StateFigure;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.account.facts.Evidence;
 import kraftaudit.replay.account.facts.IncidentAccount;
@@ -50,8 +54,8 @@ public record Happening(long time, String what, String basis, Optional<Locator> 
                 .ifPresent(all::add)));
         if (story.account().isEmpty()) {
             story.incident().stream().flatMap(incident -> CourseWords.of(incident).stream()).forEach(step ->
-                all.add(ofRecord(step.at().timestamp(), IncidentWords.sentence(step.words()), Locator.offset("", step.at()
-                    .offset()))));
+                all.add(ofRecord(step.at().timestamp(), IncidentWords.sentence(step.words()),
+                    Locator.offset("", step.at().offset()))));
             story.diagnosis().stream().flatMap(diagnosis -> explorer.references().evidenceOf(diagnosis).stream())
                 .filter(entry -> entry.row().first().utc().isPresent())
                 .forEach(entry -> all.add(ofLine(entry.row().first().millis(),
@@ -63,8 +67,7 @@ public record Happening(long time, String what, String basis, Optional<Locator> 
 
     /** The source without the folders of its file. */
     public String shortSource() {
-        return line.map(at -> new LogLine(at.file().substring(at.file().lastIndexOf('/') + 1), at.number()).toString())
-            .orElse(source);
+        return line.map(LogLine::withoutFolders).orElse(source);
     }
 
     /** The same rows with the user's notes among them. */
@@ -92,7 +95,7 @@ public record Happening(long time, String what, String basis, Optional<Locator> 
                 .orElseGet(() -> inferred(item.timestampFrom(), mark.title()));
             case BreakFigure mark -> inferred(mark.event().time(), mark.title());
             case LeaderFigure bar when bar.period().leader().isPresent() && item.locator().offset() >= 0 -> led(bar, item);
-            default -> null;
+            case LeaderFigure _, StateFigure _, CheckFigure _, IncidentFigure _, SpanFigure _ -> null;
         });
     }
 

@@ -72,9 +72,9 @@ public record PartitionEntry(String name, Optional<Urgency> urgency, boolean rou
 
     /** Whether it was in trouble at a time. */
     public boolean isTroubledAt(long time) {
-        return spells.stream().anyMatch(spell -> spell.span().possible().overlaps(Interval.at(time))) || episodes.stream()
-            .anyMatch(episode -> episode.from().timestamp() <= time && (episode.lasts() || time <= episode.until(end)
-            .timestamp()));
+        return spells.stream().anyMatch(spell -> spell.span().possible().overlaps(Interval.at(time)))
+            || episodes.stream().filter(episode -> episode.from().timestamp() <= time)
+                .anyMatch(episode -> episode.lasts() || time <= episode.until(end).timestamp());
     }
 
     /** The first record of its trouble. */

@@ -35,9 +35,8 @@ public final class Stories {
         analysis.unplanned().forEach(recorded -> incidents.stream().filter(account -> new Tells(account).recorded(recorded))
             .findFirst().ifPresent(account -> ofRecorded.put(recorded, account)));
         // A lost voter change or a restore says more than the faults around it.
-        Predicate<Diagnosis> standsAlone = one -> marks.changeOf(one).flatMap(marks::change).filter(QuorumChange::isLost)
-            .isPresent()
-            || marks.breakOf(of(one)).isPresent();
+        Predicate<Diagnosis> standsAlone = one -> marks.breakOf(of(one)).isPresent()
+            || marks.changeOf(one).flatMap(marks::change).filter(QuorumChange::isLost).isPresent();
         diagnoses.stream().filter(standsAlone.negate()).forEach(diagnosis -> diagnosis.incident().map(ofRecorded::get)
             .or(() -> incidents.stream().filter(account -> isAbout(diagnosis, account)).findFirst())
             .ifPresent(account -> accounts.put(diagnosis, account)));

@@ -46,16 +46,16 @@ record PostMortemFile(Exported view) {
             : exploration.explorer().stories().incidents().stream().filter(incident -> incident.time().overlaps(inView)).toList();
         story.diagnosis().filter(its -> incidents.isEmpty() || its.urgency() != Urgency.OVER)
             .ifPresent(its -> diagnosis(page, its));
-        incidents.stream().limit(MOST_PAGES).forEach(incident -> PostMortemHtml.incident(page, incident,
-            ChosenIncidents.of(analysis),
+        ChosenIncidents chosen = ChosenIncidents.of(analysis);
+        incidents.stream().limit(MOST_PAGES).forEach(incident -> PostMortemHtml.incident(page, incident, chosen,
             Optional.empty(), rows -> withNotes(rows, incidents.size() > 1 ? incident.time() : incident.time().with(inView))));
         if (incidents.size() > MOST_PAGES) {
             page.element("p", "The picture has " + Names.count(incidents.size() - MOST_PAGES, "more incident") + ".");
         } else if (incidents.isEmpty()) {
-            PostMortemHtml.chronology(page.element("h3", "Chronology"), withNotes(Happening.of(story, exploration.explorer())
-                .stream()
+            List<PostMortemHtml.Row> rows = Happening.of(story, exploration.explorer()).stream()
                 .filter(row -> inView.overlaps(Interval.at(row.time())))
-                .map(row -> new PostMortemHtml.Row(row.time(), row.what(), row.basis(), row.source())).toList(), inView));
+                .map(row -> new PostMortemHtml.Row(row.time(), row.what(), row.basis(), row.source())).toList();
+            PostMortemHtml.chronology(page.element("h3", "Chronology"), withNotes(rows, inView));
         }
         return page.end();
     }

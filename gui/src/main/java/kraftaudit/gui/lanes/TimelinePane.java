@@ -272,7 +272,7 @@ public final class TimelinePane extends Region {
         overlay.notes();
         model.pin().get().ifPresent(pin -> overlay.cursor(model.viewport().get().x(model.placeOf(pin)), "pin",
             palette.stroke(Look.PENDING), true, lanesEnd));
-        overlay.cursor( model.viewport().get().x(model.cursorPlace()),
+        overlay.cursor(model.viewport().get().x(model.cursorPlace()),
             Digits.moment(model.moment().get(), model.whole()), palette.text(), false, lanesEnd);
         measure().ifPresent(marked -> overlay.measure(marked, lanesEnd));
         gc.restore();

@@ -239,8 +239,8 @@ public record StorySummary(Exploration exploration, Triage triage, List<NodeFact
     }
 
     private static List<String> partitions(Story story) {
-        Stream<Entity> affected = story.account().map(account -> account.impact().stream().flatMap(topic -> topic.partitions()
-            .stream()))
+        Stream<Entity> affected = story.account()
+            .map(account -> account.impact().stream().flatMap(topic -> topic.partitions().stream()))
             .orElseGet(() -> story.incident().stream().flatMap(incident -> incident.episodes().stream())
                 .flatMap(episode -> episode.partition().stream()));
         return story.diagnosis().map(Diagnosis::partitions).filter(named -> !named.isEmpty() || story.account().isEmpty())

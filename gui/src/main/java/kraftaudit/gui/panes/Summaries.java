@@ -155,7 +155,7 @@ public record Summaries(Exploration exploration, Answers answers, ClusterAnswers
             stories.links(out, exploration.landmarks().linesOf(mark));
             out.text(mark.evidence());
         } else {
-            figure.line().ifPresent(line -> out.link("Open " + line.toString().replaceFirst(".*/", ""), () -> links.line(line)));
+            figure.line().ifPresent(line -> out.link("Open " + line.withoutFolders(), () -> links.line(line)));
         }
         if (figure instanceof BreakFigure && !exploration.explorer().analysis().lineage().earlier().isEmpty()) {
             out.link(Action.EARLIER_LOGS.title(), () -> links.run(Action.EARLIER_LOGS));
@@ -204,8 +204,8 @@ public record Summaries(Exploration exploration, Answers answers, ClusterAnswers
 
     private void partition(Paragraphs out, PartitionEntry partition) {
         out.text("Partition " + partition.name(), "title");
-        out.fact("No writes", PartitionEntry.words(partition.spells(), Accounts.of(exploration.explorer().analysis())
-            .filesEnd()));
+        long filesEnd = Accounts.of(exploration.explorer().analysis()).filesEnd();
+        out.fact("No writes", PartitionEntry.words(partition.spells(), filesEnd));
         out.fact("Messages", partition.messages());
         List<String> replicas = exploration.explorer().replicas(partition.name());
         if (replicas.isEmpty()) {

@@ -55,9 +55,8 @@ public final class Tables {
 
     public Tables(Exploration exploration, WindowServices services, Links links) {
         this.exploration = exploration;
-        partitions = new RowTable<>("partitions", "partition", partitionColumns(Accounts.of(exploration.explorer().analysis())
-            .filesEnd()),
-            services.queries(), services);
+        long filesEnd = Accounts.of(exploration.explorer().analysis()).filesEnd();
+        partitions = new RowTable<>("partitions", "partition", partitionColumns(filesEnd), services.queries(), services);
         partitions.onRow(row -> exploration.inspect(new Focus.OfPartition(row)),
             row -> row.since().ifPresent(since -> links.record(Locator.offset("", since.offset()))),
             row -> false);

@@ -255,9 +255,8 @@ public final class Landmarks {
         Span worst = new Glance(incident, explorer.analysis()).worst();
         Interval certain = new Interval(worst.from().latest(), worst.end().earliest());
         Interval time = certain.first() <= certain.last() ? certain : worst.core();
-        model.select(worst.lasts() ? SelectedMoment.END : new SelectedMoment.Time((time.first() + time.last()) / 2000 * 1000
-            + 999),
-            Optional.empty());
+        long second = (time.first() + time.last()) / 2 / 1000;
+        model.select(worst.lasts() ? SelectedMoment.END : new SelectedMoment.Time(second * 1000 + 999), Optional.empty());
         Interval range = Spotlight.timeOf(incident, model.whole());
         Viewport now = model.viewport().get();
         model.viewport().set(now.between(now.x(place(range.first())), now.x(place(range.last())), model.limits()));

@@ -29,8 +29,7 @@ public record Problem(String title, String advice, String details) {
     }
 
     public static Problem refused(String archive) {
-        return new Problem("The archive was not opened",
-            archive + ".", "");
+        return new Problem("The archive was not opened", archive + ".", "");
     }
 
     public static Problem tooLarge() {

@@ -7,6 +7,11 @@ package kraftaudit.replay.textlog;
  * @param number of the line, from 1
  */
 public record LogLine(String file, long number) {
+    /** Such as {@code server.log:48211}. */
+    public String withoutFolders() {
+        return file.substring(file.lastIndexOf('/') + 1) + ":" + number;
+    }
+
     /** Such as {@code node2/logs/server.log:48211}. */
     @Override
     public String toString() {

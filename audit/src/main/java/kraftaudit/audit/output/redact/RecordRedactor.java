@@ -50,7 +50,7 @@ final class RecordRedactor {
      * The bytes of a field in a value.
      *
      * @param bias what is added to their number in the varint before them
-     * @param key  that of the setting whose value it is, if any
+     * @param key  names the setting whose value it is, if any
      */
     private record Span(int position, byte[] content, int bias, Subject subject, Optional<String> key) {
     }

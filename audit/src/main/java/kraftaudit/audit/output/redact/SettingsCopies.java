@@ -187,7 +187,8 @@ final class SettingsCopies {
         // A password on a line of its own reads as a key.
         boolean isAlone = value.isEmpty() && !SettingValues.hasFormOfKey(key);
         String name = key.contains(".") ? Removals.shownKey(key) : nameOf(value, file).orElse(Removals.UNKNOWN_KEY);
-        String placeholder = removals.removeSetting(isAlone ? "" : key, isAlone ? key : value, name, file);
+        String placeholder =
+            isAlone ? removals.removeSetting("", key, name, file) : removals.removeSetting(key, value, name, file);
         if (!value.isEmpty() && key.contains(".") && SettingValues.isKnownKey(key) || isMistyped(key)) {
             values.put(key, value.isEmpty() ? "" : placeholder);
         }

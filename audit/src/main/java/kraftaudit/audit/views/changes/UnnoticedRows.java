@@ -30,10 +30,16 @@ record UnnoticedRows(Analysis analysis, long from, long to) {
         long earlier = Math.max(0, began.timestamp() - Math.max(logStart, spell.span().from().earliest()));
         String cause = PostMortem.clause(fault, analysis) + (spell.isCertain() ? "" : ", and clients may still have reached it")
             + (SpanWords.isExact(spell.span().from()) ? "" : "; this began then or up to " + Times.lasted(earlier) + " earlier");
-        String relief = ended.isEmpty() ? "" : spell.endedBy().isEmpty() ? "the fault was over"
-            : led ? "the broker lost the lead" : "the replica left the ISR";
+        String relief = ended.map(_ -> relief(spell, led)).orElse("");
         return spell.partitions().stream().map(partition -> new Outage(partition.name(),
             led ? Outage.Problem.LEADER_DOWN : Outage.Problem.REPLICA_DOWN, began, ended, false, cause, relief, earlier));
+    }
+
+    private static String relief(PartitionSpell spell, boolean led) {
+        if (spell.endedBy().isEmpty()) {
+            return "the fault was over";
+        }
+        return led ? "the broker lost the lead" : "the replica left the ISR";
     }
 
     /** The latest time at which it can have begun. */

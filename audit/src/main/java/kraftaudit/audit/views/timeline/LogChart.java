@@ -41,7 +41,6 @@ import kraftaudit.replay.quorum.watermark.Stall;
  * @param levels       the range of the high watermark at a time
  * @param present      the same at the end of the copies
  * @param sides        records that are not in the present log
- *
  */
 public record LogChart(Stretch log, Levels levels, HighWatermark present, List<Stalled> stalls, List<Side> sides,
     List<Drop> drops) {

@@ -148,7 +148,7 @@ public enum Symbol {
         edges(pen, x, y, width, height);
     }
 
-    /** These tell the bars apart without their colours.  */
+    /** These tell the bars apart without their colours. */
     private void edges(Pen pen, double x, double y, double width, double height) {
         switch (this) {
             case DEGRADED -> pen.fill(x, y + height - 2, width, 2, "#7a3d00");

@@ -39,7 +39,7 @@ record SkippedVoters(CaptureHistory cluster, TextLogs logs) {
     private boolean skipped(NodeLog own, long checkpoint, Set<Integer> ids) {
         List<NodeLog.RaftLine> sinceRead = own.raftLines().reversed().stream()
             .takeWhile(line -> !(line.message() instanceof RaftMessage.Voters voters) || voters.offset() >= checkpoint).toList();
-        // Without the line of the last record that it read, the log may lack that of the other one too.
+        // If the log has no line about the last record that it read, the line about the skipped one can be missing too.
         return sinceRead.size() < own.raftLines().size() && sinceRead.stream()
             .anyMatch(line -> line.message() instanceof RaftMessage.Truncated cut && cut.endOffset() < checkpoint
                 && logs.nodes().stream().anyMatch(other -> other != own && lastKept(other, checkpoint)

@@ -44,7 +44,7 @@ public final class SecretPlaces {
     private static final String IN_URL = "password";
 
     /**
-     * @param key    that of the setting whose value stands there
+     * @param key    names the setting whose value stands there
      * @param isOpen whether nothing shows where the value ends. It can then go on in the next lines
      */
     public record Place(int start, int end, String key, boolean isOpen) {
@@ -175,7 +175,7 @@ public final class SecretPlaces {
      * The key of {@code key=}, {@code key ->}, {@code key: }, {@code "key":} or {@code name='key', value=}. It is empty if the
      * text has none of these, or if the key holds no secret.
      *
-     * @param list the position from which every key is that of a setting
+     * @param list the position from which every key names a setting
      */
     private static String secretKeyBefore(String text, int sign, int list) {
         boolean isColon = text.charAt(sign) == ':';

@@ -49,10 +49,12 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
         if (hasCurve()) {
             return "metadata log";
         }
-        if (isOfPartitions()) {
-            // The other topics, or the other partitions of one, have their number as the detail.
-            return !detail.isEmpty() ? detail + (has(Subject.Type.TOPIC) ? " more topics" : " more partitions")
-                : has(Subject.Type.TOPIC) ? name : name.substring(name.indexOf(' ') + 1);
+        // The other topics, or the other partitions of one, have their number as the detail.
+        if (has(Subject.Type.TOPIC)) {
+            return detail.isEmpty() ? name : detail + " more topics";
+        }
+        if (has(Subject.Type.PARTITION)) {
+            return detail.isEmpty() ? name.substring(name.indexOf(' ') + 1) : detail + " more partitions";
         }
         int end = name.length() - detail.length();
         boolean said = !detail.isEmpty() && end > 1 && name.endsWith(detail);
@@ -105,7 +107,10 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
 
     /** A line parts the quorum, the topics and the nodes on top of a picture. */
     int part() {
-        return isOfPartitions() ? 1 : isOfController() || has(Subject.Type.BROKER) ? 2 : 0;
+        if (isOfPartitions()) {
+            return 1;
+        }
+        return isOfController() || has(Subject.Type.BROKER) ? 2 : 0;
     }
 
     public boolean shows(Class<? extends Figure> type) {

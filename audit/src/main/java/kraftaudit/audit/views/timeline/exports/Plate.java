@@ -44,9 +44,8 @@ public record Plate(Picture picture, boolean hasHeading, List<String> lines, Lis
     }
 
     public Plate {
-        notes = notes.stream().filter(note -> picture.viewport().from() <= note.place() && note.place() <= picture.viewport()
-            .to())
-            .toList();
+        Viewport shown = picture.viewport();
+        notes = notes.stream().filter(note -> shown.from() <= note.place() && note.place() <= shown.to()).toList();
     }
 
     public double width() {

@@ -46,10 +46,6 @@ import kraftaudit.replay.account.nodes.Interval;
 
 /** The lanes of the account for the quorum and the nodes. {@link TopicLanes} has those of the partitions. */
 final class AccountLanes {
-    private static final Map<NodeState, String> STATES = Map.of(NodeState.STOPPED, "stopped", NodeState.DEAD, "killed",
-        NodeState.FROZEN, "frozen", NodeState.CUT_OFF, "cut off", NodeState.SLOW, "slow", NodeState.SLOW_DISK, "slow disk",
-        NodeState.DIRECTORY_FAILED, "log directory failed");
-
     private static final int MOST_STATES = 3;
 
     private final Analysis analysis;
@@ -90,9 +86,8 @@ final class AccountLanes {
         String what = isLate ? "commits late" : "nothing committed";
         String length = " " + bars.length(spell.span());
         return new SpanFigure(Kind.COMMITS_HELD_UP, isLate ? Symbol.DEGRADED : Symbol.DOWN, spell.span(), true,
-            List.of(what + length, (isLate ? "late" : "none") + length, what, isLate ? "late" : "none"), "Quorum: " + what
-                + length,
-            bars.fields(spell.span(), spell.evidence()), Optional.of(spell.evidence()));
+            List.of(what + length, (isLate ? "late" : "none") + length, what, isLate ? "late" : "none"),
+            "Quorum: " + what + length, bars.fields(spell.span(), spell.evidence()), Optional.of(spell.evidence()));
     }
 
     /** A number stands only where no voter is known to have been away, and the quorum was in no trouble. */
@@ -175,12 +170,11 @@ final class AccountLanes {
 
     private SpanFigure figure(Fault fault, int node, String role) {
         String state = state(fault, node);
-        String briefly = fault.isDown() ? "down" : fault.states().stream().anyMatch(NodeState::isDown) ? "away" : "cut off";
         Symbol symbol = symbol(fault);
         String title = IncidentWords.sentence(new FaultWords(Nodes.of(analysis.whole())).clause(fault)).replaceFirst("\\.$", "");
         return new SpanFigure(Kind.FAULT, symbol, fault.span(), true,
             symbol == Symbol.ROUTINE || fault.states().size() == 1 && fault.reason().isEmpty() ? List.of(state + role, state)
-                : List.of(state + role, state, briefly),
+                : List.of(state + role, state, briefly(fault)),
             title, bars.fields(fault.span(), fault.evidence()), Optional.of(fault.evidence()));
     }
 
@@ -197,7 +191,26 @@ final class AccountLanes {
             return "could not replicate";
         }
         return fault.states().size() > MOST_STATES ? "down or cut off"
-            : English.and(fault.states().stream().map(STATES::get).toList()).replace(" and ", " or ");
+            : English.and(fault.states().stream().map(AccountLanes::word).toList()).replace(" and ", " or ");
+    }
+
+    private static String word(NodeState state) {
+        return switch (state) {
+            case STOPPED -> "stopped";
+            case DEAD -> "killed";
+            case FROZEN -> "frozen";
+            case CUT_OFF -> "cut off";
+            case SLOW -> "slow";
+            case SLOW_DISK -> "slow disk";
+            case DIRECTORY_FAILED -> "log directory failed";
+        };
+    }
+
+    private static String briefly(Fault fault) {
+        if (fault.isDown()) {
+            return "down";
+        }
+        return fault.states().stream().anyMatch(NodeState::isDown) ? "away" : "cut off";
     }
 
     private Symbol symbol(Fault fault) {

@@ -52,9 +52,8 @@ public final class BrokerLanes {
         Map<Integer, List<Health.BrokerPhase>> phases = new TreeMap<>();
         analysis.health().brokers().forEach(phase -> phases.computeIfAbsent(phase.broker(), id -> new ArrayList<>()).add(phase));
         Set<Integer> order = new LinkedHashSet<>();
-        Accounts.of(analysis).incidents().stream().filter(_ -> phases.size() > FEW).flatMap(incident -> incident.faults()
-            .stream())
-            .forEach(fault -> order.addAll(fault.nodes()));
+        Accounts.of(analysis).incidents().stream().filter(_ -> phases.size() > FEW)
+            .flatMap(incident -> incident.faults().stream()).forEach(fault -> order.addAll(fault.nodes()));
         Troubles troubles = Troubles.of(analysis);
         Map<Integer, List<Fault>> down = Accounts.of(analysis).faults().stream().filter(Fault::isDown)
             .collect(Collectors.groupingBy(fault -> fault.nodes().getFirst()));
@@ -78,9 +77,11 @@ public final class BrokerLanes {
                 free = fault.hasEnded() && from > bar.timestampFrom() ? bar.timestampTo() : until;
             }
         }
-        return parts.isEmpty() ? Stream.of(bar) : Stream.concat(parts.stream(), Stream.of(part(bar, free, bar.timestampTo(),
-            clock)))
-            .filter(part -> part.timestampFrom() < part.timestampTo());
+        if (parts.isEmpty()) {
+            return Stream.of(bar);
+        }
+        parts.add(part(bar, free, bar.timestampTo(), clock));
+        return parts.stream().filter(part -> part.timestampFrom() < part.timestampTo());
     }
 
     private static Item part(Item bar, long from, long until, Clock clock) {

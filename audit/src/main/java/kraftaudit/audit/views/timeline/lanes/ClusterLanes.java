@@ -72,8 +72,7 @@ public final class ClusterLanes {
         silences().ifPresent(lanes::add);
         lanes.addAll(BrokerLanes.of(analysis, clock, copy));
         lanes.add(lane("partitions without leader", clock, counts(Kind.LEADERLESS, Health.Count::offline)));
-        lanes.add(lane("partitions below min ISR", clock, counts(Kind.UNDER_MIN_ISR,
-            Health.Count::belowMinIsr)));
+        lanes.add(lane("partitions below min ISR", clock, counts(Kind.UNDER_MIN_ISR, Health.Count::belowMinIsr)));
         lanes.add(lane("unclean leaders", clock, uncleanLeaders(analysis.health().episodes(), copy)));
         lanes.add(lane(CHANGES, clock, changes));
         lanes.removeIf(lane -> lane.items().isEmpty());

@@ -57,7 +57,7 @@ public final class TopicLanes {
             .toList();
     }
 
-    /** A lane for the others would be no shorter than that of the last one. */
+    /** If only one is left over, it gets its own lane, which needs no more room than a lane for the others. */
     public static int shown(int all, int wanted) {
         return all <= wanted + 1 ? all : wanted;
     }
@@ -97,7 +97,7 @@ public final class TopicLanes {
         return figures;
     }
 
-    /** Its length is that of the worst partition, as in the headline. The bar is longer if they failed one after another. */
+    /** The caption gives the longest outage of a partition. The bar is longer if they failed one after another. */
     private SpanFigure figure(String subject, List<TopicOutages.Part> parts, Span span, List<Span> longest) {
         PartitionSpell worst = parts.stream().map(TopicOutages.Part::spell).min(Comparator.comparing(PartitionSpell::state))
             .orElseThrow();
