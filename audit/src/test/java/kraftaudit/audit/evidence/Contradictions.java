@@ -126,12 +126,25 @@ final class Contradictions {
             .filter(claim -> diagnoses(whole).noneMatch(other -> agree(claim, other)))
             // A controller that was formatted for another cluster was wiped, even if no line names the new id.
             .filter(claim -> !claim.path("rules").toString().equals("[\"R03\"]") || !whole.hadOtherLog(wholeLogs))
+            .filter(claim -> !isOfStoppedNodes(claim))
             // Without the real node, its twin is taken for it.
             .filter(claim -> !isSecondMachineGone() || !is(claim, "causeKind", "SETTING"))
             .forEach(claim -> found.add(claim.path("urgency").asString() + " " + claim.path("summary")));
         part.ofIncidents("breaks").filter(event -> event.path("certain").asBoolean())
             .filter(_ -> !whole.hadOtherLog(wholeLogs))
             .forEach(event -> found.add("break " + event.path("summary")));
+    }
+
+    /** The whole capture has no diagnosis for an orderly stop at the end. It confirms a claim that only says "down". */
+    private boolean isOfStoppedNodes(JsonNode claim) {
+        return is(claim, "urgency", "DOWN") && is(claim, "causeKind", "NOT_SHOWN") && !claim.path("nodes").isEmpty()
+            && claim.path("nodes").valueStream().allMatch(id -> wholeLogs.path("nodes").valueStream()
+                .anyMatch(node -> node.path("node").equals(id) && endsWithStop(node)));
+    }
+
+    private static boolean endsWithStop(JsonNode node) {
+        return node.path("events").valueStream().filter(event -> event.path("kind").asString().startsWith("PROCESS_"))
+            .reduce((_, later) -> later).filter(last -> is(last, "ending", "STOPPED")).isPresent();
     }
 
     /** A loss stays one after it was made good, and a node that may be down does not contradict one that is. */
