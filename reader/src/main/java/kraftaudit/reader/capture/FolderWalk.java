@@ -10,8 +10,10 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.FolderListing.Entry;
 import kraftaudit.reader.capture.FolderListing.Type;
@@ -24,6 +26,7 @@ final class FolderWalk {
     static final int DEEPEST = 64;
     static final String OUTSIDE_DIRECTORIES = "in no log directory of its archive";
     static final int MANY = 1000;
+    private static final int MANY_UNKNOWN = 8;
 
     private final GivenPath path;
     private final FolderListing listing;
@@ -34,6 +37,8 @@ final class FolderWalk {
     private final List<CapturedFile> unread = new ArrayList<>();
     /** Folders that {@link #lookInto} has seen, and that the walk has not reached yet. */
     private final Set<Path> withoutCopy = new HashSet<>();
+    /** What {@link #lookAhead} has found these files to be. The walk has not reached them yet. */
+    private final Map<CapturedFile, CapturedFile> recognised = new ConcurrentHashMap<>();
     private final Deque<Path> openArchives = new ArrayDeque<>();
 
     /**
@@ -116,6 +121,7 @@ final class FolderWalk {
 
     private Rest plain(Path folder, String name, int depth, List<Entry> entries, Role role) {
         int before = directories.size();
+        lookAhead(entries, name);
         List<CapturedFile> files = new ArrayList<>();
         long count = 0;
         for (Entry entry : entries) {
@@ -217,6 +223,19 @@ final class FolderWalk {
         }
     }
 
+    /** Examines the content of many unknown files, such as rotated text logs or saved reports, on all processors. */
+    private void lookAhead(List<Entry> entries, String folder) {
+        if (entries.size() >= MANY_UNKNOWN) {
+            entries.parallelStream().filter(entry -> entry.type() == Type.FILE && !FileNames.isArchive(shown(entry)))
+                .map(entry -> file(entry, folder, false)).filter(file -> file.kind() == FileKind.FOREIGN)
+                .forEach(file -> recognised.put(file, byContent(file)));
+        }
+    }
+
+    private static CapturedFile byContent(CapturedFile file) {
+        return SettingsByContent.recognised(TextLogFiles.recognised(file), false);
+    }
+
     /** A look into a folder that is not listed: a node's folder can be named like a partition's. */
     private static boolean holdsCopy(Entry folder) {
         return Stream.of(FileNames.METADATA_FOLDER, "meta.properties", "quorum-state")
@@ -245,7 +264,7 @@ final class FolderWalk {
             return file.kind() == FileKind.ALMOST ? Rest.of(file, 1) : rest;
         }
         if (contents.isEmpty()) {
-            return Rest.of(SettingsByContent.recognised(TextLogFiles.recognised(file), false), 1);
+            return Rest.of(Objects.requireNonNullElseGet(recognised.remove(file), () -> byContent(file)), 1);
         }
         int before = directories.size();
         openArchives.push(contents.get());
