@@ -37,6 +37,8 @@ public final class Sniffer {
     private static final Pattern WEB_PAGE = Pattern.compile("(?i)\\s*<(!doctype|html|!--)");
     /** People save our JSON beside the copies. Like a manifest, it is only searched for Kafka's lines. */
     private static final Pattern OWN_REPORT = Pattern.compile("\\{\\s*\"schemaVersion\"");
+    /** The same for our CSV, unless it has a node's words: the export of a log system can begin with that column too. */
+    private static final Pattern OWN_TABLE = Pattern.compile("cluster_id,[a-z_,]++\r\n");
     private static final Pattern DMESG =
         Pattern.compile("\\[ *[0-9]+\\.[0-9]{6}\\] |\\[\\w{3} \\w{3} [ 0-9]{2} [0-9:]{8} [0-9]{4}\\] ");
 
@@ -117,7 +119,7 @@ public final class Sniffer {
         if (WEB_PAGE.matcher(text).lookingAt()) {
             return isExportedPage(text) ? Verdict.TEXT_LOG : Verdict.SOMETHING_ELSE;
         }
-        if (ManifestText.begins(text) || OWN_REPORT.matcher(text).lookingAt()) {
+        if (ManifestText.begins(text) || isOwnReport(text)) {
             return Verdict.UNKNOWN;
         }
         List<Entry> entries = new ArrayList<>();
@@ -135,6 +137,10 @@ public final class Sniffer {
             return Verdict.TEXT_LOG;
         }
         return hasLayout ? Verdict.SOMETHING_ELSE : Verdict.UNKNOWN;
+    }
+
+    private static boolean isOwnReport(String text) {
+        return OWN_REPORT.matcher(text).lookingAt() || OWN_TABLE.matcher(text).lookingAt() && !OF_NODE.areIn(text);
     }
 
     /** Whether an entry makes a file worth reading, although Kafka did not write it. */

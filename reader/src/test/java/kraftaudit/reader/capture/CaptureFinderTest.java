@@ -29,6 +29,20 @@ class CaptureFinderTest {
     @TempDir
     Path root;
 
+    @Test
+    void textLogsAreFoundAmongManySavedReports() throws Exception {
+        String line = "[2027-01-08 10:00:00,000] INFO [BrokerServer id=1] Starting broker (kafka.server.BrokerServer)";
+        make("node1/meta.properties", "node1/" + LOG + SEGMENT);
+        for (int i = 0; i < 20; i++) {
+            Files.writeString(root.resolve("report-" + i + ".csv"), "cluster_id,rule_id\r\nabc,F01\r\n");
+        }
+        Files.writeString(root.resolve("export.csv"), "cluster_id,message\r\n" + ("abc,\"" + line + "\"\r\n").repeat(2));
+        Files.writeString(root.resolve("pasted.txt"), line + "\n");
+
+        assertEquals(List.of("export.csv", "pasted.txt"),
+            CaptureFinder.find(List.of(root)).textLogs().stream().map(CapturedFile::name).toList());
+    }
+
     /** Creates files; names that end in a slash become folders. */
     private void make(String... names) throws IOException {
         for (String name : names) {
