@@ -20,6 +20,7 @@ import kraftaudit.replay.account.faults.RecordClock;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.timing.LateCommits;
 import kraftaudit.replay.quorum.timing.LateSpell;
@@ -78,12 +79,8 @@ final class QuorumSpells {
     List<QuorumSpell> all(List<QuorumSpell> waits, Recorded recorded) {
         List<QuorumSpell> all = new ArrayList<>(waits);
         leadership.terms().forEach(term -> addEnd(term, all));
-        // An idle leader of an old release writes nothing, and then only new processes show that the quorum was down.
-        recorded.episodes(Episode.Type.NO_QUORUM_LEADER).stream().filter(silence -> silence.amount() > 0 && !silence.lasts())
-            .forEach(silence -> all.add(new QuorumSpell(QuorumSpell.State.NO_COMMITS,
-                Span.of(new When(silence.began().time(), silence.ended().orElseThrow().time()),
-                    firstCommit(silence.ended().orElseThrow().time())),
-                Evidence.proven(silence.from().offset()).by(Inference.NEW_PROCESS))));
+        recorded.episodes(Episode.Type.NO_QUORUM_LEADER).stream().filter(silence -> !silence.lasts())
+            .forEach(silence -> besideTerms(silence).ifPresent(all::add));
         Margins margins = new Margins(leadership, faults.all());
         margins.withoutMajority().stream().filter(spell -> spell.span().atLeast(filesEnd) >= SHORTEST_MS).forEach(all::add);
         return Stream
@@ -91,9 +88,31 @@ final class QuorumSpells {
             .flatMap(List::stream).sorted(Comparator.comparingLong(spell -> spell.span().from().latest())).toList();
     }
 
+    /**
+     * A pause in the log that the end of no term accounts for. An idle leader of an old release writes nothing, and then only new
+     * processes show that the quorum was down. And once retention has deleted the first election, its leader has no term.
+     */
+    private Optional<QuorumSpell> besideTerms(Episode silence) {
+        long began = silence.began().time();
+        long elected = silence.ended().orElseThrow().time();
+        boolean wasIdle = silence.amount() > 0;
+        if (!wasIdle && (leadership.at(began).isPresent() || isUndone(began + 1))) {
+            return Optional.empty();
+        }
+        return Optional.of(new QuorumSpell(QuorumSpell.State.NO_COMMITS,
+            Span.of(new When(wasIdle ? began : began - Leadership.PATIENCE_MS, elected), firstCommit(elected)),
+            Evidence.proven(silence.from().offset()).by(wasIdle ? Inference.NEW_PROCESS : Inference.NO_RECORDS)));
+    }
+
+    /** A restored log has a pause in the place of the records that it lost, also if an earlier copy still has them. */
+    private boolean isUndone(long time) {
+        return quorum.isUndone(time) || quorum.lineage().beginningOf(quorum.cluster())
+            .filter(event -> event.kind() == Break.Kind.RESTORE && event.undoneTime().overlaps(Interval.at(time))).isPresent();
+    }
+
     private void addEnd(Term term, List<QuorumSpell> all) {
         boolean isIdle = logged.committedNothing(term);
-        if (!term.brokeOff() && !endsLog(term) && !(isIdle && term.successor().isPresent()) || quorum.isUndone(term.last() + 1)) {
+        if (!term.brokeOff() && !endsLog(term) && !(isIdle && term.successor().isPresent()) || isUndone(term.last() + 1)) {
             return;
         }
         long next = term.successor().orElse(filesEnd);

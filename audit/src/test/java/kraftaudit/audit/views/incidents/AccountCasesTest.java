@@ -182,6 +182,18 @@ class AccountCasesTest {
         assertFalse(details.contains("too early"), details);
     }
 
+    /** A power cut lasted from 19:30:16 to 19:45:44, under a leader whose election had expired. The restore was at 19:46:32. */
+    @Test
+    void anOutageCountsWithoutTheElectionBeforeItAndUndoneRecordsAreNoOutage() throws Exception {
+        JsonNode clusters = Ran.run("incidents", "--format", "json", "src/test/histories/restore-old-side-current.tar.xz").json()
+            .path("clusters");
+        List<JsonNode> outages = clusters.valueStream().flatMap(cluster -> cluster.at("/account/quorum").valueStream())
+            .filter(spell -> !spell.path("state").asString().equals("NONE_TO_SPARE")).toList();
+        assertEquals(1, outages.size(), outages::toString);
+        assertTrue(outages.getFirst().at("/from/earliest").asString().startsWith("2027-01-01T19:30:1"), outages::toString);
+        assertTrue(outages.getFirst().at("/until/earliest").asString().startsWith("2027-01-01T19:45:46"), outages::toString);
+    }
+
     @Test
     void theMarkdownHasThePageWithItsChronology() {
         String page = Ran.run("incidents", "--format", "markdown", folder("broker-dies-without-quorum-2")).out();
