@@ -103,11 +103,21 @@ final class AccountLanes {
                         + ", unless one was away without a trace")));
             }
         }
+        committed.items().stream().map(Item::fact).filter(Fact.Voters.class::isInstance)
+            .flatMap(voters -> ((Fact.Voters) voters).ids().stream()).distinct().flatMap(node -> ofController(node).stream())
+            .filter(inIncidents::contains).distinct().forEach(fault -> figures.add(inDoubt(fault)));
         account.quorum().stream().filter(spell -> !spell.holdsUpWrites())
             .forEach(spell -> figures.add(margin(spell, Symbol.DEGRADED, "none to spare", "0")));
         account.quorum().stream().filter(spell -> spell.state() == QuorumSpell.State.NO_COMMITS && lacksMajority(spell))
             .forEach(spell -> figures.add(margin(spell, Symbol.DOWN, "no working majority", "no majority")));
         return bars.lane(Subject.of(Subject.Type.MARGIN), "voters to spare", "voters to spare", "", figures);
+    }
+
+    /** Where the account has counted the voters, its bars lie on top of this one. */
+    private SpanFigure inDoubt(Fault fault) {
+        return new SpanFigure(Kind.VOTERS_TO_SPARE, Symbol.UNKNOWN, fault.span(), false, List.of(),
+            "Voters to spare: perhaps fewer, because a controller failed", bars.fields(fault.span(), fault.evidence()),
+            Optional.of(fault.evidence()));
     }
 
     /** A quorum can also commit nothing while it elects a leader. */
