@@ -246,7 +246,7 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
     }
 
     private void dropResumed() {
-        services.status().accept("Your earlier statements were not restored, because they were about other copies.");
+        services.status().accept("Your earlier period and statements were not restored, because they were about other copies.");
         loadAsGiven();
     }
 

@@ -25,7 +25,7 @@ import kraftaudit.gui.widgets.WindowServices;
  * @param given the services that the tab was opened with
  */
 record KeptWork(List<Path> opened, WindowServices given) {
-    private static final String NO_PROFILE = "--profile=" + Profiles.none().name();
+    private static final String PROFILE = "--profile=";
     private static final String LOG_ZONE = "--log-zone=";
     private static final Pattern OFFSET = Pattern.compile("(?<=-at-)[0-9]{1,18}");
 
@@ -47,13 +47,21 @@ record KeptWork(List<Path> opened, WindowServices given) {
     WindowServices reading(Work work) {
         WindowServices services = given;
         for (String option : work.options()) {
-            if (option.equals(NO_PROFILE) && lacks("--profile")) {
-                services = services.withProfile(Profiles.none());
+            if (option.startsWith(PROFILE) && lacks("--profile")) {
+                services = withProfile(services, option.substring(PROFILE.length()));
             } else if (option.startsWith(LOG_ZONE) && lacks("--log-zone")) {
                 services = withZone(services, option.substring(LOG_ZONE.length()));
             }
         }
         return services;
+    }
+
+    private static WindowServices withProfile(WindowServices services, String name) {
+        try {
+            return services.withProfile(Profiles.find(name));
+        } catch (Profiles.BadProfile _) {
+            return services;
+        }
     }
 
     private static WindowServices withZone(WindowServices services, String zone) {
@@ -74,7 +82,7 @@ record KeptWork(List<Path> opened, WindowServices given) {
         accepted.remove("unwitnessed");
         Session.Question question = new Session.Question(asked.since(), asked.until(), asked.expectedVoters(), accepted);
         List<String> options = now.options().stream().filter(option -> !given.options().contains(option))
-            .filter(option -> option.equals(NO_PROFILE) || option.startsWith(LOG_ZONE)).toList();
+            .filter(option -> option.startsWith(PROFILE) || option.startsWith(LOG_ZONE)).toList();
         Work work = new Work(paths, options, question, logsOf(loaded, question));
         return Optional.of(work).filter(_ -> !work.equals(new Work(opened, List.of(), Session.Question.NONE, work.logs())));
     }

@@ -198,7 +198,8 @@ class SignOffTest {
         opened.shows("controls", "You accepted add-4-at-56: controller 5 took its place");
         assertExportIsThatOfCheck("--accept", "add-4-at-56=controller 5 took its place", copies.toString(), logs.toString());
         opened.run(opened.window()::showVerdict);
-        press("controls", "Start over");
+        press("controls", "Start over …");
+        press("start-over", "Start over");
         opened.shows("controls", "Period: everything");
         opened.run(opened.window().sheets()::close);
         opened.open(List.of(copies));
@@ -217,6 +218,28 @@ class SignOffTest {
         press("folder-sheet", "Open");
         opened.shows("controls", "Quorum history: PASS");
         assertExportIsThatOfCheck(Samples.folder("mv-4.5-without-cluster-id").toString(), libs.toString());
+    }
+
+    @Test
+    void bothAnswersAboutTheRecordCanBeStatedAndWithdrawn() throws IOException {
+        opened.open("mv-4.5-without-cluster-id").run(opened.window()::showVerdict);
+        press("controls", "This Kafka does not implement KIP-1262");
+        opened.shows("controls", "You stated that this Kafka does not implement KIP-1262.");
+        assertFalse(opened.get(() -> Opened.words(opened.node("controls"))).contains("--profile"));
+        press("controls", "Withdraw");
+        opened.shows("controls", "Quorum history: INCOMPLETE");
+        submit("profile-numbers", "key=29,level=31");
+        opened.shows("controls", "Quorum history: FAIL");
+        opened.shows("controls", "You stated that this Kafka implements KIP-1262 with the key 29 from level 31 on.");
+    }
+
+    @Test
+    void votersThatWereTypedCountForAnExportWithoutACheck() {
+        opened.open("snapshots").run(opened.window()::showVerdict);
+        type("expected-voters", "1,2,9");
+        press("controls", "Export the report …");
+        opened.shows("case-sheet", "Name of the case");
+        opened.shows("check", "Quorum history: FAIL");
     }
 
     @Test

@@ -11,7 +11,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.Compliance;
@@ -87,13 +86,19 @@ public final class ComplianceSheet {
         describe(verdict, out);
         ScrollPane page = Sheets.page("controls-page", out);
         sheets.fit(page);
-        Button again = Controls.button("Start over", () -> {
+        Button again = Controls.button("Start over …", this::askToStartOver);
+        again.setVisible(tab.hasWork());
+        sheets.show("controls", title(verdict.decision()), page, period, again, write);
+    }
+
+    private void askToStartOver() {
+        Button drop = Controls.button("Start over", () -> {
             sheets.close();
             tab.startOver(window::showVerdict);
         });
-        again.setTooltip(new Tooltip("Drop the period, the added files and your statements"));
-        again.setVisible(tab.hasWork());
-        sheets.show("controls", title(verdict.decision()), page, period, again, write);
+        sheets.show("start-over", "Start over?",
+            Paragraphs.whole("This drops the period, the added files and your statements. Your notes stay.", "plain"), null,
+            drop);
     }
 
     private void expect(String typed, Runnable next) {
@@ -128,7 +133,7 @@ public final class ComplianceSheet {
     private void describe(PeriodVerdict verdict, Paragraphs out) {
         Decision decision = verdict.decision();
         Compliance compliance = decision.compliance();
-        out.text(compliance.summary(), "strong");
+        out.text(StepButtons.withoutCommands(compliance.summary()), "strong");
         out.text("Period: " + decision.period() + ". Only these controls decide the verdict.", "small");
         List<Gap> gaps = Gap.of(verdict);
         verdict.history().flatMap(history -> CoverageBar.of(history.coverage(), gaps)).ifPresent(out::add);
@@ -139,6 +144,7 @@ public final class ComplianceSheet {
         gaps.stream().filter(Gap.Unwitnessed.class::isInstance).forEach(gap -> others.remove(((Gap.Unwitnessed) gap).id()));
         others.forEach((id, reason) ->
             out.add(Controls.row(8, steps.withdrawal(id), Paragraphs.whole(accepted(id) + ": " + reason, "plain"))));
+        steps.ofProfile().ifPresent(out::add);
         List<NextStep> further = decision.allSteps().stream().filter(step -> !steps.isAboutGaps(step)).toList();
         if (further.size() < decision.allSteps().size()
             && further.stream().noneMatch(step -> step.ways().contains(NextStep.Way.CHANGE_FILES))) {
@@ -150,10 +156,11 @@ public final class ComplianceSheet {
             Paragraphs text = new Paragraphs();
             text.setMinWidth(0);
             text.text(control.title(), "strong");
-            text.text(judged.details());
+            text.text(StepButtons.withoutCommands(judged.details()));
             text.text(judged.firstEvidence().stream().filter(evidence -> !judged.details().contains(evidence))
                 .collect(Collectors.joining("; ")), "small");
-            boolean isStated = judged.result() == Compliance.Result.PASS && decision.stated().contains(control);
+            boolean isStated = decision.stated().contains(control)
+                && (judged.result() == Compliance.Result.PASS || judged.result() == Compliance.Result.NOT_APPLICABLE);
             Label result = Controls.label(ComplianceWords.word(judged.result()) + (isStated ? "\nby statement" : ""),
                 "check-result", isStated ? "check-stated" : style(judged.result()));
             out.add(new HBox(result, text));

@@ -26,7 +26,9 @@ import kraftaudit.gui.explore.Gap;
 import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.exports.CaseFolder;
 import kraftaudit.gui.widgets.Controls;
+import kraftaudit.gui.widgets.Paragraphs;
 import kraftaudit.gui.widgets.WindowServices;
+import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.lineage.Break;
 
 /** The buttons that carry out the next steps of a verdict. Afterwards, the new verdict is shown. */
@@ -42,6 +44,7 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
         } else if (options.contains("--profile")) {
             row.getChildren().add(Controls.button("This Kafka does not implement KIP-1262",
                 () -> reload(tab.services().withProfile(Profiles.none()))));
+            row.getChildren().add(numbers());
         } else if (options.contains(WindowServices.STOPPED)) {
             row.getChildren().add(Controls.button("All nodes were stopped", () -> reload(tab.services().nodes(options))));
         } else if (!options.isEmpty()) {
@@ -53,9 +56,35 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
 
     /** The text of a step, with its buttons in the place of the options of the command line. */
     static String text(NextStep step) {
-        return step.options().isEmpty() ? step.text() : step.text().replaceAll("with( --[a-z-]+( [^ ]*[^ .,])?)+(?=[.,]|$)",
-            "below")
-            .replaceAll("--(since|until) ", "$1 ");
+        String text = step.options().isEmpty() ? step.text().replace("begin with --since ", "begin at ")
+            : step.text().replaceAll("with( --[a-z-]+( [^ ]*[^ .,])?)+(?=[.,]|$)", "below").replaceAll("--(since|until) ", "$1 ");
+        return withoutCommands(text);
+    }
+
+    /** The window is the audit, and has buttons for the options. */
+    static String withoutCommands(String text) {
+        return text.replaceAll("(^|\\. )`kraft-audit audit`", "$1The audit").replace("`kraft-audit audit`", "the audit")
+            .replace(" (--profile none)", "");
+    }
+
+    /** A row for what the user has stated about KIP-1262, if anything. */
+    Optional<Node> ofProfile() {
+        Profile profile = tab.services().settings().profile();
+        String claim = profile.name().equals(Profiles.none().name()) ? "does not implement KIP-1262"
+            : "implements KIP-1262 with the key " + profile.apiKey() + " from level " + profile.firstLevel() + " on";
+        return Optional.of(profile).filter(Profile::chosen).map(_ -> Controls.row(8,
+            Controls.button("Withdraw", () -> reload(tab.services().withoutProfile())),
+            Paragraphs.whole("You stated that this Kafka " + claim + ".", "plain")));
+    }
+
+    private Node numbers() {
+        return field("profile-numbers", "key=KEY,level=LEVEL", "It does, with these numbers", typed -> {
+            try {
+                reload(tab.services().withProfile(Profiles.find(typed.replace(" ", ""))));
+            } catch (Profiles.BadProfile _) {
+                problem.setText("Give the numbers like this: key=29,level=31");
+            }
+        });
     }
 
     /** Whether the rows of the gaps say the same. */

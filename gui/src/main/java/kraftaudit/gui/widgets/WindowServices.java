@@ -51,6 +51,11 @@ public record WindowServices(Pipe.Settings settings, List<String> options, Archi
             List.of("--profile=" + profile.name()));
     }
 
+    public WindowServices withoutProfile() {
+        return reading(Pipe.Settings.defaults().profile(), settings.options(), settings.logZones(), List.of("--profile"),
+            List.of());
+    }
+
     /** For all text logs that show no zone. */
     public WindowServices withLogZone(ZoneId zone) {
         return reading(settings.profile(), settings.options(), new LogZones(Optional.of(zone), Map.of()), List.of("--log-zone"),
