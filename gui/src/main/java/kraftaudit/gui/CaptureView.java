@@ -315,7 +315,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         }
         // The headline of the whole cluster has other counts than the lanes of one topic.
         Stream<String> headline = !scope.isAll() ? Stream.empty() : Stream.of(Brief.of(exploration.subject().get(),
-            exploration.explorer()).map(brief -> FactGrid.unmarked(brief.headline())).orElse(lead));
+            exploration.explorer()).map(brief -> FactGrid.unmarked(brief.headline())).orElse("In the whole capture: " + lead));
         return Stream.concat(headline, filters.stream()).toList();
     }
 
@@ -388,7 +388,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
             return;
         }
         Stories all = exploration.explorer().stories();
-        triage.diagnoses().stream().filter(exploration.explorer().diagnoses()::contains).findFirst().map(all::of)
+        Brief.leading(triage).filter(exploration.explorer().diagnoses()::contains).findFirst().map(all::of)
             .ifPresent(exploration::tell);
         if (!exploration.verdicts().shown().get().isOfEverything()) {
             exploration.showPeriod();

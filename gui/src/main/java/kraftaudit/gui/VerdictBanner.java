@@ -118,14 +118,16 @@ final class VerdictBanner extends VBox {
     }
 
     private void show(Story story, Answers answers, Explorer explorer) {
-        Optional<Diagnosis> first = answers.triage().diagnoses().stream().findFirst();
+        Optional<Diagnosis> first = Brief.leading(answers.triage()).findFirst();
         Optional<Brief> own = Brief.of(story, explorer);
         Optional<Brief> brief = own.or(() -> first.filter(explorer.diagnoses()::contains)
             .flatMap(its -> Brief.of(explorer.stories().of(its), explorer)));
         Optional<Diagnosis> diagnosis = own.isPresent() ? story.diagnosis() : first;
         // The lead can add a doubt to the summary of the first diagnosis.
+        String warning = answers.warning().filter(_ -> diagnosis.equals(first)).map(" "::concat).orElse("");
         String words = FactGrid.unmarked(brief.map(Brief::headline)
-            .filter(text -> first.filter(its -> its.summary().equals(text)).isEmpty()).orElse(answers.lead()));
+            .filter(text -> first.filter(its -> its.summary().equals(text)).isEmpty()).map(text -> text + warning)
+            .orElse(answers.lead()));
         headline.getChildren().setAll(Paragraphs.whole(words, words.length() > LONGEST_HEADLINE ? "strong" : "headline"));
         diagnosis.ifPresent(its -> headline.getChildren().addFirst(Paragraphs.badge(its, explorer.analysis())));
         cards.show(brief.map(Brief::fields).orElse(List.of()));

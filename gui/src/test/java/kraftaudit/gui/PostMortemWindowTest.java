@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Stage;
@@ -25,10 +27,12 @@ import kraftaudit.audit.views.timeline.drawing.Row;
 import kraftaudit.gui.explore.Happening;
 import kraftaudit.gui.explore.Scope;
 import kraftaudit.gui.explore.SelectedMoment;
+import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.exports.Export;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.LaneOrder;
 import kraftaudit.gui.widgets.Drawer;
+import kraftaudit.gui.widgets.Entry;
 import kraftaudit.gui.widgets.RowTable;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
@@ -86,6 +90,28 @@ class PostMortemWindowTest {
         opened.run(() -> view.model().select(at("11:02:50.999"), Optional.empty()));
         opened.until(() -> Optional.ofNullable(view.tables().changes().table().getSelectionModel().getSelectedItem())
             .filter(change -> change.words().contains("payments-1: ISR 12, 11 → 12")).isPresent());
+    }
+
+    /** Its most urgent diagnosis is the question whether the cluster has crashed since. */
+    @Test
+    void theFieldsAreThoseOfTheIncidentInTheHeadline() {
+        opened.open(List.of(CAPTURE.resolveSibling("broker-dies-without-quorum-2.tar.xz")));
+        opened.shows("brief", "Broker 11 was killed");
+        opened.shows("brief", "2 partitions of payments");
+        opened.shows("verdict", "If the cluster has crashed, do not start it yet");
+    }
+
+    @Test
+    void aClickOnANoteKeepsTheIncident() {
+        CaptureView view = opened.open(List.of(CAPTURE.resolveSibling("replication-cut-blames-victim.tar.xz"))).view();
+        Story second = view.exploration().explorer().stories().of(view.exploration().explorer().stories().incidents().get(1));
+        opened.run(() -> view.exploration().tell(second));
+        opened.run(() -> view.model().note(at("10:29:10"), "paged"));
+        ListView<?> list = (ListView<?>) opened.node("findings");
+        opened.run(() -> list.getSelectionModel().select(IntStream.range(0, list.getItems().size())
+            .filter(i -> list.getItems().get(i) instanceof Entry.Noted).findFirst().orElseThrow()));
+        assertEquals(second, opened.get(() -> view.exploration().subject().get()));
+        opened.shows("brief", "Node 2 was killed");
     }
 
     @Test

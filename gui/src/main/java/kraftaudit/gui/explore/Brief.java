@@ -3,6 +3,7 @@ package kraftaudit.gui.explore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.Accounts;
@@ -14,6 +15,7 @@ import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
+import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.audit.views.timeline.BreakFigure;
 import kraftaudit.audit.views.timeline.ChangeFigure;
 import kraftaudit.audit.views.timeline.CheckFigure;
@@ -32,6 +34,11 @@ import kraftaudit.replay.lineage.Break;
  * @param fields only those that the files give
  */
 public record Brief(String headline, List<Glance.Field> fields) {
+    /** As in the headline of the command, the question whether the cluster has crashed comes after what is certain. */
+    public static Stream<Diagnosis> leading(Triage triage) {
+        return Stream.concat(triage.certain().stream(), triage.question().stream());
+    }
+
     /** Empty unless it is a diagnosis, or an incident of the account. */
     public static Optional<Brief> of(Story story, Explorer explorer) {
         Analysis analysis = explorer.analysis();

@@ -126,7 +126,7 @@ public final class FindingsPane extends VBox {
                 inspect(new Focus.OfText("Undecided: rule " + doubt.outcome().rule().id(), List.of(EntryWords.of(doubt).what())));
             }
             case Entry.Noted noted -> {
-                inspect(new Focus.OfText("Your note", List.of(noted.note().text())));
+                exploration.inspect(new Focus.OfText("Your note", List.of(noted.note().text())));
                 exploration.goTo(noted.note().at());
             }
             case Entry.Heading _, Entry.Folder _ -> { }

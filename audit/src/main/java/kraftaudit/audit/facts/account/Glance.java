@@ -111,8 +111,9 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
         List<TopicImpact> certain = incident.impact().stream().filter(TopicImpact::isCertain).toList();
         Optional<QuorumSpell> delay = longestDelay();
         if (certain.isEmpty() && delay.isPresent()) {
+            int doubtful = incident.impact().stream().mapToInt(topic -> topic.partitions().size()).sum();
             return field("Affected", "", "the quorum: " + (delay.get().state() == QuorumSpell.State.NO_COMMITS ? "no" : "late")
-                + " commits");
+                + " commits" + (doubtful == 0 ? "" : "; perhaps " + Names.count(doubtful, "partition")));
         }
         List<TopicImpact> topics = certain.isEmpty() ? incident.impact() : certain;
         if (topics.isEmpty()) {
