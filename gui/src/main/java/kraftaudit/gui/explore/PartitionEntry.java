@@ -63,6 +63,13 @@ public record PartitionEntry(String name, Optional<Urgency> urgency, boolean rou
         return first + (spells.size() > MOST_SPELLS ? "; and " + (spells.size() - MOST_SPELLS) + " more" : "");
     }
 
+    /** What it went through before Kafka noticed a fault, and then what the records show. */
+    public String allTrouble(long filesEnd) {
+        List<PartitionSpell> unnoticed = spells.stream().filter(spell -> episodes.isEmpty() || spell.state().isUnnoticed())
+            .toList();
+        return Stream.of(words(unnoticed, filesEnd), trouble()).filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
+    }
+
     /** When its trouble began, in milliseconds since 1970; -1 if it has no time. */
     public long began() {
         long recorded = since().map(Origin::timestamp).orElse(-1L);

@@ -167,8 +167,7 @@ public final class Tables {
             Column.<PartitionEntry>text("Urgency",
                     row -> row.urgency().map(Urgency::label).orElse(row.routine() ? "routine" : ""))
                 .orderedBy(Comparator.comparingInt(row -> row.urgency().map(Urgency::ordinal).orElse(Integer.MAX_VALUE))),
-            Column.<PartitionEntry>text("Trouble",
-                row -> row.episodes().isEmpty() ? PartitionEntry.words(row.spells(), filesEnd) : row.trouble())
+            Column.<PartitionEntry>text("Trouble", row -> row.allTrouble(filesEnd))
                 .orderedBy(Comparator.<PartitionEntry>comparingLong(row -> row.milliseconds(Episode.Type.OFFLINE))
                     .thenComparingLong(row -> row.milliseconds(Episode.Type.BELOW_MIN_ISR))),
             Column.time("Since", PartitionEntry::began),

@@ -127,9 +127,7 @@ final class Causes {
 
     /** Whether a partition still depended on a failed broker while nothing was committed. */
     private static boolean waitedFor(QuorumSpell spell, PartitionSpell partition) {
-        boolean isUnnoticed =
-            partition.state() == PartitionSpell.State.LEADER_DOWN || partition.state() == PartitionSpell.State.WAITS;
-        return isUnnoticed && partition.span().from().latest() < spell.span().end().earliest()
+        return partition.state().isUnnoticed() && partition.span().from().latest() < spell.span().end().earliest()
             && spell.span().from().earliest() < partition.span().end().earliest()
             && (partition.endedBy().isPresent() || partition.span().lasts());
     }

@@ -43,8 +43,7 @@ public record Unnoticed(List<PartitionSpell> spells, long filesEnd) {
         static Index of(Analysis analysis) {
             return analysis.derived(Index.class, whole -> {
                 List<PartitionSpell> spells = Accounts.of(whole).partitions().stream()
-                    .filter(spell -> spell.state() == PartitionSpell.State.LEADER_DOWN
-                        || spell.state() == PartitionSpell.State.WAITS).toList();
+                    .filter(spell -> spell.state().isUnnoticed()).toList();
                 TimeIndex<PartitionSpell> byFault = new TimeIndex<>();
                 spells.stream().filter(spell -> !spell.isRoutine())
                     .forEach(spell -> byFault.add(spell, fault(spell).span().with(spell.span()).core()));

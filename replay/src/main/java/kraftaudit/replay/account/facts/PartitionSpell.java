@@ -50,5 +50,10 @@ public record PartitionSpell(List<Entity> partitions, State state, boolean isCer
         public boolean stopsAllClients() {
             return this == NO_LEADER || this == LEADER_DOWN;
         }
+
+        /** Whether Kafka has not reacted to the fault yet, so that no record shows this state. */
+        public boolean isUnnoticed() {
+            return this == LEADER_DOWN || this == WAITS;
+        }
     }
 }

@@ -118,7 +118,8 @@ public final class TopicLanes {
     // ---- partitions ----
 
     /**
-     * The numbers of a topic's partitions. Those that took no writes for the longest part of a time come first.
+     * The numbers of a topic's partitions. Those that took no writes for the longest part of a time come first. A time
+     * without a leader counts twice, because it stops all clients.
      *
      * @param count how many it has at the end
      */
@@ -130,7 +131,8 @@ public final class TopicLanes {
             Span span = part.spell().span();
             if (!part.spell().isRoutine() && span.possible().overlaps(time)) {
                 long length = 1 + (part.spell().isCertain() ? span.atLeast(bars.filesEnd()) : 0);
-                part.partitions().forEach(partition -> lengths[partition.partition()] += length);
+                long weight = part.spell().state().stopsAllClients() ? 2 : 1;
+                part.partitions().forEach(partition -> lengths[partition.partition()] += weight * length);
             }
         }
         return IntStream.range(0, lengths.length).boxed().sorted(Comparator.comparingLong(number -> -lengths[number]))
