@@ -28,6 +28,15 @@ public record PostMortem(String headline, String period, String cause, List<Stri
 
     /** @param most how many topics, losses and factors are listed */
     public static PostMortem of(IncidentAccount incident, Analysis analysis, int most) {
+        return of(incident, analysis, most, Chronology.of(incident, Nodes.of(analysis.whole())));
+    }
+
+    /** For a list of incidents. The chronology of a large one takes as long as all the rest. */
+    public static PostMortem withoutChronology(IncidentAccount incident, Analysis analysis, int most) {
+        return of(incident, analysis, most, List.of());
+    }
+
+    private static PostMortem of(IncidentAccount incident, Analysis analysis, int most, List<Chronology.Entry> chronology) {
         Nodes nodes = Nodes.of(analysis.whole());
         long filesEnd = Accounts.of(analysis).filesEnd();
         long named = SpanWords.listed(incident.span().from());
@@ -41,7 +50,7 @@ public record PostMortem(String headline, String period, String cause, List<Stri
             impact(incident, impact, analysis, most),
             lost.summary(incident) + (incident.losses().size() > most
                 ? " The table has the worst " + most + " of " + Names.number(incident.losses().size()) + " rows." : ""),
-            lost.table(incident.losses(), most), Chronology.of(incident, nodes), questions(incident, faults, most));
+            lost.table(incident.losses(), most), chronology, questions(incident, faults, most));
     }
 
     /** The worst thing about it, as a sentence. */

@@ -84,7 +84,8 @@ public final class IncidentsText {
 
     private static void postMortem(Page page, String label, IncidentAccount account, ChosenIncidents chosen, boolean details) {
         int named = details ? NAMED_IN_DETAIL : NAMED;
-        PostMortem report = PostMortem.of(account, chosen.analysis(), named);
+        PostMortem report = details ? PostMortem.of(account, chosen.analysis(), named)
+            : PostMortem.withoutChronology(account, chosen.analysis(), named);
         PostMortemText.writeTop(page, label, report, new Told(account).further(chosen, named),
             details || account.hasSeriousLoss());
         if (details) {
