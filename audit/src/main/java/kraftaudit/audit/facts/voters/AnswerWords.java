@@ -220,12 +220,19 @@ public final class AnswerWords {
     }
 
     private static String assumption(Bounds.AtLeast bound) {
-        if (bound instanceof Commit.ByOnlyVoter) {
-            return "the only voter flushed the voter change within " + Times.lasted(Bounds.SLOWEST_FETCH_MS);
-        } else if (bound instanceof Commit.ByMajority) {
-            return "the followers fetched again right after they had logged the voter change";
+        if (!(bound instanceof Commit commit)) {
+            return assumption(bound.restsOn());
         }
-        return bound.restsOn() == Bounds.Basis.LOGGED_WAITS ? "the leader's text log has every long wait for a commit"
+        return switch (commit) {
+            case Commit.ByOnlyVoter _ -> "the only voter flushed the voter change within "
+                + Times.lasted(Bounds.SLOWEST_FETCH_MS);
+            case Commit.ByMajority _ -> "the followers fetched again right after they had logged the voter change";
+            case Commit.ByRecord _, Commit.ByCheckpoint _, Commit.ByTimedWrites _, Commit.Logged _ -> assumption(bound.restsOn());
+        };
+    }
+
+    private static String assumption(Bounds.Basis basis) {
+        return basis == Bounds.Basis.LOGGED_WAITS ? "the leader's text log has every long wait for a commit"
             : "the followers did not get those records and all later ones in one last fetch";
     }
 

@@ -37,13 +37,15 @@ final class CommitSigns {
     }
 
     AtLeast bound(Cause record, CommitSign sign) {
-        if (sign instanceof CommitSign.Logged line) {
-            // Beyond its epoch, the node can have had other records.
-            long epochEnd = branch.held().endOfEpoch(record.epoch(), Long.MAX_VALUE - 1);
-            long logged = Math.min(line.highWatermark(), Math.max(epochEnd, finalEnd));
-            return new Reached(Math.max(record.offset() + 1, logged), Bounds.END, Basis.TEXT_LOG);
-        }
-        return new Reached(record.offset() + 1, Bounds.END, Basis.ACKNOWLEDGEMENTS);
+        return switch (sign) {
+            case CommitSign.Logged line -> {
+                // Beyond its epoch, the node can have had other records.
+                long epochEnd = branch.held().endOfEpoch(record.epoch(), Long.MAX_VALUE - 1);
+                long logged = Math.min(line.highWatermark(), Math.max(epochEnd, finalEnd));
+                yield new Reached(Math.max(record.offset() + 1, logged), Bounds.END, Basis.TEXT_LOG);
+            }
+            case CommitSign.Acknowledged _ -> new Reached(record.offset() + 1, Bounds.END, Basis.ACKNOWLEDGEMENTS);
+        };
     }
 
     /** The commit of a record also commits all earlier ones of its log. */
