@@ -11,6 +11,7 @@
 
   <properties>
     <kafka.version>4.4.0</kafka.version>
+    <!-- Kafka itself is built for slf4j 1.7, and the nodes are to log as they do in a real installation. -->
     <slf4j.version>1.7.36</slf4j.version>
   </properties>
 
