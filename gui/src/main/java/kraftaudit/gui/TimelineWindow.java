@@ -1,10 +1,12 @@
 package kraftaudit.gui;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import javafx.application.ColorScheme;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Rectangle2D;
@@ -17,6 +19,7 @@ import kraftaudit.audit.cli.Window;
 import kraftaudit.audit.cli.WrongUsage;
 import kraftaudit.audit.output.recover.Request;
 import kraftaudit.audit.rules.catalogue.Rules;
+import kraftaudit.audit.views.timeline.drawing.Palette;
 import kraftaudit.gui.launch.KraftAuditWindow;
 import kraftaudit.gui.model.Remembered;
 import kraftaudit.gui.model.Session;
@@ -78,6 +81,9 @@ public final class TimelineWindow implements Window {
         stage.setOnHidden(e -> closed.countDown());
         Path memory = Remembered.file(System.getenv(), Path.of(System.getProperty("user.home", ".")));
         MainWindow window = new MainWindow(request.settings(), request.options(), request.limits(), Rules::check, memory);
+        if (Files.notExists(memory) && Platform.getPreferences().getColorScheme() == ColorScheme.DARK) {
+            window.theme(Palette.DARK);
+        }
         Thread.currentThread().setUncaughtExceptionHandler((thread, fault) -> window.tell(Problem.fault(fault)));
         Rectangle2D screen = Screen.getPrimary().getVisualBounds();
         // A scene with a size of its own need not lay everything out to find the size that it prefers.
