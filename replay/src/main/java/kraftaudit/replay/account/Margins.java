@@ -15,6 +15,7 @@ import kraftaudit.replay.account.facts.Span;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.faults.Leadership;
 import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.TimeIndex;
 
 /** Counts the voters that could still have failed. A voter only counts as away while that is certain. */
 final class Margins {
@@ -33,6 +34,15 @@ final class Margins {
     /** A node that is cut off can still reach some voters, so this only counts those that are down. */
     List<QuorumSpell> withoutMajority() {
         return below(0, fault -> fault.isDown() && isDated(fault), QuorumSpell.State.NO_COMMITS);
+    }
+
+    /** Notes for some times without commits whether a majority of the voters was down or out of reach in them. */
+    List<QuorumSpell> explained(List<QuorumSpell> stops) {
+        TimeIndex<Interval> lacking = new TimeIndex<>();
+        below(0, fault -> !fault.isOfLink() && fault.takesVote(), QuorumSpell.State.NO_COMMITS)
+            .forEach(spell -> lacking.add(spell.span().core(), spell.span().core()));
+        return stops.stream().map(stop -> lacking.near(stop.span().core()).anyMatch(stop.span().core()::overlaps)
+            ? stop.withoutMajority() : stop).toList();
     }
 
     List<QuorumSpell> noneToSpare() {

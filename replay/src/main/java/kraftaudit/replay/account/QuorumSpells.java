@@ -83,8 +83,8 @@ final class QuorumSpells {
             .forEach(silence -> besideTerms(silence).ifPresent(all::add));
         Margins margins = new Margins(leadership, faults.all());
         margins.withoutMajority().stream().filter(spell -> spell.span().atLeast(filesEnd) >= SHORTEST_MS).forEach(all::add);
-        return Stream
-            .of(joined(all, QuorumSpell.State.NO_COMMITS), joined(all, QuorumSpell.State.LATE_COMMITS), margins.noneToSpare())
+        List<QuorumSpell> stops = margins.explained(joined(all, QuorumSpell.State.NO_COMMITS));
+        return Stream.of(stops, joined(all, QuorumSpell.State.LATE_COMMITS), margins.noneToSpare())
             .flatMap(List::stream).sorted(Comparator.comparingLong(spell -> spell.span().from().latest())).toList();
     }
 

@@ -36,7 +36,6 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.account.Account;
 import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
-import kraftaudit.replay.account.facts.Inference;
 import kraftaudit.replay.account.facts.NodeState;
 import kraftaudit.replay.account.facts.QuorumSpell;
 import kraftaudit.replay.account.facts.Span;
@@ -108,7 +107,7 @@ final class AccountLanes {
             .filter(inIncidents::contains).distinct().forEach(fault -> figures.add(inDoubt(fault)));
         account.quorum().stream().filter(spell -> !spell.holdsUpWrites())
             .forEach(spell -> figures.add(margin(spell, Symbol.DEGRADED, "none to spare", "0")));
-        account.quorum().stream().filter(spell -> spell.state() == QuorumSpell.State.NO_COMMITS && lacksMajority(spell))
+        account.quorum().stream().filter(QuorumSpell::lackedMajority)
             .forEach(spell -> figures.add(margin(spell, Symbol.DOWN, "no working majority", "no majority")));
         return bars.lane(Subject.of(Subject.Type.MARGIN), "voters to spare", "voters to spare", "", figures);
     }
@@ -118,11 +117,6 @@ final class AccountLanes {
         return new SpanFigure(Kind.VOTERS_TO_SPARE, Symbol.UNKNOWN, fault.span(), false, List.of(),
             "Voters to spare: perhaps fewer, because a controller failed", bars.fields(fault.span(), fault.evidence()),
             Optional.of(fault.evidence()));
-    }
-
-    /** A quorum can also commit nothing while it elects a leader. */
-    private boolean lacksMajority(QuorumSpell spell) {
-        return spell.stalled().isPresent() || spell.evidence().rule().equals(Optional.of(Inference.COUNTED_VOTERS));
     }
 
     private SpanFigure margin(QuorumSpell spell, Symbol symbol, String words, String briefly) {
