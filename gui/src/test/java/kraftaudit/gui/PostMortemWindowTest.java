@@ -34,6 +34,7 @@ import kraftaudit.gui.model.LaneOrder;
 import kraftaudit.gui.widgets.Drawer;
 import kraftaudit.gui.widgets.Entry;
 import kraftaudit.gui.widgets.RowTable;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -99,6 +100,23 @@ class PostMortemWindowTest {
         opened.shows("brief", "Broker 11 was killed");
         opened.shows("brief", "2 partitions of payments");
         opened.shows("verdict", "If the cluster has crashed, do not start it yet");
+    }
+
+    /** The leader, node 3, was cut off, and 7 s later node 1 was killed. */
+    @Test
+    void aQuorumThatCannotElectHasTheFieldsOfItsIncidentAndNoMajority() throws IOException {
+        Path played = Captures.unpacked(Path.of("../audit/src/test/resources/overlapping-histories.tar.xz"));
+        ClusterViewModel model = opened.open(List.of(played.resolve("3.9.1-8129/short"))).model();
+        opened.shows("brief", "Node 3 lost contact");
+        assertTrue(model.whole().lanes().stream().flatMap(lane -> lane.figures().stream())
+            .anyMatch(figure -> figure.title().equals("Voters: no working majority")));
+    }
+
+    @Test
+    void aWarningNotToStartNamesTheRestoreBeforeIt() {
+        opened.open(List.of(Path.of("../audit/src/test/histories/restore-undoes-topic.tar.xz")));
+        opened.shows("verdict", "Do not start broker 4");
+        opened.shows("brief", "went back to offset 124");
     }
 
     @Test

@@ -56,14 +56,13 @@ public record Brief(String headline, List<Glance.Field> fields) {
 
     private static List<Glance.Field> fields(Diagnosis diagnosis, Optional<Figure> broken, Explorer explorer) {
         QuorumMarks marks = explorer.quorumMarks();
-        Analysis analysis = explorer.analysis();
         return switch (broken.or(() -> marks.splitOf(diagnosis)).or(() -> marks.changeOf(diagnosis).flatMap(marks::figure))
             .orElse(null)) {
             case BreakFigure mark -> ofBreak(mark, diagnosis);
             case ChangeFigure mark -> mark.fields().stream().filter(field -> !field.name().equals("Offset"))
                 .map(field -> field(field.name(), field.value())).toList();
-            case LeaderFigure _, StateFigure _, CheckFigure _, IncidentFigure _, SpanFigure _ -> ofDiagnosis(diagnosis, analysis);
-            case null -> ofDiagnosis(diagnosis, analysis);
+            case LeaderFigure _, StateFigure _, CheckFigure _, IncidentFigure _, SpanFigure _ -> ofDiagnosis(diagnosis, explorer);
+            case null -> ofDiagnosis(diagnosis, explorer);
         };
     }
 
@@ -87,7 +86,8 @@ public record Brief(String headline, List<Glance.Field> fields) {
         return fields;
     }
 
-    private static List<Glance.Field> ofDiagnosis(Diagnosis diagnosis, Analysis analysis) {
+    private static List<Glance.Field> ofDiagnosis(Diagnosis diagnosis, Explorer explorer) {
+        Analysis analysis = explorer.analysis();
         List<Glance.Field> fields = new ArrayList<>();
         diagnosis.shortWhy().stream().findFirst().ifPresent(why -> fields.add(field("Why", why)));
         diagnosis.time().ifPresent(time -> fields.add(field("Began", Times.second(time))));
@@ -96,6 +96,15 @@ public record Brief(String headline, List<Glance.Field> fields) {
         } else if (!diagnosis.nodes().isEmpty()) {
             fields.add(field("Affected", Nodes.of(analysis).brief(diagnosis.nodes())));
         }
+        // A warning not to start a node comes before the restore that usually is the reason for it.
+        analysis.lineage().breaks().reversed().stream().filter(event -> event.kind().isSuccession() && event.isCertain())
+            .filter(_ -> diagnosis.urgency() == Urgency.ACT_NOW).findFirst().ifPresent(event -> {
+                fields.add(field("Before that", BreakWords.label(event) + ": " + BreakWords.change(event)));
+                Interval undone = event.undoneTime();
+                if (Times.isTime(undone.first()) && Times.isTime(undone.last())) {
+                    fields.add(field("Time undone", Times.lasted(undone.last() - undone.first())));
+                }
+            });
         return fields;
     }
 }

@@ -13,6 +13,7 @@ import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.audit.facts.account.Tells;
 import kraftaudit.audit.rules.Family;
+import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.nodes.Interval;
@@ -49,7 +50,8 @@ public final class Stories {
         boolean isOfCulprit = account.faults().stream()
             .anyMatch(fault -> !Collections.disjoint(fault.nodes(), diagnosis.causeNodes()));
         boolean isOfQuorum = !account.heldUp().isEmpty() && diagnosis.findings().stream().limit(1)
-            .allMatch(finding -> EnumSet.of(Family.H, Family.V).contains(finding.rule().family()));
+            .allMatch(finding -> EnumSet.of(Family.H, Family.V).contains(finding.rule().family())
+                || diagnosis.rules().contains(RuleId.E13));
         return switch (diagnosis.urgency()) {
             case OVER -> isNear && (isOfCulprit || isOfQuorum);
             case LOST -> isNear && account.hasSeriousLoss() && !diagnosis.partitions().isEmpty();

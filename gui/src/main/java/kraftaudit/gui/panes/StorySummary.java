@@ -61,7 +61,7 @@ public record StorySummary(Exploration exploration, Triage triage, List<NodeFact
             diagnosis(out, diagnosis.get(), inBanner);
         } else if (story.account().isPresent()) {
             out.text(PostMortem.headline(story.account().get(), exploration.explorer().analysis()), "strong");
-            partitionsLink(out, partitions(story).size());
+            partitionsLink(out, partitions(story).size(), "");
         } else {
             story.incident().ifPresent(incident -> incident(out, incident));
         }
@@ -112,7 +112,7 @@ public record StorySummary(Exploration exploration, Triage triage, List<NodeFact
             out.link(Action.PLAN.title(), links::plan);
         }
         if (exploration.explorer().diagnoses().contains(diagnosis)) {
-            partitionsLink(out, diagnosis.partitions().size());
+            partitionsLink(out, diagnosis.partitions().size(), " of this diagnosis");
         } else {
             out.text("This is about another cluster of the capture. Choose it above to see its timeline.", "small");
         }
@@ -148,15 +148,16 @@ public record StorySummary(Exploration exploration, Triage triage, List<NodeFact
         EntryWords words = EntryWords.of(new Entry.Happened(incident));
         out.text((incident.planned() ? "Routine, " : "Incident, ") + words.when(), "small");
         out.text(words.what() + ".", "strong");
-        partitionsLink(out, partitions(Story.of(incident)).size());
+        partitionsLink(out, partitions(Story.of(incident)).size(), "");
         if (!incident.planned()) {
             plan(out);
         }
     }
 
-    private void partitionsLink(Paragraphs out, int count) {
+    /** @param which a diagnosis can have fewer than its incident, because it only names what Kafka has recorded */
+    private void partitionsLink(Paragraphs out, int count, String which) {
         if (count > 0) {
-            out.link(count == 1 ? "Show the partition" : "List all " + Names.count(count, "partition"), () -> {
+            out.link(count == 1 ? "Show the partition" : "List all " + Names.count(count, "partition") + which, () -> {
                 exploration.narrow(Scope.ALL);
                 exploration.tell(exploration.story().get());
                 links.open(Drawer.Section.PARTITIONS);

@@ -77,10 +77,15 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
         boolean isOfTopics = incident.impact().stream().anyMatch(TopicImpact::isCertain);
         List<String> all = incident.factors().stream().filter(factor -> isOfTopics
             || !(factor instanceof Factor.NobodyCouldFence))
-            .sorted(Comparator.comparing(factor -> !(factor instanceof Factor.NobodyCouldFence
-                || factor instanceof Factor.WorkingVoterRemoved))).map(this::clause).distinct().toList();
+            .sorted(Comparator.comparing(factor -> !comesFirst(factor))).map(this::clause).distinct().toList();
         return all.stream().findFirst()
             .map(first -> field("Made worse by", all.size() > 1 ? "and " + (all.size() - 1) + " more" : "", first));
+    }
+
+    /** A removal that is the cause itself has its own field. */
+    private boolean comesFirst(Factor factor) {
+        return factor instanceof Factor.NobodyCouldFence || factor instanceof Factor.WorkingVoterRemoved(VoterStep change)
+            && !incident.triggers().contains(new Trigger.OfVoterChange(change));
     }
 
     private String clause(Factor factor) {
