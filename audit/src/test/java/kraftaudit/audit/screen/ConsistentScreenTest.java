@@ -43,7 +43,7 @@ class ConsistentScreenTest {
         "causes/offsets-expired | nothing | --running | 0 | __consumer_offsets to delete | What to do",
         "causes/broker-cut-off | .*/logs/.* | --running | 1 | Broker 11 is running, but fenced | Start broker",
         "causes/short-campaign | nothing | --stopped | 0 | All nodes are stopped. | What to do",
-        "causes/controller-freezes | .*node3/.* | --running | 1 | node 3 does not answer. [H14] | recover"})
+        "causes/controller-freezes | .*node3/.* | --running | 0 | Node 3 unknown whether it follows | recover"})
     void theScreenFitsWhatHappened(String capture, String without, String option, int code, String said, String unsaid)
         throws IOException {
         Captures.unpack(Path.of("src/test", capture + ".tar.xz"), folder);
