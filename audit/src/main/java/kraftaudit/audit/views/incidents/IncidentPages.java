@@ -18,10 +18,12 @@ import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.health.Incident;
 
 /**
- * The incidents as people read them: the breaks of the history, then a page for each incident of the account, and then the
- * entries of the metadata log's own list that no page tells, such as a stuck reassignment. Tables have a row for every entry.
+ * The incidents as people read them: the breaks and splits of the history, then a page for each incident of the account, and
+ * then the entries of the metadata log's own list that no page tells, such as a stuck reassignment. Tables have a row for every
+ * entry.
  */
 public final class IncidentPages {
     private final ChosenIncidents chosen;
@@ -36,6 +38,7 @@ public final class IncidentPages {
         this.chosen = chosen;
         own = chosen.worstFirst();
         own.breaks().forEach(this::number);
+        splits().forEach(this::number);
         List<Discard> discards = chosen.discards();
         for (IncidentAccount account : chosen.accounts()) {
             Told page = new Told(account);
@@ -62,7 +65,7 @@ public final class IncidentPages {
     }
 
     private void number(Object entry) {
-        numbers.put(entry, numbers.size() + 1);
+        numbers.putIfAbsent(entry, numbers.size() + 1);
         rank(entry);
     }
 
@@ -72,6 +75,11 @@ public final class IncidentPages {
 
     private <T> List<T> rest(List<T> entries) {
         return entries.stream().filter(entry -> !pageOf.containsKey(entry)).toList();
+    }
+
+    /** Like a break, a split is worse than any outage. It is also among the {@link #untold} entries. */
+    List<Incident> splits() {
+        return chosen.incidents().stream().filter(incident -> incident.type() == Incident.Type.SPLIT).toList();
     }
 
     /** How many have a number. */

@@ -106,7 +106,7 @@ class OtherClusterTest {
     @Test
     void aSplitThatCurrentCopiesShowIsOneIncidentWithoutAnEnd() {
         String report = Ran.run("incidents", PackedCaptures.ofScreens("restore-truncates-topic").toString()).flat();
-        Audits.assertInOrder(report, "4 incidents > 1 The quorum split > Ongoing", "led a second metadata log");
+        Audits.assertInOrder(report, "3 incidents > 1 The quorum split > Ongoing", "led a second metadata log");
     }
 
     /** Only an observer has kept the old log, which is still ahead in its epoch. */
