@@ -36,7 +36,8 @@ class FilesFirstTest {
 
     @Test
     void leadersThatCommitNothingDoNotEndAnOutage() {
-        assertTrue(Ran.run("audit", capture("elected-without-commits")).flat().contains("committed nothing for about 1 min 43 s"));
+        assertTrue(Ran.run("audit", capture("elected-without-commits")).flat()
+            .contains("committed nothing for about 1 min 43 s"));
     }
 
     @Test
