@@ -188,7 +188,7 @@ class PostMortemWindowTest {
         String html = export(Export.HTML);
         String note = "paged &lt;b&gt;on-call&lt;/b&gt;";
         assertTrue(html.contains(">Note 1, at 2027-01-08 11:02:30.000Z: " + note + "</text>"), "the picture names it");
-        assertTrue(html.matches("(?s).*>nothing committed for 50 s</text>.*<dt>Cause</dt>.*"
+        assertTrue(html.matches("(?s).*>nothing committed for about 50 s</text>.*<dt>Cause</dt>.*"
             + "<td[^>]*>Broker 11 was killed.*<td[^>]*>" + note + "</td>.*<td[^>]*>Controller 1 was elected.*"), html);
     }
 
