@@ -55,7 +55,8 @@ public final class Accounts {
         return period.derivedForPeriod(InPeriod.class,
             _ -> new InPeriod(of(period).incidents().stream().filter(incident -> incident.time().overlaps(period.times()))
                 .filter(incident -> !isOfOtherLog(incident.time().last(), period) && !followsThisLog(incident, period))
-                .filter(incident -> incident.hasSeriousLoss() || !hasSkew(incident, period)).toList()))
+                .filter(incident -> incident.hasSeriousLoss() || !hasSkew(incident, period) && !isOfEarlierLog(incident, period))
+                .toList()))
             .incidents();
     }
 
@@ -74,6 +75,20 @@ public final class Accounts {
     private static boolean followsThisLog(IncidentAccount incident, Analysis analysis) {
         return analysis.quorum().generation().endedBy()
             .filter(end -> end.kind().isSuccession() && incident.time().first() >= end.time()).isPresent();
+    }
+
+    /** A restored log lacks the records of the undone time. A copy from before the restore has them, and tells that time. */
+    private static boolean isOfEarlierLog(IncidentAccount incident, Analysis analysis) {
+        return analysis.lineage().beginningOf(analysis.cluster())
+            .filter(event -> event.kind() == Break.Kind.RESTORE && event.undoneTime().first() < incident.time().first())
+            .filter(event -> incident.time().last() < event.time()).isPresent()
+            && endOfEarlierLogs(analysis).stream().anyMatch(end -> incident.time().last() <= end);
+    }
+
+    /** The time of the last record in the earlier generations; empty if none of them has a copy. */
+    public static OptionalLong endOfEarlierLogs(Analysis analysis) {
+        return analysis.generations().stream().takeWhile(generation -> generation != analysis.whole())
+            .mapToLong(generation -> generation.last().timestamp()).max();
     }
 
     private static boolean hasSkew(IncidentAccount incident, Analysis analysis) {

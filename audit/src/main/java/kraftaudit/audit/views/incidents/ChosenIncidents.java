@@ -126,7 +126,19 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             late, Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()),
             DiscardedWrites.of(period).all().stream().filter(lost -> lost.isNotable()
                 && filter.wants(FaultFilter.Own.DISCARDED_WRITES) && Interval.at(lost.from()).overlaps(period.times())).toList(),
-            accounts, period, byTime, unrecordedByTime, pages.stream().map(Told::account).toList());
+            accounts, period, byTime, unrecordedByTime,
+            Stream.concat(pages.stream().map(Told::account), betweenLogs(period, breaks.keySet()).filter(filter::wants))
+                .toList());
+    }
+
+    /** A generation's period begins with its first record. These incidents ended before that, but after the earlier log. */
+    private static Stream<IncidentAccount> betweenLogs(Analysis period, Set<Break> chosen) {
+        if (period.lineage().beginningOf(period.cluster()).filter(chosen::contains).isEmpty()) {
+            return Stream.empty();
+        }
+        long earlierEnd = Accounts.endOfEarlierLogs(period).orElse(Long.MAX_VALUE);
+        return Accounts.incidents(period.whole()).stream()
+            .filter(incident -> earlierEnd < incident.time().last() && incident.time().last() < period.times().first());
     }
 
     private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents, FaultFilter filter) {
