@@ -113,7 +113,7 @@ class LanesLawTest {
                 for (long time : timesIn(lane, bar)) {
                     boolean isPresent = Generations.of(report.analysis()).endedBy().isEmpty();
                     Analysis then = Generations.analysisOf(report.analysis().lineage().inUseAt(time), report.analysis());
-                    if (!isPresent && Generations.isOfEarlierLog(report.analysis(), time)) {
+                    if (!isPresent && report.analysis().quorum().isOfEarlierLog(time)) {
                         // Only the timeline of the present has the earlier logs.
                         assertFalse(lane.subject().isMain(Subject.Type.VOTER_SETS) && bar.fact() instanceof Fact.Voters,
                             () -> bar + " at " + Instant.ofEpochMilli(time));

@@ -20,7 +20,6 @@ import kraftaudit.replay.account.faults.RecordClock;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.timing.LateCommits;
 import kraftaudit.replay.quorum.timing.LateSpell;
@@ -96,7 +95,7 @@ final class QuorumSpells {
         long began = silence.began().time();
         long elected = silence.ended().orElseThrow().time();
         boolean wasIdle = silence.amount() > 0;
-        if (!wasIdle && (leadership.at(began).isPresent() || isUndone(began + 1))) {
+        if (!wasIdle && (leadership.at(began).isPresent() || quorum.lacksRecordsOf(began + 1))) {
             return Optional.empty();
         }
         return Optional.of(new QuorumSpell(QuorumSpell.State.NO_COMMITS,
@@ -104,15 +103,10 @@ final class QuorumSpells {
             Evidence.proven(silence.from().offset()).by(wasIdle ? Inference.NEW_PROCESS : Inference.NO_RECORDS)));
     }
 
-    /** A restored log has a pause in the place of the records that it lost, also if an earlier copy still has them. */
-    private boolean isUndone(long time) {
-        return quorum.isUndone(time) || quorum.lineage().beginningOf(quorum.cluster())
-            .filter(event -> event.kind() == Break.Kind.RESTORE && event.undoneTime().overlaps(Interval.at(time))).isPresent();
-    }
-
     private void addEnd(Term term, List<QuorumSpell> all) {
         boolean isIdle = logged.committedNothing(term);
-        if (!term.brokeOff() && !endsLog(term) && !(isIdle && term.successor().isPresent()) || isUndone(term.last() + 1)) {
+        if (!term.brokeOff() && !endsLog(term) && !(isIdle && term.successor().isPresent())
+            || quorum.lacksRecordsOf(term.last() + 1)) {
             return;
         }
         long next = term.successor().orElse(filesEnd);

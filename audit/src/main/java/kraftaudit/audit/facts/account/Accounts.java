@@ -13,6 +13,7 @@ import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.history.DiscardedWrites;
 import kraftaudit.audit.facts.history.Histories;
+import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.replicas.MessageLoss;
 import kraftaudit.audit.facts.replicas.Replica;
@@ -55,7 +56,8 @@ public final class Accounts {
         return period.derivedForPeriod(InPeriod.class,
             _ -> new InPeriod(of(period).incidents().stream().filter(incident -> incident.time().overlaps(period.times()))
                 .filter(incident -> !isOfOtherLog(incident.time().last(), period) && !followsThisLog(incident, period))
-                .filter(incident -> incident.hasSeriousLoss() || !hasSkew(incident, period) && !isOfEarlierLog(incident, period))
+                .filter(incident -> incident.hasSeriousLoss()
+                    || !hasSkew(incident, period) && !isToldByEarlierLog(incident, period))
                 .toList()))
             .incidents();
     }
@@ -77,18 +79,12 @@ public final class Accounts {
             .filter(end -> end.kind().isSuccession() && incident.time().first() >= end.time()).isPresent();
     }
 
-    /** A restored log lacks the records of the undone time. A copy from before the restore has them, and tells that time. */
-    private static boolean isOfEarlierLog(IncidentAccount incident, Analysis analysis) {
-        return analysis.lineage().beginningOf(analysis.cluster())
-            .filter(event -> event.kind() == Break.Kind.RESTORE && event.undoneTime().first() < incident.time().first())
-            .filter(event -> incident.time().last() < event.time()).isPresent()
-            && endOfEarlierLogs(analysis).stream().anyMatch(end -> incident.time().last() <= end);
-    }
-
-    /** The time of the last record in the earlier generations; empty if none of them has a copy. */
-    public static OptionalLong endOfEarlierLogs(Analysis analysis) {
-        return analysis.generations().stream().takeWhile(generation -> generation != analysis.whole())
-            .mapToLong(generation -> generation.last().timestamp()).max();
+    /** A restored log lacks the records of the undone time. A copy from before the restore has them, and tells it better. */
+    private static boolean isToldByEarlierLog(IncidentAccount incident, Analysis analysis) {
+        Interval time = incident.time();
+        return analysis.quorum().isOfEarlierLog(time.first()) && analysis.quorum().isOfEarlierLog(time.last())
+            && Generations.before(analysis).reversed().stream().takeWhile(earlier -> time.last() <= earlier.last().timestamp())
+                .flatMap(earlier -> incidents(earlier).stream()).anyMatch(told -> told.time().overlaps(time));
     }
 
     private static boolean hasSkew(IncidentAccount incident, Analysis analysis) {

@@ -71,6 +71,16 @@ public final class Generations {
         return analysis.lineage().beginningOf(analysis.cluster());
     }
 
+    /** The generations before this one that have a copy, the oldest first. */
+    public static List<Analysis> before(Analysis analysis) {
+        return analysis.generations().stream().takeWhile(generation -> generation != analysis.whole()).toList();
+    }
+
+    /** The time of the last record in the earlier generations; empty if none of them has a copy. */
+    public static OptionalLong endOfEarlierLogs(Analysis analysis) {
+        return before(analysis).stream().mapToLong(generation -> generation.last().timestamp()).max();
+    }
+
     /** Names a generation by its beginning, which later copies do not change. It is empty if the cluster has only one. */
     public static String key(Analysis analysis) {
         Optional<Break> beginning = of(analysis).isSideOfSplit() ? of(analysis).endedBy() : beginningOf(analysis);
@@ -109,12 +119,6 @@ public final class Generations {
         CopyOrder order = new CopyOrder(List.copyOf(all.values()), copy -> 0, Set.of());
         return any.generations().size() > 1
             && copies.stream().allMatch(one -> copies.stream().allMatch(two -> one == two || order.areOfTwoTimes(one, two)));
-    }
-
-    /** Whether a time belongs to the log that this generation replaced, and not to their common past. */
-    public static boolean isOfEarlierLog(Analysis analysis, long time) {
-        return beginningOf(analysis).map(Break::undoneTime).filter(undone -> undone.first() < time && time < undone.last())
-            .isPresent();
     }
 
     /** The records that a restore undid, if only a text log shows that they were committed, and some copy has them. */

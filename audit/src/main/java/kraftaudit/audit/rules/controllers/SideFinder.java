@@ -20,7 +20,6 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.Histories;
-import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.remedy.members.Members;
@@ -178,8 +177,7 @@ final class SideFinder {
         roles.put(recorded.getMin(), roles.floorEntry(recorded.getMin()).getValue());
         roles.headMap(recorded.getMin()).replaceAll((time, role) -> Role.UNKNOWN);
         analysis.lineage().breaks().stream().filter(event -> event.kind().isSuccession()).map(Break::undoneTime)
-            .filter(undone -> Generations.isOfEarlierLog(analysis, undone.last() - 1)
-                || analysis.quorum().isUndone(undone.last() - 1)).forEach(undone -> forget(roles, undone));
+            .filter(undone -> analysis.quorum().lacksRecordsOf(undone.last() - 1)).forEach(undone -> forget(roles, undone));
         if (copy.isEmpty() && roles.lastEntry().getValue() == Role.OBSERVER) {
             // Nothing records that an observer was switched off.
             long lastSign = alive(node).isEmpty() ? first : alive(node).last();

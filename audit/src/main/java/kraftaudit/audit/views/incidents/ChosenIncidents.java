@@ -133,10 +133,10 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     /** A generation's period begins with its first record. These incidents ended before that, but after the earlier log. */
     private static Stream<IncidentAccount> betweenLogs(Analysis period, Set<Break> chosen) {
-        if (period.lineage().beginningOf(period.cluster()).filter(chosen::contains).isEmpty()) {
+        if (Generations.beginningOf(period).filter(chosen::contains).isEmpty()) {
             return Stream.empty();
         }
-        long earlierEnd = Accounts.endOfEarlierLogs(period).orElse(Long.MAX_VALUE);
+        long earlierEnd = Generations.endOfEarlierLogs(period).orElse(Long.MAX_VALUE);
         return Accounts.incidents(period.whole()).stream()
             .filter(incident -> earlierEnd < incident.time().last() && incident.time().last() < period.times().first());
     }

@@ -101,6 +101,17 @@ public final class QuorumEvidence {
         return isInterlude || undoneWithoutCopy(Interval.at(time)).stream().anyMatch(event -> event.kind() == Break.Kind.RESTORE);
     }
 
+    /** Whether a time belongs to the log that this one replaced, and not to their common past. An earlier copy has that log. */
+    public boolean isOfEarlierLog(long time) {
+        return lineage().beginningOf(cluster()).map(Break::undoneTime)
+            .filter(undone -> undone.first() < time && time < undone.last()).isPresent();
+    }
+
+    /** Whether this log has lost the records of a time, also if an earlier copy still has them. */
+    public boolean lacksRecordsOf(long time) {
+        return isUndone(time) || isOfEarlierLog(time);
+    }
+
     /**
      * The restore or wipe after which only the nodes of this log have kept the earlier one. Such nodes are listed as a cluster of
      * their own, and the cluster that is in use lists all breaks of their cluster id.

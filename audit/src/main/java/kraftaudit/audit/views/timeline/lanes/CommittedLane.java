@@ -96,8 +96,7 @@ final class CommittedLane {
     private static boolean hidesVoters(Break event, Analysis analysis) {
         long last = event.during().last() - 1;
         return event.kind() == Break.Kind.INTERLUDE || event.kind().isSuccession()
-                && LogClock.isTime(event.undoneTime().first())
-            && (analysis.quorum().isUndone(last) || Generations.isOfEarlierLog(analysis, last));
+            && LogClock.isTime(event.undoneTime().first()) && analysis.quorum().lacksRecordsOf(last);
     }
 
     private static List<Item> withoutUndoneTime(Item bar, List<Break> breaks, Clock clock) {
