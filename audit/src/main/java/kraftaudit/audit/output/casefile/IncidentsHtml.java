@@ -29,7 +29,7 @@ final class IncidentsHtml {
     static void write(HtmlPage page, Overview overview, Analysis analysis) {
         ChosenIncidents chosen = ChosenIncidents.of(analysis);
         IncidentPages pages = new IncidentPages(chosen);
-        List<Incident> incidents = Stream.concat(pages.untold().worse().stream(), pages.untold().lesser().stream()).toList();
+        List<Incident> incidents = pages.withoutPage();
         List<String> others = pages.others();
         if (chosen.accounts().isEmpty() && others.isEmpty()) {
             page.element("p", overview.coverage().from().isEmpty() ? "No record of the log could be examined."

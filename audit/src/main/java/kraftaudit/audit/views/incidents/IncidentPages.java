@@ -48,8 +48,8 @@ public final class IncidentPages {
                 .<Object>flatMap(entries -> entries).filter(entry -> !pageOf.containsKey(entry)).toList();
             add(account, rows.isEmpty() ? List.of(account) : rows);
         }
-        untold = new ChosenIncidents.WorstFirst(own.breaks(), rest(own.worse()), rest(own.stalls()), rest(own.late()),
-            rest(own.lesser()));
+        untold = new ChosenIncidents.WorstFirst(own.breaks(), unnumbered(own.worse()), rest(own.stalls()), rest(own.late()),
+            unnumbered(own.lesser()));
         Stream.of(untold.worse(), untold.stalls(), untold.late(), untold.lesser()).flatMap(List::stream).forEach(this::number);
         Stream.of(chosen.incidents(), chosen.unrecorded(), chosen.stalls(), discards).flatMap(List::stream).forEach(this::rank);
     }
@@ -77,7 +77,16 @@ public final class IncidentPages {
         return entries.stream().filter(entry -> !pageOf.containsKey(entry)).toList();
     }
 
-    /** Like a break, a split is worse than any outage. It is also among the {@link #untold} entries. */
+    private List<Incident> unnumbered(List<Incident> incidents) {
+        return rest(incidents).stream().filter(incident -> !numbers.containsKey(incident)).toList();
+    }
+
+    /** The entries of the metadata log's list that have a number of their own, the worst first. */
+    public List<Incident> withoutPage() {
+        return Stream.of(splits(), untold.worse(), untold.lesser()).flatMap(List::stream).toList();
+    }
+
+    /** Like a break, a split is worse than any outage. */
     List<Incident> splits() {
         return chosen.incidents().stream().filter(incident -> incident.type() == Incident.Type.SPLIT).toList();
     }
@@ -116,8 +125,8 @@ public final class IncidentPages {
             .filter(loss -> loss.isCertain() && !loss.partitions().isEmpty()).mapToLong(loss -> loss.count().orElse(0)).sum();
     }
 
-    /** The breaks, and the entries that have a number of their own. */
-    public ChosenIncidents.WorstFirst untold() {
+    /** The breaks, and the entries other than splits that have a number of their own. */
+    ChosenIncidents.WorstFirst untold() {
         return untold;
     }
 
@@ -135,7 +144,7 @@ public final class IncidentPages {
     public List<String> others() {
         List<String> all = new ArrayList<>();
         untold.breaks().forEach(event -> all.add(BreakWords.sentence(event)));
-        Stream.concat(untold.worse().stream(), untold.lesser().stream()).forEach(incident -> all.add(
+        withoutPage().forEach(incident -> all.add(
             IncidentWords.sentence(IncidentWords.summary(incident)) + " It began at " + Times.second(incident.began()) + "."));
         untold.stalls().forEach(stall -> all.add(StallWords.outage(stall)));
         untold.late().forEach(spell -> all.add(LateWords.outage(spell)));

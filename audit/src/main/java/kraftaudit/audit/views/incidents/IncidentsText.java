@@ -62,15 +62,12 @@ public final class IncidentsText {
         if (details) {
             chosen.ofBreaks().forEach(account -> postMortem(page, "With it:", account, chosen, true));
         }
-        List<Incident> splits = pages.splits();
-        splits.forEach(split -> incident(page, ranks.next(), split, chosen, details));
+        pages.splits().forEach(split -> incident(page, ranks.next(), split, chosen, details));
         chosen.accounts().forEach(account -> postMortem(page, ranks.next().toString(), account, chosen, details));
-        faults.worse().stream().filter(incident -> !splits.contains(incident))
-            .forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
+        faults.worse().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
         faults.stalls().forEach(stall -> stall(page, ranks.next(), stall));
         faults.late().forEach(spell -> late(page, ranks.next(), spell, chosen));
-        faults.lesser().stream().filter(incident -> !splits.contains(incident))
-            .forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
+        faults.lesser().forEach(incident -> incident(page, ranks.next(), incident, chosen, details));
         if (!unrecorded.isEmpty()) {
             page.heading("Not recorded in the metadata log");
             unrecorded.forEach(line -> page.line(2, 4, line));
