@@ -1,6 +1,7 @@
 package kraftaudit.gui.explore;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -96,8 +97,9 @@ public record Brief(String headline, List<Glance.Field> fields) {
         } else if (!diagnosis.nodes().isEmpty()) {
             fields.add(field("Affected", Nodes.of(analysis).brief(diagnosis.nodes())));
         }
-        // A warning not to start a node comes before the restore that usually is the reason for it.
-        analysis.lineage().breaks().reversed().stream().filter(event -> event.kind().isSuccession() && event.isCertain())
+        // A warning about a node that still has the earlier log ranks above the restore that is the reason for it.
+        analysis.lineage().breaks().reversed().stream()
+            .filter(event -> event.isUnfinished() && !Collections.disjoint(event.holders(), diagnosis.nodes()))
             .filter(_ -> diagnosis.urgency() == Urgency.ACT_NOW).findFirst().ifPresent(event -> {
                 fields.add(field("Before that", BreakWords.label(event) + ": " + BreakWords.change(event)));
                 Interval undone = event.undoneTime();
