@@ -12,6 +12,22 @@ public final class Main {
 
     /** Runs one command and exits with its code. */
     public static void main(String[] args) {
+        try {
+            run(args);
+        } catch (VirtualMachineError | LinkageError failure) {
+            // Java would exit with 1, which reads as a finding. The launcher corrects that, but does not wait for a collector.
+            if (Boolean.getBoolean(WaitingLauncher.PROPERTY)) {
+                throw failure;
+            }
+            try {
+                System.err.println("kraft-audit: Java ended without an answer: " + failure);
+            } finally {
+                System.exit(ExitCode.USAGE);
+            }
+        }
+    }
+
+    private static void run(String[] args) {
         // No option needs picocli's converters for these types, or a generated class for reflection. Both slow the start.
         System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
         System.setProperty("sun.reflect.inflationThreshold", "1000");

@@ -7,7 +7,8 @@ import java.util.Optional;
  * such as {@code -Xshare:dump}. The script tells those from a verdict, because we exit with 100 and 101 instead.
  */
 final class WaitingLauncher extends Thread {
-    private static final boolean IS_THERE = Boolean.getBoolean("kraftaudit.launched");
+    static final String PROPERTY = "kraftaudit.launched";
+    private static final boolean IS_THERE = Boolean.getBoolean(PROPERTY);
     private static final int VERDICTS = 100;
     private static final int KILLED = 137;
     private static final int PAUSE_MILLIS = 200;
