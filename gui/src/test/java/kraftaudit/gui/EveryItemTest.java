@@ -48,6 +48,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,7 +100,8 @@ class EveryItemTest {
                     .forEach(all::add);
             }
         }
-        return all.stream().filter(path -> path.toString().matches(System.getProperty("capture", ".*")));
+        return all.stream().filter(Sweep.quarter(EveryItemTest.class))
+            .filter(path -> path.toString().matches(System.getProperty("capture", ".*")));
     }
 
     @ParameterizedTest

@@ -52,6 +52,7 @@ import kraftaudit.replay.quorum.watermark.Outside;
 import kraftaudit.replay.quorum.watermark.Stall;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,7 +79,8 @@ class LanesLawTest {
             }
         }
         // In this one, a node has appended the cluster's records to a later log of its own, so that its times run backwards.
-        return all.stream().filter(file -> !file.endsWith("standalone-beside-earlier.tar.xz"));
+        return all.stream().filter(file -> !file.endsWith("standalone-beside-earlier.tar.xz"))
+            .filter(Sweep.quarter(LanesLawTest.class));
     }
 
     @ParameterizedTest

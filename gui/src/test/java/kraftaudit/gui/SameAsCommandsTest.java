@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.cli.InProcess;
+import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.facts.CaptureInput;
 import kraftaudit.audit.facts.CaptureLoader;
 import kraftaudit.audit.facts.lineage.Generations;
@@ -65,7 +63,8 @@ class SameAsCommandsTest {
     }
 
     static Stream<String> captures() throws IOException {
-        return Sweep.share(Stream.concat(Stream.of("samples/lost-voter-change"), Captures.archives())).map(name -> "../" + name)
+        return Sweep.share(Stream.concat(Stream.of("samples/lost-voter-change"), Captures.archives()))
+            .filter(Sweep.quarter(SameAsCommandsTest.class)).map(name -> "../" + name)
             .filter(path -> path.matches(System.getProperty("capture", ".*")));
     }
 
@@ -189,8 +188,6 @@ class SameAsCommandsTest {
     }
 
     private static String run(String... args) {
-        StringWriter out = new StringWriter();
-        InProcess.run(args, new PrintWriter(out), new PrintWriter(new StringWriter()));
-        return out.toString();
+        return Ran.onLoaded(args).out();
     }
 }

@@ -30,6 +30,18 @@ class SweepTest {
         assertEquals(corpus, Stream.concat(quick.stream(), slow.stream()).sorted().toList());
     }
 
+    @Test
+    void onlyTheSlowTierTakesAQuarterAndEachLawAnotherOne() {
+        List<String> corpus = IntStream.range(0, 400).mapToObj(number -> "case-" + number).toList();
+        List<String> one = corpus.stream().filter(Sweep.quarter("slow", "one law")).toList();
+
+        assertEquals(100, one.size(), 30);
+        assertEquals(25, one.stream().filter(Sweep.quarter("slow", "another law")).count(), 15);
+        assertEquals(one, corpus.stream().filter(name -> Sweep.quarter("slow", "one law").test("/a/checkout/" + name)).toList());
+        assertEquals(corpus,
+            corpus.stream().filter(Sweep.quarter("quick", "one law").and(Sweep.quarter("all", "one law"))).toList());
+    }
+
     /** Without the tag, the slow tier would not run the cases that the quick tier leaves out. */
     @Test
     void aClassThatSamplesItsCasesHasTheTag() throws IOException {

@@ -51,7 +51,8 @@ class ShortLogLawTest {
     Path folder;
 
     static Stream<String> captures() throws IOException {
-        return Sweep.share(Captures.archives()).filter(name -> name.matches(System.getProperty("captures", ".*")));
+        return Sweep.share(Captures.archives()).filter(Sweep.quarter(ShortLogLawTest.class))
+            .filter(name -> name.matches(System.getProperty("captures", ".*")));
     }
 
     @Sampled

@@ -30,7 +30,7 @@ class LessEvidenceLawTest {
     @Test
     void inThePackedCaptures() throws Exception {
         ReducedCaptures reduced = new ReducedCaptures(work);
-        for (String archive : Sweep.share(Captures.archives()).toList()) {
+        for (String archive : Sweep.share(Captures.archives()).filter(Sweep.quarter(LessEvidenceLawTest.class)).toList()) {
             LessEvidenceCampaign.ofArchive(reduced, archive, SEED, archive.contains("/evidence/") ? 12 : 1);
         }
         assertHolds(reduced);

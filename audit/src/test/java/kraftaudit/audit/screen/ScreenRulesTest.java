@@ -39,7 +39,8 @@ class ScreenRulesTest {
     private static final Path ROOT = Samples.all().getParent();
 
     static Stream<String> captures() throws IOException {
-        return Sweep.share(Captures.archives()).filter(name -> name.matches(System.getProperty("capture", ".*")));
+        return Sweep.share(Captures.archives()).filter(Sweep.quarter(ScreenRulesTest.class))
+            .filter(name -> name.matches(System.getProperty("capture", ".*")));
     }
 
     @Sampled

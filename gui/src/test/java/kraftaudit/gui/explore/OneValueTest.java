@@ -51,7 +51,7 @@ class OneValueTest {
             }
         }
         return Sweep.share(captures.stream(), path -> Path.of(path).getFileName().toString())
-            .filter(path -> path.matches(System.getProperty("capture", ".*")));
+            .filter(Sweep.quarter(OneValueTest.class)).filter(path -> path.matches(System.getProperty("capture", ".*")));
     }
 
     private static JsonNode ask(String command, String capture) throws Exception {

@@ -62,6 +62,7 @@ class OnePlanTest {
 
     static Stream<Arguments> captures() throws IOException {
         return Sweep.share(Stream.concat(Samples.names().stream(), Captures.names().stream()))
+            .filter(Sweep.quarter(OnePlanTest.class))
             .flatMap(name -> Stream.of(Arguments.of(name, false), Arguments.of(name, true)));
     }
 

@@ -36,7 +36,8 @@ class RemovedSourceTest {
     private Path folder;
 
     static Stream<String> captures() throws IOException {
-        return Sweep.share(Stream.concat(Samples.names().stream(), Captures.names().stream()));
+        return Sweep.share(Stream.concat(Samples.names().stream(), Captures.names().stream()))
+            .filter(Sweep.quarter(RemovedSourceTest.class));
     }
 
     @Sampled

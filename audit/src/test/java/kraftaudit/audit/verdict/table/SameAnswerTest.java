@@ -33,7 +33,8 @@ class SameAnswerTest {
 
     static Stream<String> captures() throws IOException {
         Stream<String> samples = Samples.names().stream().map(name -> "samples/" + name);
-        return Sweep.share(Stream.concat(samples, Captures.archives())).map(name -> "../" + name);
+        return Sweep.share(Stream.concat(samples, Captures.archives())).filter(Sweep.quarter(SameAnswerTest.class))
+            .map(name -> "../" + name);
     }
 
     @Sampled

@@ -34,7 +34,7 @@ class OwnLogLawTest {
     private static final long SLACK_MS = 3000;
 
     static Stream<String> captures() throws IOException {
-        return Sweep.share(Captures.archives());
+        return Sweep.share(Captures.archives()).filter(Sweep.quarter(OwnLogLawTest.class));
     }
 
     @Sampled

@@ -26,7 +26,7 @@ class OneVerdictTest {
     private static final int HISTORIES = Integer.getInteger("histories", 20);
 
     static Stream<String> captures() throws IOException {
-        return Sweep.share(Captures.archives());
+        return Sweep.share(Captures.archives()).filter(Sweep.quarter(OneVerdictTest.class));
     }
 
     @Sampled

@@ -16,6 +16,7 @@ import kraftaudit.replay.textlog.LogZones;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 class FastPathsTest {
     static Stream<String> fixtures() throws IOException {
-        return Stream.concat(Captures.archives(), Stream.of("audit/src/test/logs"));
+        return Stream.concat(Captures.archives().filter(Sweep.quarter(FastPathsTest.class)), Stream.of("audit/src/test/logs"));
     }
 
     @ParameterizedTest
