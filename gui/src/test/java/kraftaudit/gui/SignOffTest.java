@@ -234,6 +234,16 @@ class SignOffTest {
     }
 
     @Test
+    void theVotersOfAStaticQuorumCanBeStatedAndWithdrawn() {
+        opened.open(List.of(Path.of("../audit/src/test/verdicts/static-followers-pass.tar.xz")));
+        opened.run(opened.window()::showVerdict);
+        submit("static-voters", "1, 2, 3");
+        opened.shows("controls", "You stated that controller.quorum.voters had controllers 1, 2 and 3.");
+        press("controls", "Withdraw");
+        opened.shows("controls", "you can state the voters below");
+    }
+
+    @Test
     void votersThatWereTypedCountForAnExportWithoutACheck() {
         opened.open("snapshots").run(opened.window()::showVerdict);
         type("expected-voters", "1,2,9");

@@ -65,14 +65,12 @@ public final class JarWords {
     }
 
     /** What to do about that. */
-    public static String step(Profile profile) {
-        String statement = " If you cannot get them, and this Kafka does not implement KIP-1262, state that with --profile none.";
+    public static Passage step(Profile profile) {
         if (!profile.fitsJars()) {
-            return ADD + statement;
+            return Passage.of(ADD).then(Advice.Input.STATE_NO_RECORD);
         }
         return profile.jars().orElseThrow().outcome() == JarEvidence.Outcome.DISPUTED
-            ? "Finish the upgrade, and check again with only the jars that the controllers run."
-            : "Ask the maintainers of this Kafka for the key and the first level of its ClusterIdRecord, and give them with "
-                + "--profile key=KEY,level=LEVEL. If it does not implement KIP-1262, state that with --profile none.";
+            ? Passage.of("Finish the upgrade, and check again with only the jars that the controllers run.")
+            : Passage.of(Advice.Input.STATE_RECORD_NUMBERS);
     }
 }

@@ -3,10 +3,9 @@ package kraftaudit.gui.sheets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -22,6 +21,7 @@ import kraftaudit.gui.explore.Gap;
 import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.exports.CaseFolder;
 import kraftaudit.gui.selection.Exploration;
+import kraftaudit.gui.text.NodeIds;
 import kraftaudit.gui.widgets.Controls;
 import kraftaudit.gui.widgets.Paragraphs;
 import kraftaudit.gui.widgets.Sheets;
@@ -102,13 +102,13 @@ public final class ComplianceSheet {
     }
 
     private void expect(String typed, Runnable next) {
-        List<String> words = Stream.of(typed.split("[\\s,;]+")).filter(word -> !word.isEmpty()).toList();
-        if (!words.stream().allMatch(word -> word.matches("[0-9]{1,9}")) || Set.copyOf(words).size() < words.size()) {
-            problem.setText("Give each node id once, such as 1,2,3.");
+        Optional<List<Integer>> voters = NodeIds.read(typed);
+        if (voters.isEmpty()) {
+            problem.setText(NodeIds.EXPECTED);
             return;
         }
         ComplianceRequest old = exploration.verdicts().shown().get().request();
-        ComplianceRequest request = old.withExpectedVoters(words.stream().map(Integer::valueOf).toList());
+        ComplianceRequest request = old.withExpectedVoters(voters.get());
         if (request.equals(old)) {
             next.run();
             return;
@@ -121,7 +121,7 @@ public final class ComplianceSheet {
     }
 
     private void add(NextStep step, Paragraphs out) {
-        out.add(new VBox(4, Paragraphs.coded(StepButtons.text(step), "plain"), steps.of(step)));
+        out.add(new VBox(4, Paragraphs.coded(WindowAdvice.text(step.advice()), "plain"), steps.of(step)));
     }
 
     /** No button makes the statement for all moments. It comes from the command line, or from a saved session. */
@@ -132,8 +132,7 @@ public final class ComplianceSheet {
 
     private void describe(PeriodVerdict verdict, Paragraphs out) {
         Decision decision = verdict.decision();
-        Compliance compliance = decision.compliance();
-        out.text(StepButtons.withoutCommands(compliance.summary()), "strong");
+        out.text(WindowAdvice.text(decision.summary()), "strong");
         out.text("Period: " + decision.period() + ". Only these controls decide the verdict.", "small");
         List<Gap> gaps = Gap.of(verdict);
         verdict.history().flatMap(history -> CoverageBar.of(history.coverage(), gaps)).ifPresent(out::add);
@@ -145,18 +144,19 @@ public final class ComplianceSheet {
         others.forEach((id, reason) ->
             out.add(Controls.row(8, steps.withdrawal(id), Paragraphs.whole(accepted(id) + ": " + reason, "plain"))));
         steps.ofProfile().ifPresent(out::add);
-        List<NextStep> further = decision.allSteps().stream().filter(step -> !steps.isAboutGaps(step)).toList();
+        steps.ofStaticVoters().ifPresent(out::add);
+        List<NextStep> further = decision.allSteps().stream().filter(step -> !StepButtons.isAboutGaps(step)).toList();
         if (further.size() < decision.allSteps().size()
             && further.stream().noneMatch(step -> step.ways().contains(NextStep.Way.CHANGE_FILES))) {
             out.add(steps.addFiles());
         }
         further.forEach(step -> add(step, out));
-        compliance.notes().forEach(note -> out.text(note, "small"));
+        decision.notes().forEach(note -> out.text(WindowAdvice.text(note), "small"));
         decision.controls().forEach((control, judged) -> {
             Paragraphs text = new Paragraphs();
             text.setMinWidth(0);
             text.text(control.title(), "strong");
-            text.text(StepButtons.withoutCommands(judged.details()));
+            text.text(WindowAdvice.text(judged.reason()));
             text.text(judged.firstEvidence().stream().filter(evidence -> !judged.details().contains(evidence))
                 .collect(Collectors.joining("; ")), "small");
             boolean isStated = decision.stated().contains(control)

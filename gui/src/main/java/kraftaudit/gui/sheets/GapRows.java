@@ -8,6 +8,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import kraftaudit.audit.facts.Passage;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.table.CoverageSentences;
 import kraftaudit.gui.explore.Gap;
@@ -64,7 +65,9 @@ record GapRows(StepButtons steps, TextLogs logs) {
             }
             case Gap.Unwitnessed moment -> {
                 words.text("No file is a witness of " + moment.name() + ".", "strong");
-                words.add(Paragraphs.coded(moment.moments().getFirst().advice(logs), "small"));
+                Passage advice = moment.moments().getFirst().advice(logs);
+                words.add(Paragraphs.coded(WindowAdvice.text(advice), "small"));
+                steps.of(advice).ifPresent(words::add);
                 row.getChildren().add(steps.statement(List.of(moment)));
             }
         }

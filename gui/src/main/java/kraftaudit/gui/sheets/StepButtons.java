@@ -2,9 +2,7 @@ package kraftaudit.gui.sheets;
 
 import java.nio.file.Path;
 import java.time.DateTimeException;
-import java.time.Instant;
 import java.time.ZoneId;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,15 +19,17 @@ import javafx.scene.layout.Region;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.facts.Advice;
+import kraftaudit.audit.facts.Passage;
+import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.compliance.NextStep;
 import kraftaudit.gui.explore.Gap;
-import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.exports.CaseFolder;
+import kraftaudit.gui.text.NodeIds;
 import kraftaudit.gui.widgets.Controls;
 import kraftaudit.gui.widgets.Paragraphs;
 import kraftaudit.gui.widgets.WindowServices;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.replay.lineage.Break;
 
 /** The buttons that carry out the next steps of a verdict. Afterwards, the new verdict is shown. */
 record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View view, Label problem) {
@@ -37,34 +37,44 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
 
     /** One row for a step. */
     Node of(NextStep step) {
-        FlowPane row = new FlowPane(8, 4);
-        List<String> options = step.options();
-        if (options.contains("--accept")) {
-            lostChange(step).ifPresent(id -> row.getChildren().add(acceptance(id)));
-        } else if (options.contains("--profile")) {
-            row.getChildren().add(Controls.button("This Kafka does not implement KIP-1262",
-                () -> reload(tab.services().withProfile(Profiles.none()))));
-            row.getChildren().add(numbers());
-        } else if (options.contains(WindowServices.STOPPED)) {
-            row.getChildren().add(Controls.button("All nodes were stopped", () -> reload(tab.services().nodes(options))));
-        } else if (!options.isEmpty()) {
-            row.getChildren().add(Controls.button("Use this period", () -> ask(within(options))));
-        }
-        step.ways().forEach(way -> row.getChildren().add(of(way)));
-        return row;
+        return row(Stream.concat(step.advice().sentences().stream().flatMap(this::controls), step.ways().stream().map(this::of)));
     }
 
-    /** The text of a step, with its buttons in the place of the options of the command line. */
-    static String text(NextStep step) {
-        String text = step.options().isEmpty() ? step.text().replace("begin with --since ", "begin at ")
-            : step.text().replaceAll("with( --[a-z-]+( [^ ]*[^ .,])?)+(?=[.,]|$)", "below").replaceAll("--(since|until) ", "$1 ");
-        return withoutCommands(text);
+    /** Empty if the advice needs no button. */
+    Optional<Node> of(Passage advice) {
+        return Optional.of(row(advice.sentences().stream().flatMap(this::controls))).filter(row -> !row.getChildren().isEmpty())
+            .map(Node.class::cast);
     }
 
-    /** The window is the audit, and has buttons for the options. */
-    static String withoutCommands(String text) {
-        return text.replaceAll("(^|\\. )`kraft-audit audit`", "$1The audit").replace("`kraft-audit audit`", "the audit")
-            .replace(" (--profile none)", "");
+    private static FlowPane row(Stream<Node> controls) {
+        return new FlowPane(8, 4, controls.toArray(Node[]::new));
+    }
+
+    private Stream<Node> controls(Advice advice) {
+        return switch (advice) {
+            case Advice.Input input -> controls(input);
+            case Advice.AcceptLoss(String id) -> Stream.of(acceptance(id));
+            case Advice.BeginAt begin -> Stream.of(Controls.button("Begin the period after it",
+                () -> ask(request().withSince(Moment.parse(begin.time().toString())))));
+            case Advice.ShorterPeriod period -> Stream.of(Controls.button("Use this period", () -> ask(within(period))));
+            case Advice.SeeAudit.REPORT_BUG ->
+                Stream.of(Controls.button("Export the whole audit …", () -> window.exportCase(CaseFolder.Content.AUDIT)));
+            case Advice.Plain _, Advice.SeeAudit _, Advice.AuditWithIdentity _, Advice.PlanVoters _, Advice.StateMoments _ ->
+                Stream.empty();
+        };
+    }
+
+    private Stream<Node> controls(Advice.Input input) {
+        return switch (input) {
+            case GIVE_LOG_ZONE -> Stream.of(zone());
+            case STATE_STOPPED -> Stream.of(Controls.button("All nodes were stopped",
+                () -> reload(tab.services().nodes(List.of(WindowServices.STOPPED)))));
+            case STATE_STATIC_VOTERS, CORRECT_STATIC_VOTERS -> Stream.of(staticVoters());
+            case STATE_NO_RECORD, STATE_RECORD_NUMBERS -> Stream.of(Controls.button("This Kafka does not implement KIP-1262",
+                () -> reload(tab.services().withProfile(Profiles.none()))), numbers());
+            case STATE_OTHER_KEY -> Stream.of(numbers());
+            case END_LATER, NO_RECORD_AS_STATED -> Stream.empty();
+        };
     }
 
     /** A row for what the user has stated about KIP-1262, if anything. */
@@ -75,6 +85,18 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
         return Optional.of(profile).filter(Profile::chosen).map(_ -> Controls.row(8,
             Controls.button("Withdraw", () -> reload(tab.services().withoutProfile())),
             Paragraphs.whole("You stated that this Kafka " + claim + ".", "plain")));
+    }
+
+    /** The same for the voters of a static quorum. */
+    Optional<Node> ofStaticVoters() {
+        return Optional.of(tab.services().settings().options().staticVoters()).filter(voters -> !voters.isEmpty())
+            .map(voters -> Controls.row(8, Controls.button("Withdraw", () -> reload(tab.services().withStaticVoters(List.of()))),
+                Paragraphs.whole("You stated that controller.quorum.voters had " + Names.controllers(voters) + ".", "plain")));
+    }
+
+    private Node staticVoters() {
+        return field("static-voters", "such as 1,2,3", "State these voters", typed -> NodeIds.read(typed).ifPresentOrElse(
+            voters -> reload(tab.services().withStaticVoters(voters)), () -> problem.setText(NodeIds.EXPECTED)));
     }
 
     private Node numbers() {
@@ -88,15 +110,8 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
     }
 
     /** Whether the rows of the gaps say the same. */
-    boolean isAboutGaps(NextStep step) {
-        return step.options().contains("--accept") && lostChange(step).isEmpty();
-    }
-
-    /** The id of the change that a step offers to give up. Moments without a witness have a form of their own. */
-    private Optional<String> lostChange(NextStep step) {
-        String id = valueOf("--accept", step.options()).split("=")[0];
-        boolean isMoment = verdict().decision().moments().stream().anyMatch(one -> one.moment().id().equals(id));
-        return verdict().ids().contains(id) && !isMoment ? Optional.of(id) : Optional.empty();
+    static boolean isAboutGaps(NextStep step) {
+        return step.advice().sentences().stream().anyMatch(Advice.StateMoments.class::isInstance);
     }
 
     /** A form for one claim. The reason is stored under the id of each of these moments, and so covers no other. */
@@ -124,11 +139,7 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
             case ADD_JARS -> Controls.button("Add Kafka's libs folder …", () -> window.chooseFolder(this::addFolder));
             case CHOOSE_PERIOD -> Controls.button("Choose the period …",
                 () -> new PeriodSheet(view.exploration(), window.sheets(), window::showVerdict).show());
-            case BEGIN_AFTER_BREAK -> Controls.button("Begin the period after it", this::beginAfterBreak);
             case FOLLOW_PLAN -> Controls.button("Read the plan", view::plan);
-            case GIVE_LOG_ZONE -> zone();
-            case DROP_STATIC_VOTERS -> Controls.button("Leave it out", () -> reload(tab.services().withoutStaticVoters()));
-            case EXPORT_AUDIT -> Controls.button("Export the whole audit …", () -> window.exportCase(CaseFolder.Content.AUDIT));
         };
     }
 
@@ -170,29 +181,13 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
         return both;
     }
 
-    private static String valueOf(String option, List<String> options) {
-        return options.get(options.indexOf(option) + 1);
-    }
-
-    private PeriodVerdict verdict() {
-        return view.exploration().verdicts().shown().get();
-    }
-
     private ComplianceRequest request() {
-        return verdict().request();
+        return view.exploration().verdicts().shown().get().request();
     }
 
-    /** A bound that the options do not name stays. */
-    private ComplianceRequest within(List<String> options) {
-        ComplianceRequest later = options.contains("--since") ? request().withSince(Moment.parse(valueOf("--since", options)))
-            : request();
-        return options.contains("--until") ? later.withUntil(Moment.parse(valueOf("--until", options))) : later;
-    }
-
-    private void beginAfterBreak() {
-        verdict().history().stream().flatMap(period -> period.breaks().stream())
-            .filter(event -> event.during().hasEnd()).map(Break::firstSecondAfter).max(Comparator.naturalOrder())
-            .ifPresent(second -> ask(within(List.of("--since", Instant.ofEpochMilli(second).toString()))));
+    private ComplianceRequest within(Advice.ShorterPeriod period) {
+        ComplianceRequest later = period.since().map(Moment::parse).map(request()::withSince).orElse(request());
+        return period.until().map(Moment::parse).map(later::withUntil).orElse(later);
     }
 
     private void state(Consumer<Map<String, String>> change) {

@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.ComplianceRequest;
@@ -62,10 +63,12 @@ public record WindowServices(Pipe.Settings settings, List<String> options, Archi
             List.of("--log-zone=" + zone.getId()));
     }
 
-    public WindowServices withoutStaticVoters() {
+    /** @param voters empty to withdraw the statement */
+    public WindowServices withStaticVoters(List<Integer> voters) {
         ReplayOptions old = settings.options();
-        return reading(settings.profile(), new ReplayOptions(old.stopped(), old.highWatermark(), List.of(), old.stoppedNodes(),
-            old.running(), old.runningNodes()), settings.logZones(), List.of("--static-voters"), List.of());
+        return reading(settings.profile(), new ReplayOptions(old.stopped(), old.highWatermark(), voters, old.stoppedNodes(),
+            old.running(), old.runningNodes()), settings.logZones(), List.of("--static-voters"), voters.isEmpty() ? List.of()
+            : List.of(voters.stream().map(String::valueOf).collect(Collectors.joining(",", "--static-voters=", ""))));
     }
 
     /** @param dropped the names of the options that the added ones replace */

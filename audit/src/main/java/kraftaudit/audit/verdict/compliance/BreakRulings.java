@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.answers.LogSpan;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.Passage;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.facts.lineage.SecondLogs;
@@ -100,18 +102,14 @@ final class BreakRulings {
 
     private static NextStep step(Break event) {
         if (event.time() < 0) {
-            return NextStep.of("Give the time zone of the text logs with --log-zone.")
-                .by(Way.GIVE_LOG_ZONE);
+            return NextStep.of(Advice.Input.GIVE_LOG_ZONE).by();
         }
         if (event.basis() == Break.Basis.CURRENT_COPIES || event.basis() == Break.Basis.UNORDERED_COPIES
             || !event.during().hasEnd()) {
-            return NextStep.of("Run `kraft-audit audit` on current copies of all nodes, with their server.log.")
-                .by(Way.CHANGE_FILES, Way.FOLLOW_PLAN);
+            return NextStep.of(Advice.SeeAudit.OF_CURRENT_COPIES).by(Way.CHANGE_FILES, Way.FOLLOW_PLAN);
         }
-        String first = event.isCertain() ? "`kraft-audit audit` shows what is known about the loss."
-            : "Add the server.log of every controller from that time.";
-        return NextStep.of(first + " To check the time after it, begin with --since "
-            + Instant.ofEpochMilli(event.firstSecondAfter()) + ".")
-            .by(event.isCertain() ? Way.FOLLOW_PLAN : Way.CHANGE_FILES, Way.BEGIN_AFTER_BREAK);
+        Advice begin = new Advice.BeginAt(Instant.ofEpochMilli(event.firstSecondAfter()));
+        return event.isCertain() ? NextStep.of(Passage.of(Advice.SeeAudit.WHAT_WAS_LOST).then(begin)).by(Way.FOLLOW_PLAN)
+            : NextStep.of("Add the server.log of every controller from that time.", begin);
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.QuorumWords;
 import kraftaudit.replay.VoterSource;
@@ -21,8 +22,7 @@ import kraftaudit.replay.quorum.watermark.VoterAnswer;
  * @param answer the voters of the last stretch
  */
 record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
-    private static final NextStep END_LATER = NextStep.of("End the period after that change, or leave out --until.")
-        .by(Way.CHOOSE_PERIOD);
+    private static final NextStep END_LATER = NextStep.of(Advice.Input.END_LATER).by(Way.CHOOSE_PERIOD);
 
     /** Text logs can be newer than the copies. Without --until, the question is about the latest voters. */
     Optional<Judgement> afterLog() {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.voters.FateWords;
 import kraftaudit.audit.facts.words.SignWords;
@@ -61,10 +62,9 @@ final class ChangesCompleted implements PeriodControl {
         if (retry.isPresent()) {
             return retry.filter(one -> one.outcome().isPending()).map(one -> OpenChanges.undecided(one, analysis));
         }
-        String accept = LostChanges.id(change) + "=REASON";
         return Optional.of(Judgement.fail("A voter change was lost, and the copies show no successful retry: "
-            + OpenChanges.describe(change) + ".", NextStep.of("Repeat the change, and copy the controllers again. If it was "
-                + "given up on purpose, record that with --accept " + accept + ".", "--accept", accept))
+            + OpenChanges.describe(change) + ".", NextStep.of("Repeat the change, and copy the controllers again.",
+                new Advice.AcceptLoss(LostChanges.id(change))))
             .shownBy(FateWords.reason(change), FateWords.evidence(change)));
     }
 

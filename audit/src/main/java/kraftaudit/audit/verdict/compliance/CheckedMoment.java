@@ -1,6 +1,7 @@
 package kraftaudit.audit.verdict.compliance;
 
 import java.util.Optional;
+import kraftaudit.audit.facts.Passage;
 import kraftaudit.audit.rules.Control;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.quorum.witness.RiskyMoment;
@@ -29,8 +30,8 @@ public record CheckedMoment(RiskyMoment moment, Optional<String> statement) {
         return WitnessWords.name(moment);
     }
 
-    /** The file that would be its witness, or why there is none, in sentences. */
-    public String advice(TextLogs logs) {
+    /** The file that would be its witness, or why there is none. */
+    public Passage advice(TextLogs logs) {
         return new WitnessWords(logs).advice(moment);
     }
 

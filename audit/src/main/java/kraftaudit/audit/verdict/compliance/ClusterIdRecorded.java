@@ -2,7 +2,9 @@ package kraftaudit.audit.verdict.compliance;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.JarWords;
+import kraftaudit.audit.facts.Passage;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.Family;
@@ -50,10 +52,10 @@ final class ClusterIdRecorded implements PeriodControl {
 
     static Judgement judgement(ClusterIdProblem problem) {
         String sentence = ClusterIdSentences.sentence(problem);
-        String step = ClusterIdSentences.step(problem);
+        Passage step = ClusterIdSentences.step(problem);
         return switch (problem.kind()) {
             case UNSETTLED -> Judgement.incomplete(sentence, askForJars(problem.profile()));
-            case UNCONFIRMED -> Judgement.incomplete(sentence, NextStep.of(step).by(Way.ADD_JARS));
+            case UNCONFIRMED -> Judgement.incomplete(sentence, new NextStep(step, List.of(), List.of(Way.ADD_JARS)));
             case NOT_COMPARED -> Judgement.incomplete(sentence, NextStep.of(step));
             default -> Judgement.fail(sentence, NextStep.of(step).by(Way.FOLLOW_PLAN));
         };
@@ -76,12 +78,17 @@ final class ClusterIdRecorded implements PeriodControl {
         Judgement judgement = switch (result) {
             case PASS -> Judgement.supportedBy("the recorded id " + facts.clusterId().orElseThrow() + " and meta.properties"
                 + profile.decidedBy().map(build -> ", read with " + English.and(build.files())).orElse(""));
-            case NOT_APPLICABLE -> Judgement.notApplicable("No record is needed " + ClusterIdWords.whereNotNeeded(facts) + ".");
+            case NOT_APPLICABLE -> Judgement.notApplicable(notNeeded(facts));
             case FAIL -> failure(stretch);
             case UNDECIDED -> facts.problem().map(ClusterIdRecorded::judgement)
                 .orElseGet(() -> Judgement.incomplete(reason(stretch), stepWithoutLevel()));
         };
         return (result == ClusterIdCheck.Result.PASS ? judgement : withJars(judgement)).during(Extent.of(stretch));
+    }
+
+    private static Passage notNeeded(QuorumRow.Facts facts) {
+        return ClusterIdRequirement.isWaived(facts.profile()) ? Passage.of(Advice.Input.NO_RECORD_AS_STATED)
+            : Passage.of("No record is needed " + ClusterIdWords.whereNotNeeded(facts) + ".");
     }
 
     private Judgement withJars(Judgement judgement) {
@@ -96,8 +103,8 @@ final class ClusterIdRecorded implements PeriodControl {
     }
 
     private static NextStep askForJars(Profile profile) {
-        String step = JarWords.step(profile);
-        return profile.fitsJars() ? NextStep.of(step) : NextStep.of(step, "--profile", "none").by(Way.ADD_JARS);
+        NextStep step = NextStep.of(JarWords.step(profile));
+        return profile.fitsJars() ? step : step.by(Way.ADD_JARS);
     }
 
     private Optional<Judgement> withoutRecords(QuorumRow stretch) {

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
+import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.ClusterIdSentences;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.HistoryCoverage;
@@ -49,8 +51,8 @@ final class ClusterIdSame implements PeriodControl {
         if (all.stream().flatMap(copy -> copy.clusterId().stream()).distinct().count() < 2) {
             return Optional.empty();
         }
-        NextStep step = capture.clusters().size() == 1 ? RuleControls.AUDIT : NextStep.of("If these are separate clusters, put "
-            + "each into a folder of its own and check them with --each. Otherwise, run `kraft-audit audit` on these copies.");
+        NextStep step = capture.clusters().size() == 1 ? RuleControls.AUDIT
+            : NextStep.of(Advice.SeeAudit.UNLESS_SEPARATE_CLUSTERS).by(Way.CHANGE_FILES, Way.FOLLOW_PLAN);
         return Optional.of(Judgement.fail(English.sentences(List.of(ClusterIdSentences.differentIds(all.stream()))) + ".", step));
     }
 

@@ -4,14 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.copies.BeyondCopies;
 import kraftaudit.audit.facts.copies.Recovering;
 import kraftaudit.audit.facts.copies.Recovery;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.compliance.Majorities.Majority;
-import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.Extents;
 import kraftaudit.audit.verdict.table.QuorumRow;
@@ -71,11 +70,8 @@ final class ExpectedVoters {
         }
         String committed = "The committed voters at the end are " + QuorumWords.voters(answer.span());
         if (!answer.ids().equals(Optional.of(expected))) {
-            String list = expected.stream().map(String::valueOf).collect(Collectors.joining(","));
             return Judgement.fail(committed + ", but " + English.list(expected) + " were expected.",
-                NextStep.of("For the steps to those voters, run `kraft-audit plan --voters " + list + "` on current copies.")
-                    .by(Way.FOLLOW_PLAN))
-                .shownBy(known.evidence().get(0));
+                NextStep.of(new Advice.PlanVoters(expected)).by()).shownBy(known.evidence().get(0));
         }
         long recent = recent(answer);
         VoterSet voters = answer.span().voters().orElseThrow();

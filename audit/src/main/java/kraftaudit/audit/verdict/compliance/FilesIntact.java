@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
+import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.Extents;
 import kraftaudit.audit.verdict.table.HistoryCoverage;
@@ -108,8 +110,8 @@ record FilesIntact(CaptureHistory cluster, FileExtents files, Extents log, Colle
     }
 
     static NextStep copyAgain(String copy) {
-        return NextStep.of("Replace " + copy + " with an intact copy, or leave it out. If the node's own files have the problem, "
-            + "run `kraft-audit audit` on them.");
+        return NextStep.of("Replace " + copy + " with an intact copy, or leave it out.", Advice.SeeAudit.OF_OWN_FILES)
+            .by(Way.CHANGE_FILES, Way.FOLLOW_PLAN);
     }
 
     private Optional<Trace> signOfLostEnd(CopyHistory copy) throws IOException {

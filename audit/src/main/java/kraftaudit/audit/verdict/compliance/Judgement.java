@@ -4,17 +4,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Compliance.Result;
+import kraftaudit.audit.facts.Passage;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.table.Extent;
 
 /**
  * A result with its reason. A PASS cannot be made without evidence, and neither FAIL nor INCOMPLETE without a next step.
  *
- * @param details  sentences
  * @param sources  the records, files and lines that show it
  */
-public record Judgement(Result result, String details, List<Source> sources, Optional<NextStep> next) {
+public record Judgement(Result result, Passage reason, List<Source> sources, Optional<NextStep> next) {
     private static final int MOST_SHOWN = 6;
+
+    /** The reason in the words of the command line. */
+    public String details() {
+        return reason.text();
+    }
 
     public List<String> evidence() {
         return sources.stream().map(Source::text).toList();
@@ -31,7 +36,7 @@ public record Judgement(Result result, String details, List<Source> sources, Opt
     }
 
     static Judgement pass(String details, String evidence) {
-        return new Judgement(Result.PASS, details, List.of(Source.of(evidence)), Optional.empty());
+        return new Judgement(Result.PASS, Passage.of(details), List.of(Source.of(evidence)), Optional.empty());
     }
 
     /** A PASS for one stretch. Only the whole period gets a sentence. */
@@ -40,19 +45,23 @@ public record Judgement(Result result, String details, List<Source> sources, Opt
     }
 
     static Judgement supportedBy(Source source) {
-        return new Judgement(Result.PASS, "", List.of(source), Optional.empty());
+        return new Judgement(Result.PASS, Passage.of(""), List.of(source), Optional.empty());
     }
 
     static Judgement notApplicable(String details) {
-        return new Judgement(Result.NOT_APPLICABLE, details, List.of(), Optional.empty());
+        return notApplicable(Passage.of(details));
+    }
+
+    static Judgement notApplicable(Passage reason) {
+        return new Judgement(Result.NOT_APPLICABLE, reason, List.of(), Optional.empty());
     }
 
     static Judgement fail(String details, NextStep next) {
-        return new Judgement(Result.FAIL, details, List.of(), Optional.of(next));
+        return new Judgement(Result.FAIL, Passage.of(details), List.of(), Optional.of(next));
     }
 
     static Judgement incomplete(String details, NextStep next) {
-        return new Judgement(Result.INCOMPLETE, details, List.of(), Optional.of(next));
+        return new Judgement(Result.INCOMPLETE, Passage.of(details), List.of(), Optional.of(next));
     }
 
     Judgement shownBy(String... evidence) {
@@ -60,7 +69,7 @@ public record Judgement(Result result, String details, List<Source> sources, Opt
     }
 
     Judgement shownBy(List<Source> evidence) {
-        return new Judgement(result, details, evidence, next);
+        return new Judgement(result, reason, evidence, next);
     }
 
     Ruling during(Extent extent) {

@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.Passage;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.table.CoverageSentences;
@@ -64,10 +66,9 @@ final class MissingEvidence {
         String why = answer.ids().isEmpty() ? answer.span().why() : "a restart may have rewritten the leader's quorum-state";
         boolean isOver = epoch < answer.branch().held().lastEpoch().orElse(-1);
         String directory = isOver ? "" : ", or its log directory with the times of its files (cp -a)";
-        String statement = cluster.options().staticVoters().isEmpty()
-            ? " If that does not help, you can state the voters with --static-voters." : "";
+        Passage add = Passage.of("Add the server.log of " + leader + directory + ". Include the rotated text logs.");
         return Judgement.incomplete(unknown + why + ".",
-            NextStep.of("Add the server.log of " + leader + directory + ". Include the rotated text logs." + statement))
+            NextStep.of(cluster.options().staticVoters().isEmpty() ? add.then(Advice.Input.STATE_STATIC_VOTERS) : add))
             .during(Extent.of(stretch));
     }
 
@@ -138,8 +139,8 @@ final class MissingEvidence {
         boolean mayBeStopped = !given.stopped() && !given.running() && given.runningNodes().isEmpty();
         if (mayBeStopped && isDecided.test(analysis.derived(IfStopped.class, self -> new IfStopped(Replay.again(self.cluster(),
             new ReplayOptions(true, given.highWatermark(), given.staticVoters())))).cluster())) {
-            return NextStep.of("If every node was stopped when it was copied, add --stopped. Otherwise, copy all controllers "
-                + "again while the quorum has a leader.", "--stopped");
+            return NextStep.of(Passage.of(Advice.Input.STATE_STOPPED)
+                .then("Otherwise, copy all controllers again while the quorum has a leader."));
         }
         return NextStep.of("Copy all controllers again while the quorum has a leader, with their server.log or at least a minute "
             + "after the last voter change.");

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.history.QuorumSigns;
@@ -115,8 +116,7 @@ final class OpenChanges {
     }
 
     static Judgement stalled(Stall stall) {
-        return Judgement.incomplete(StallWords.sentences(stall), NextStep.of("Bring the quorum back with the steps of "
-            + "`kraft-audit audit`, and then copy all controllers again.")
+        return Judgement.incomplete(StallWords.sentences(stall), NextStep.of(Advice.SeeAudit.RESTORE_QUORUM)
             .by(Way.FOLLOW_PLAN, Way.CHANGE_FILES));
     }
 
@@ -172,7 +172,7 @@ final class OpenChanges {
             : Names.nodes("node", nodes) + Names.verb(nodes.size(), "has", "have") + " another list than the one in force";
         // If the logs differ, the other list may be the mistake that caused that.
         NextStep step = cluster.branches().size() > 1 ? RuleControls.AUDIT
-            : NextStep.of("Finish the change, and copy the controllers again. `kraft-audit audit` prints the safe steps.")
+            : NextStep.of("Finish the change, and copy the controllers again.", Advice.SeeAudit.SAFE_STEPS)
                 .by(Way.FOLLOW_PLAN, Way.CHANGE_FILES);
         return Optional.of(Judgement.incomplete("A change of " + VOTERS + " is not finished: " + who + ".", step)
             .shownBy(evidence.toArray(String[]::new)).during(sinceLastAgreement(nodes)));

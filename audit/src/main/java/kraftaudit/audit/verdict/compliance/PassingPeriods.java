@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.Extents;
 import kraftaudit.audit.verdict.table.HistoryCoverage;
@@ -76,9 +77,6 @@ record PassingPeriods(ComplianceCheck check, Extents log, ComplianceRequest requ
         if (trial.period().period().isReversed() || trial.verdict() != Result.PASS) {
             return Optional.empty();
         }
-        List<String> options = new ArrayList<>();
-        since.ifPresent(bound -> options.addAll(List.of("--since", bound)));
-        until.ifPresent(bound -> options.addAll(List.of("--until", bound)));
-        return Optional.of(new NextStep("A shorter period passes: " + String.join(" ", options), options, List.of()));
+        return Optional.of(NextStep.of(new Advice.ShorterPeriod(since, until)).by());
     }
 }

@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.print.Names;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.remedy.members.Members;
 import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.reader.event.Voter;
@@ -45,8 +45,8 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
 
     private static Judgement cannotVote(Voter voter) {
         return Judgement.fail("Controller " + voter.id() + " can no longer vote, because its disk has another directory id than "
-            + "the committed voter.", NextStep.of("Replace the voter with remove-controller and add-controller. `kraft-audit "
-            + "audit` prints the safe steps.")
+            + "the committed voter.", NextStep.of("Replace the voter with remove-controller and add-controller.",
+            Advice.SeeAudit.SAFE_STEPS)
             .by(Way.FOLLOW_PLAN)).shownBy("the voter has the directory id " + voter.directoryId());
     }
 
@@ -125,8 +125,7 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
             return Optional.empty();
         }
         Interval lately = new Interval(Math.max(since, end.time() - REPEATED_MS), end.time());
-        NextStep step = NextStep.of("Copy " + Names.controllers(uncopied) + " with meta.properties, and run "
-            + "`kraft-audit audit`.");
+        NextStep step = NextStep.of(new Advice.AuditWithIdentity(uncopied));
         return end.analysis().textLogs().nodes().stream().flatMap(node -> refusals(node, lately)).findFirst()
             .map(event -> Judgement.incomplete("A voter may be unable to vote: a request for it reached a node with another id "
                 + "or another disk.", step).shownBy(event.line().toString()));

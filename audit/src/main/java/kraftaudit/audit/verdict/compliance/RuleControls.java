@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.Where;
 import kraftaudit.audit.print.Times;
@@ -28,9 +29,7 @@ import kraftaudit.audit.verdict.table.Extent;
 
 /** Applies the findings of the rules to their controls. */
 final class RuleControls {
-    static final NextStep AUDIT = NextStep.of("Run `kraft-audit audit` on these copies before you restart any node, and follow "
-        + "its steps.")
-        .by(Way.FOLLOW_PLAN);
+    static final NextStep AUDIT = NextStep.of(Advice.SeeAudit.FOLLOW_PLAN).by(Way.FOLLOW_PLAN);
     private static final Set<RuleId> MISSING_PART = Set.of(RuleId.F10, RuleId.F13, RuleId.F14, RuleId.O01, RuleId.C01);
 
     private RuleControls() {
@@ -71,9 +70,7 @@ final class RuleControls {
         Stream<Ruling> defects = Stream.concat(report.outcomes().stream(), capture.shared().stream())
             .filter(one -> belongs.test(one.rule()) && one.outcome() instanceof Outcome.Undecided open && open.defect())
             .map(failed -> Judgement.incomplete("Rule " + failed.rule().id() + " could not be applied, because of a bug in "
-                + "kraft-audit.", NextStep.of("Report the bug with the output of `kraft-audit audit --details`.")
-                    .by(Way.EXPORT_AUDIT))
-                .during(Extent.ALWAYS));
+                + "kraft-audit.", NextStep.of(Advice.SeeAudit.REPORT_BUG).by()).during(Extent.ALWAYS));
         return Stream.concat(found, defects).toList();
     }
 
@@ -95,15 +92,15 @@ final class RuleControls {
             step = NextStep.of("Replace what could not be read with a new copy, or move it out of the folder.");
         } else if (finding.is(RuleId.V22)) {
             step = NextStep.of("If this was a recovery, keep its manifest as evidence, and begin the period after the quorum "
-                + "came back. Otherwise, follow the steps of `kraft-audit audit`.")
+                + "came back.", Advice.SeeAudit.OTHERWISE_FOLLOW_PLAN)
                 .by(Way.CHOOSE_PERIOD, Way.FOLLOW_PLAN);
         } else if (finding.is(RuleId.R04)) {
             step = NextStep.of("If one of the two copies is of a replaced disk, put it in a folder that is named after its date, "
-                + "or leave it out. Otherwise, follow the steps of `kraft-audit audit`.")
+                + "or leave it out.", Advice.SeeAudit.OTHERWISE_FOLLOW_PLAN)
                 .by(Way.CHANGE_FILES, Way.FOLLOW_PLAN);
         } else if (finding.is(RuleId.C12)) {
-            step = NextStep.of("If that node has been added to the voters since, begin the period after that. Otherwise, follow "
-                + "the steps of `kraft-audit audit`.")
+            step = NextStep.of("If that node has been added to the voters since, begin the period after that.",
+                Advice.SeeAudit.OTHERWISE_FOLLOW_PLAN)
                 .by(Way.CHOOSE_PERIOD, Way.FOLLOW_PLAN);
         } else if ((subject == Subject.FILES || subject == Subject.CHECKPOINTS || lacksPart(finding)) && !copy.isEmpty()) {
             step = FilesIntact.copyAgain(copy);

@@ -15,7 +15,9 @@ import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.Passage;
 import kraftaudit.audit.facts.history.QuorumSigns;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.words.StallWords;
@@ -48,23 +50,27 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, List<
             folded.put(control, fold(control));
         }
         List<String> statements = controls.keySet().stream().flatMap(this::statements).toList();
-        String summary = rulings.verdict() == Result.PASS ? passed(coverage, statements.size()) : reason(coverage);
-        if (rulings.verdict() == Result.PASS && hasLostQuorum(period)) {
-            summary += " But the quorum has no leader at the end; `kraft-audit audit` shows why.";
-        }
-        if (rulings.verdict() == Result.PASS) {
-            summary += UnfinishedChange.of(period).filter(UnfinishedChange::hadStalled).map(change -> " " + change.sentence())
-                .orElse("");
-        }
-        summary += datesTakenAsOffsets(request, period.cluster().cluster());
+        Passage summary = summary(statements.size()).then(datesTakenAsOffsets(request, period.cluster().cluster()));
         List<NextStep> steps = steps();
-        Compliance compliance = new Compliance(period.cluster().clusterId(), summary, time(coverage.from()),
-            time(coverage.until()), coverage.percent(), Decision.inWords(folded), notes(coverage, false),
+        List<Passage> notes = notes(coverage, false);
+        Compliance compliance = new Compliance(period.cluster().clusterId(), summary.text(), time(coverage.from()),
+            time(coverage.until()), coverage.percent(), Decision.inWords(folded), notes.stream().map(Passage::text).toList(),
             Stream.concat(steps.stream(), periods.stream()).map(NextStep::text).toList());
-        Decision decision = new Decision(compliance, CoverageSentences.period(coverage), Collections.unmodifiableMap(folded),
-            statements, stated(), moments, steps, periods, notes(coverage, true));
+        Decision decision = new Decision(compliance, summary, CoverageSentences.period(coverage),
+            Collections.unmodifiableMap(folded), statements, stated(), moments, steps, periods, notes,
+            notes(coverage, true).stream().map(Passage::text).toList());
         return new ClusterVerdict(decision, period, request, Stream.concat(LostChanges.of(whole).map(LostChanges::id),
             Witnesses.unwitnessed(whole).map(RiskyMoment::id)).distinct().toList(), false);
+    }
+
+    private Passage summary(int statements) {
+        QuorumTable period = rulings.period();
+        if (rulings.verdict() != Result.PASS) {
+            return Passage.of(reason(period.coverage()));
+        }
+        Passage passed = Passage.of(passed(period.coverage(), statements));
+        return (hasLostQuorum(period) ? passed.then(Advice.SeeAudit.WHY_NO_LEADER) : passed)
+            .then(UnfinishedChange.of(period).filter(UnfinishedChange::hadStalled).map(UnfinishedChange::sentence).orElse(""));
     }
 
     private Stream<String> statements(Control control) {
@@ -86,7 +92,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, List<
             .filter(Moment.OffsetOrTime.class::isInstance).map(Moment.OffsetOrTime.class::cast)
             .filter(both -> both.in(cluster) instanceof Moment.Offset).map(both -> Long.toString(both.offset())).distinct()
             .toList();
-        return numbers.isEmpty() ? "" : " This verdict is about offsets, although " + English.and(numbers)
+        return numbers.isEmpty() ? "" : "This verdict is about offsets, although " + English.and(numbers)
             + Names.verb(numbers.size(), "looks like a date", "look like dates") + ". Write a date with hyphens.";
     }
 
@@ -111,15 +117,15 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, List<
             return first;
         }
         List<String> reasons = deciding.stream().map(Judgement::details).distinct().toList();
-        String details = switch (first.result()) {
-            case PASS -> own.passed(rulings.period()) + scope(control);
-            case NOT_APPLICABLE -> deciding.getLast().details();
-            case FAIL, INCOMPLETE -> reasons(reasons);
+        Passage details = switch (first.result()) {
+            case PASS -> Passage.of(own.passed(rulings.period()) + scope(control));
+            case NOT_APPLICABLE -> deciding.getLast().reason();
+            case FAIL, INCOMPLETE -> Passage.of(reasons(reasons));
         };
         List<Source> sources = Source.merged(deciding.stream().flatMap(one -> one.sources().isEmpty() && one.preventsPass()
             && reasons.size() > 1 ? Stream.of(Source.of(one.details())) : one.sources().stream()));
-        return new Judgement(first.result(), Stream.concat(Stream.of(details), statements(control))
-            .collect(Collectors.joining(" ")), sources, first.next());
+        return new Judgement(first.result(), details.then(statements(control).collect(Collectors.joining(" "))), sources,
+            first.next());
     }
 
     /** These two controls are about the files, and so can pass for a period that the files do not cover. */
@@ -201,21 +207,23 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, List<
         return notes;
     }
 
-    private List<String> notes(HistoryCoverage coverage, boolean briefly) {
+    private List<Passage> notes(HistoryCoverage coverage, boolean briefly) {
         List<String> notes = new ArrayList<>();
         CoverageSentences.leftOut(coverage).ifPresent(notes::add);
         notes.addAll(limited(rulings.outside().stream().map(Ruling::judgement).sorted(Comparator.comparing(Judgement::result))
             .map(judgement -> "Outside the period: " + judgement.details()).distinct().toList(), MOST_LISTED));
         notes.addAll(limited(rulings.period().stalls().stream().map(StallWords::period).toList(), MOST_LISTED));
         notes.addAll(limited(undone(briefly), MOST_LISTED));
+        List<Passage> all = new ArrayList<>(notes.stream().map(Passage::of).toList());
         CaptureHistory cluster = rulings.period().cluster().cluster();
-        QuorumSigns.withOtherDisk(rulings.period().cluster().analysis()).forEach(node -> notes.add("The newest copy of "
-            + "controller " + node + " has a disk with which it cannot vote. `kraft-audit audit` prints the safe steps."));
+        QuorumSigns.withOtherDisk(rulings.period().cluster().analysis()).forEach(node -> all.add(Passage.of("The newest copy of "
+            + "controller " + node + " has a disk with which it cannot vote.").then(Advice.SeeAudit.SAFE_STEPS)));
         boolean asksForDynamic = cluster.events(Event.FeatureLevel.class)
             .anyMatch(feature -> feature.name().equals("kraft.version") && feature.level() > 0);
         if (asksForDynamic && QuorumSigns.isStatic(cluster)) {
-            notes.add("The quorum is still static. An upgrade wrote kraft.version 1 as a feature level, which Kafka ignores.");
+            all.add(Passage.of("The quorum is still static. An upgrade wrote kraft.version 1 as a feature level, which Kafka "
+                + "ignores."));
         }
-        return notes;
+        return all;
     }
 }

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.voters.Split;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
-import kraftaudit.audit.verdict.compliance.NextStep.Way;
 import kraftaudit.audit.verdict.table.Extent;
 import kraftaudit.audit.verdict.table.HistoryCoverage;
 import kraftaudit.audit.verdict.table.PeriodEdge;
@@ -45,8 +45,7 @@ final class VotersKnown implements PeriodControl {
         List<Ruling> objections = new ArrayList<>();
         if (isStatementContradicted()) {
             objections.add(Judgement.incomplete("The files contradict the voters " + English.list(stated())
-                + " that the operator stated.", NextStep.of("Correct --static-voters, or leave it out.")
-                    .by(Way.DROP_STATIC_VOTERS)).during(Extent.ALWAYS));
+                + " that the operator stated.", NextStep.of(Advice.Input.CORRECT_STATIC_VOTERS).by()).during(Extent.ALWAYS));
         }
         Split.all(cluster).forEach(split -> objections.add(Judgement.incomplete("There are two histories from offset "
             + Names.number(split.offset()) + " on, so there is no single set of voters.", RuleControls.AUDIT)

@@ -10,6 +10,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.Advice;
+import kraftaudit.audit.facts.Passage;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.print.Times;
@@ -32,15 +34,14 @@ record WitnessWords(TextLogs logs) {
             .toList();
         boolean areBlackouts = moments.getFirst() instanceof RiskyMoment.Blackout;
         boolean areNamed = moments.size() <= MOST_NAMED;
-        List<String> options = (areNamed ? moments.stream().map(RiskyMoment::id).limit(MOST_NAMED) : Stream.of(Witnesses.ALL))
-            .flatMap(id -> Stream.of("--accept", id + "=REASON")).toList();
+        List<String> ids = areNamed ? moments.stream().map(RiskyMoment::id).toList() : List.of(Witnesses.ALL);
         String claim = areBlackouts ? "nothing was restored" : "no voter change was in progress";
         String known = areNamed ? claim : "no moment without a witness hid a restore or a lost voter change";
-        String state = "If you know that " + known + ", state that with " + String.join(" ", options) + ".";
-        String step = moments.getFirst().mayHaveWitness() ? remedies(moments) + " " + state : state + " " + whyNoFile(moments);
+        Advice state = new Advice.StateMoments(ids, known);
+        Passage step = moments.getFirst().mayHaveWitness() ? remedies(moments).then(state)
+            : Passage.of(state).then(whyNoFile(moments));
         return Judgement.incomplete(areBlackouts ? hiddenRestore(moments) : "A lost voter change may not show, because no text "
-            + "log of the old leader covers " + elections(moments) + ".", NextStep.of(step, options.toArray(String[]::new)))
-            .shownBy(evidence);
+            + "log of the old leader covers " + elections(moments) + ".", NextStep.of(step)).shownBy(evidence);
     }
 
     private static String hiddenRestore(List<RiskyMoment> moments) {
@@ -149,8 +150,8 @@ record WitnessWords(TextLogs logs) {
     }
 
     /** The file that would be a witness of one moment, or why there is none. */
-    String advice(RiskyMoment moment) {
-        return moment.mayHaveWitness() ? remedies(List.of(moment)) : whyNoFile(List.of(moment));
+    Passage advice(RiskyMoment moment) {
+        return moment.mayHaveWitness() ? remedies(List.of(moment)) : Passage.of(whyNoFile(List.of(moment)));
     }
 
     private static String blackoutRemedies(List<RiskyMoment> moments) {
@@ -167,16 +168,16 @@ record WitnessWords(TextLogs logs) {
         return String.join(" ", steps);
     }
 
-    private String remedies(List<RiskyMoment> moments) {
+    private Passage remedies(List<RiskyMoment> moments) {
         if (moments.getFirst() instanceof RiskyMoment.Blackout) {
-            return blackoutRemedies(moments);
+            return Passage.of(blackoutRemedies(moments));
         }
         List<String> files = moments.stream().flatMap(moment -> spotsOf(moment).filter(this::lacksFile)
             .map(spot -> file(spot, moment.handover()))).toList();
-        Stream<String> add = files.isEmpty() ? Stream.empty() : Stream.of("Add " + some(files.stream())
+        Passage add = Passage.of(files.isEmpty() ? "" : "Add " + some(files.stream())
             + ", or its server.log if that has not been rotated since.");
-        return String.join(" ", Stream.concat(add, moments.stream().flatMap(WitnessWords::spotsOf)
-            .flatMap(spot -> hint(spot).stream())).distinct().toList());
+        return moments.stream().flatMap(WitnessWords::spotsOf).flatMap(spot -> hint(spot).stream()).distinct()
+            .reduce(add, Passage::then);
     }
 
     /** Otherwise the file was given, and only a hint helps. */
@@ -199,20 +200,20 @@ record WitnessWords(TextLogs logs) {
             + (zones.size() == 1 ? "" : " (the hour in UTC)") + " of controller " + spot.node();
     }
 
-    private Optional<String> hint(BlindSpot spot) {
+    private Optional<Passage> hint(BlindSpot spot) {
         List<String> own = logs.ofNode(spot.node()).stream().map(NodeLog::files).flatMap(List::stream).toList();
         Optional<String> quietLogger = logs.files().stream().filter(file -> own.contains(file.name()))
             .flatMap(file -> file.quietLogger().stream()).findFirst();
         if (quietLogger.isPresent()) {
-            return Optional.of("The log needs the INFO lines of the logger " + quietLogger.get() + ". If they were filtered out, "
-                + "copy it as Kafka wrote it, and otherwise set that logger to INFO for future checks.");
+            return Optional.of(Passage.of("The log needs the INFO lines of the logger " + quietLogger.get() + ". If they were "
+                + "filtered out, copy it as Kafka wrote it, and otherwise set that logger to INFO for future checks."));
         }
+        String log = "The text log of controller " + spot.node();
         return switch (spot.reason()) {
-            case FILTERED -> Optional.of("The text log of controller " + spot.node() + " seems to be filtered. Copy it as Kafka "
-                + "wrote it.");
-            case NO_TIME_ZONE -> Optional.of("Give the time zone of the text logs with --log-zone.");
-            case ENDS_EARLIER -> Optional.of("The text log of controller " + spot.node() + " ends before the election. Add its "
-                + "later files, or if it has been down since, copy it with `kraft-audit collect`, which dates the copy.");
+            case FILTERED -> Optional.of(Passage.of(log + " seems to be filtered. Copy it as Kafka wrote it."));
+            case NO_TIME_ZONE -> Optional.of(Passage.of(Advice.Input.GIVE_LOG_ZONE));
+            case ENDS_EARLIER -> Optional.of(Passage.of(log + " ends before the election. Add its later files, or if it has been "
+                + "down since, copy it with `kraft-audit collect`, which dates the copy."));
             default -> Optional.empty();
         };
     }

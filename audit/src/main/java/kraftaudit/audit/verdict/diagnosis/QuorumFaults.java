@@ -268,7 +268,7 @@ final class QuorumFaults {
     }
 
     private static Fault ofProblem(Scene scene, ClusterIdProblem problem) {
-        String step = ClusterIdSentences.step(problem);
+        String step = ClusterIdSentences.step(problem).text();
         String sentence = ClusterIdSentences.sentence(problem);
         if (problem.kind() == ClusterIdProblem.Kind.NOT_COMPARED) {
             return new Fault(sentence, VOTER_WITHOUT_ID, Action.of(Type.FOLLOW_UP, scene.node(), step));

@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.JarWords;
+import kraftaudit.audit.facts.Passage;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.audit.rules.ClusterReport;
@@ -115,26 +117,30 @@ public final class ClusterIdSentences {
         return isWholeNode ? "node" + copy.nodeId().getAsInt() : copy.name();
     }
 
-    public static String step(ClusterIdProblem problem) {
+    public static Passage step(ClusterIdProblem problem) {
         String copies = problem.copies().isEmpty() ? "each controller" : Names.some(problem.copies().stream());
         return switch (problem.kind()) {
-            case MISSING -> "Keep cluster.id in the meta.properties of every node, because no node can learn it from this log. "
-                + (problem.profile().decidedBy().isPresent() ? "Report the missing record to the maintainers of this Kafka."
-                    : "If your build of Kafka should write the record, report a bug to its maintainers. If it writes the record "
-                    + "under another key, see `kraft-audit explain profile`.");
-            case IN_CHECKPOINT -> "Keep cluster.id in the meta.properties of every node, because a node that loads this "
-                + "checkpoint cannot rely on it for the id. Report the checkpoint to the maintainers of your build of Kafka.";
-            case LATE, PREMATURE, NOT_REPEATED -> "No node needs a repair for the timing of the record. Report to the "
+            case MISSING -> Passage.of("Keep cluster.id in the meta.properties of every node, because no node can learn it from "
+                + "this log.").then(problem.profile().decidedBy().isPresent()
+                    ? Passage.of("Report the missing record to the maintainers of this Kafka.")
+                    : Passage.of("If your build of Kafka should write the record, report a bug to its maintainers.")
+                        .then(Advice.Input.STATE_OTHER_KEY));
+            case IN_CHECKPOINT -> Passage.of("Keep cluster.id in the meta.properties of every node, because a node that loads "
+                + "this checkpoint cannot rely on it for the id. Report the checkpoint to the maintainers of your build of "
+                + "Kafka.");
+            case LATE, PREMATURE, NOT_REPEATED -> Passage.of("No node needs a repair for the timing of the record. Report to the "
                 + "maintainers of your build of Kafka that it did not write the record together with the metadata.version that "
-                + "supports it.";
-            case SECOND_ID -> "Compare both ids with cluster.id in the meta.properties of every node before you restart one, "
-                + "and report the second record to the maintainers of your build of Kafka.";
-            case OTHER_ON_NODE -> "Do not start " + copies + " until you know which cluster the directory belongs to. If it "
-                + "belongs to cluster " + problem.id().orElseThrow() + ", back up meta.properties and set cluster.id to that id. "
-                + "Otherwise do not edit that file.";
-            case NOT_COMPARED -> "Copy the meta.properties of " + copies + " again. If a voter's file has no cluster.id, back it "
-                + "up and add the line cluster.id=" + problem.id().orElseThrow() + ". Do not format the directory.";
-            case UNCONFIRMED -> "Compare that id with cluster.id in meta.properties. " + JarWords.step(problem.profile());
+                + "supports it.");
+            case SECOND_ID -> Passage.of("Compare both ids with cluster.id in the meta.properties of every node before you "
+                + "restart one, and report the second record to the maintainers of your build of Kafka.");
+            case OTHER_ON_NODE -> Passage.of("Do not start " + copies + " until you know which cluster the directory belongs to. "
+                + "If it belongs to cluster " + problem.id().orElseThrow() + ", back up meta.properties and set cluster.id to "
+                + "that id. Otherwise do not edit that file.");
+            case NOT_COMPARED -> Passage.of("Copy the meta.properties of " + copies + " again. If a voter's file has no "
+                + "cluster.id, back it up and add the line cluster.id=" + problem.id().orElseThrow() + ". Do not format the "
+                + "directory.");
+            case UNCONFIRMED -> Passage.of("Compare that id with cluster.id in meta.properties.")
+                .then(JarWords.step(problem.profile()));
             case UNSETTLED -> JarWords.step(problem.profile());
         };
     }

@@ -1,0 +1,30 @@
+package kraftaudit.gui.sheets;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.facts.Advice;
+import kraftaudit.audit.facts.Passage;
+import org.junit.jupiter.api.Test;
+
+class WindowAdviceTest {
+    /** The window cannot plan a change of voters, so that advice is left out here. */
+    @Test
+    void noAdviceNamesACommandOrAnOption() {
+        Advice[] withValues = {new Advice.AuditWithIdentity(List.of(2)), new Advice.BeginAt(Instant.ofEpochSecond(1_800_000_000)),
+            new Advice.ShorterPeriod(Optional.of("26"), Optional.empty()), new Advice.AcceptLoss("add-4-at-54"),
+            new Advice.StateMoments(List.of("election-at-26"), "nothing was restored")};
+        assertEquals(List.of(), Stream.of(Advice.SeeAudit.values(), Advice.Input.values(), withValues).<Advice>flatMap(Stream::of)
+            .map(advice -> WindowAdvice.text(Passage.of(advice))).filter(text -> text.contains("--") || text.contains("`"))
+            .toList());
+    }
+
+    @Test
+    void aReasonThatQuotesACommandIsShownAsItWasTyped() {
+        String statement = "The operator stated: \"see `kraft-audit audit` (--profile none)\".";
+        assertEquals(statement, WindowAdvice.text(Passage.of(statement)));
+    }
+}
