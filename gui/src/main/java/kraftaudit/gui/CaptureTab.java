@@ -31,11 +31,13 @@ import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.audit.rules.ClusterReport;
 import kraftaudit.audit.verdict.answers.PartitionLeaders;
+import kraftaudit.audit.verdict.compliance.Acceptable;
 import kraftaudit.audit.verdict.compliance.LostChanges;
 import kraftaudit.audit.views.timeline.drawing.Palette;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.model.Session;
+import kraftaudit.gui.model.Statement;
 import kraftaudit.gui.model.Work;
 import kraftaudit.gui.panes.TextLogsView;
 import kraftaudit.gui.selection.Verdicts;
@@ -56,8 +58,10 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
     private final ComboBox<String> clusters = new ComboBox<>();
     private final KeptWork kept;
     private final Map<String, String> drafts = new HashMap<>();
-    /** The work that is being loaded, until the logs turn out to be the ones that it is about. */
-    private Optional<Work> resumed = Optional.empty();
+    /** The work that is being loaded, until the copies turn out to be of the cluster that it is about. */
+    private Optional<KeptWork.Resumed> resumed = Optional.empty();
+    /** All that the user has stated, also about other copies of the cluster. */
+    private List<Statement> statements = List.of();
     private List<Path> paths;
     private WindowServices services;
     private Runnable whenShown = () -> { };
@@ -109,9 +113,12 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
     /** Without a session, it goes on with the work that was done on these PATHs before. */
     void open(Optional<Locator> place, Optional<Session> with) {
         resumed = with.isPresent() ? Optional.empty() : kept.saved();
-        resumed.ifPresent(work -> {
-            paths = work.paths();
-            services = kept.reading(work).asking(asked(work.question(), services.verdict()));
+        resumed.ifPresent(earlier -> {
+            paths = earlier.paths();
+            statements = earlier.work().statements();
+            Map<String, String> reasons = new HashMap<>();
+            statements.forEach(statement -> reasons.put(statement.id(), statement.reason()));
+            services = earlier.reading().asking(asked(earlier.work().question(), services.verdict()).withAccepted(reasons));
         });
         load(place, with);
     }
@@ -127,7 +134,19 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
     }
 
     private Optional<Work> work(CaptureView shown) {
-        return loaded.flatMap(all -> kept.of(paths, services, shown.question(), all));
+        return loaded.flatMap(all -> kept.of(paths, services, shown.question(), statements, all));
+    }
+
+    @Override
+    public List<Statement> unusedStatements() {
+        return loaded.stream().flatMap(all -> statements.stream().filter(statement -> !statement.fits(all.acceptable())))
+            .toList();
+    }
+
+    @Override
+    public void discard(Statement unused) {
+        statements = statements.stream().filter(statement -> !statement.equals(unused)).toList();
+        view.get().ifPresent(shown -> kept.save(work(shown)));
     }
 
     @Override
@@ -140,6 +159,7 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
 
     private void loadAsGiven() {
         resumed = Optional.empty();
+        statements = List.of();
         paths = kept.opened();
         services = kept.given().asking(ComplianceRequest.DEFAULT);
         load(at, Optional.empty());
@@ -154,14 +174,15 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
         forget();
         view.set(Optional.empty());
         with.ifPresent(saved -> services = services.asking(asked(saved.question(), services.verdict())));
-        Loading next = new Loading(paths, services, with.isEmpty() && resumed.isEmpty());
+        Loading next = new Loading(paths, services, with.isEmpty() && resumed.isEmpty(), statements);
         VBox box = next.shown("Loading " + getText(), this::cancel);
         box.setId("loading");
         content.setTop(null);
         content.setCenter(box);
         loading = Optional.of(next);
         next.setOnSucceeded(e -> ended(next, () -> show(next.getValue())));
-        next.setOnFailed(e -> ended(next, () -> resumed.ifPresentOrElse(_ -> dropResumed(), () -> problem(next.problem()))));
+        next.setOnFailed(e -> ended(next, () -> resumed.ifPresentOrElse(
+            _ -> dropResumed("the copies could not be loaded with them"), () -> problem(next.problem()))));
         next.start();
     }
 
@@ -245,24 +266,26 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
         content.setCenter(problem.shown(again));
     }
 
-    private void dropResumed() {
-        services.status().accept("Your earlier period and statements were not restored, because they were about other copies.");
+    private void dropResumed(String why) {
+        services.status().accept("Your earlier period and statements were not restored, because " + why + ".");
         loadAsGiven();
     }
 
     private void show(Loading.Loaded result) {
         loaded = Optional.of(result);
         if (resumed.isPresent()) {
-            if (!resumed.get().logs().equals(KeptWork.logsOf(result, resumed.get().question()))) {
-                dropResumed();
+            if (!resumed.get().isAbout(result)) {
+                dropResumed("they were about other copies");
                 return;
             }
-            services.status().accept("Your earlier files, period and statements were restored. The verdict has them.");
+            services.status().accept(resumed.get().report(!unusedStatements().isEmpty()));
             resumed = Optional.empty();
         }
-        Map<String, String> needed = new HashMap<>(services.verdict().accepted());
+        Map<String, String> needed = new HashMap<>(Statement.applied(statements, services.verdict().accepted(),
+            result.acceptable()));
         needed.keySet().removeIf(id -> LostChanges.unknownId(ComplianceRequest.DEFAULT.withAccepted(Map.of(id, "")),
-            result.acceptable().stream()).isPresent());
+            result.acceptable().stream().map(Acceptable::id)).isPresent());
+        statements = Statement.updated(statements, needed, result.acceptable());
         services = services.of(result.answers()).asking(services.verdict().withAccepted(needed));
         if (result.clusters().isEmpty() && !result.capture().textLogs().files().isEmpty()) {
             content.setCenter(new TextLogsView(result.capture(), services));
@@ -344,6 +367,7 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
         Verdicts verdicts = shown.exploration().verdicts();
         verdicts.shown().addListener((_, _, now) -> {
             services = services.asking(now.request());
+            loaded.ifPresent(all -> statements = Statement.updated(statements, now.request().accepted(), all.acceptable()));
             kept.save(work(shown));
         });
         Runnable then = whenShown;

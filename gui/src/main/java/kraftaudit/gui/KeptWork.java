@@ -5,17 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.ZoneId;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.facts.lineage.Generations;
 import kraftaudit.gui.model.Session;
+import kraftaudit.gui.model.Statement;
 import kraftaudit.gui.model.Work;
+import kraftaudit.gui.text.NodeIds;
 import kraftaudit.gui.widgets.WindowServices;
 
 /**
@@ -25,18 +23,37 @@ import kraftaudit.gui.widgets.WindowServices;
  * @param given the services that the tab was opened with
  */
 record KeptWork(List<Path> opened, WindowServices given) {
-    private static final String PROFILE = "--profile=";
-    private static final String LOG_ZONE = "--log-zone=";
-    private static final Pattern OFFSET = Pattern.compile("(?<=-at-)[0-9]{1,18}");
+    private static final String PROFILE = "--profile";
+    private static final String LOG_ZONE = "--log-zone";
+    private static final String STATIC_VOTERS = "--static-voters";
+    private static final List<String> KEPT_OPTIONS = List.of(PROFILE, LOG_ZONE, STATIC_VOTERS);
+
+    /**
+     * Saved work, as far as it can still be used.
+     *
+     * @param leftOut a sentence for each part that cannot
+     */
+    record Resumed(Work work, List<Path> paths, WindowServices reading, List<String> leftOut) {
+        boolean isAbout(Loading.Loaded loaded) {
+            return loaded.clusterIds().stream().anyMatch(work.clusterIds()::contains);
+        }
+
+        /** For the status line, with the exceptions first. */
+        String report(boolean hasUnusedStatements) {
+            List<String> sentences = new ArrayList<>(leftOut);
+            if (hasUnusedStatements) {
+                sentences.add("Not all of your statements apply to these copies; the verdict lists them.");
+            }
+            sentences.add(sentences.isEmpty() ? "Your earlier files, period and statements were restored. The verdict has them."
+                : "The rest of your earlier work was restored.");
+            return String.join(" ", sentences);
+        }
+    }
 
     /** Empty if there is none, or if the command line asks a question of its own. */
-    Optional<Work> saved() {
+    Optional<Resumed> saved() {
         try {
-            Optional<Work> saved = given.notes().work(opened).filter(_ -> given.verdict().equals(ComplianceRequest.DEFAULT));
-            Optional<Path> gone = saved.stream().flatMap(work -> work.paths().stream()).filter(Files::notExists).findFirst();
-            gone.ifPresent(path -> given.status().accept("Your earlier statements were not restored, because " + path
-                + " is gone."));
-            return saved.filter(work -> gone.isEmpty() && !work.paths().isEmpty());
+            return given.notes().work(opened).filter(_ -> given.verdict().equals(ComplianceRequest.DEFAULT)).map(this::resumed);
         } catch (IOException unreadable) {
             given.status().accept("Your earlier statements could not be read: " + unreadable.getMessage());
             return Optional.empty();
@@ -44,47 +61,45 @@ record KeptWork(List<Path> opened, WindowServices given) {
     }
 
     /** The command line counts before a saved option. */
-    WindowServices reading(Work work) {
+    private Resumed resumed(Work work) {
+        List<String> leftOut = new ArrayList<>();
+        work.paths().stream().filter(Files::notExists).forEach(gone -> leftOut.add(gone + " is gone, and was left out."));
         WindowServices services = given;
-        for (String option : work.options()) {
-            if (option.startsWith(PROFILE) && lacks("--profile")) {
-                services = withProfile(services, option.substring(PROFILE.length()));
-            } else if (option.startsWith(LOG_ZONE) && lacks("--log-zone")) {
-                services = withZone(services, option.substring(LOG_ZONE.length()));
+        for (String name : KEPT_OPTIONS) {
+            Optional<String> value = valueOf(name, work.options()).filter(_ -> valueOf(name, given.options()).isEmpty());
+            try {
+                services = value.isPresent() ? with(services, name, value.get()) : services;
+            } catch (Profiles.BadProfile unusable) {
+                leftOut.add("Your statement about KIP-1262 was not restored: " + unusable.getMessage() + ".");
+            } catch (DateTimeException | IllegalArgumentException _) {
+                leftOut.add("The saved option " + name + " was not restored, because " + value.get() + " is not valid.");
             }
         }
-        return services;
+        List<Path> paths = work.paths().stream().filter(Files::exists).toList();
+        return new Resumed(work, paths.isEmpty() ? opened : paths, services, leftOut);
     }
 
-    private static WindowServices withProfile(WindowServices services, String name) {
-        try {
-            return services.withProfile(Profiles.find(name));
-        } catch (Profiles.BadProfile _) {
-            return services;
-        }
+    private static Optional<String> valueOf(String name, List<String> options) {
+        return options.stream().filter(option -> option.startsWith(name + "=")).map(option -> option.substring(name.length() + 1))
+            .findFirst();
     }
 
-    private static WindowServices withZone(WindowServices services, String zone) {
-        try {
-            return services.withLogZone(ZoneId.of(zone));
-        } catch (DateTimeException _) {
-            return services;
-        }
+    private static WindowServices with(WindowServices services, String name, String value) throws Profiles.BadProfile {
+        return switch (name) {
+            case PROFILE -> services.withProfile(Profiles.find(value));
+            case LOG_ZONE -> services.withLogZone(ZoneId.of(value));
+            default -> services.withStaticVoters(NodeIds.read(value).orElseThrow(IllegalArgumentException::new));
+        };
     }
 
-    private boolean lacks(String option) {
-        return given.options().stream().noneMatch(word -> word.startsWith(option));
-    }
-
-    /** A statement about every moment is left out, because it would also cover the moments in later copies. */
-    Optional<Work> of(List<Path> paths, WindowServices now, Session.Question asked, Loading.Loaded loaded) {
-        Map<String, String> accepted = new HashMap<>(asked.accepted());
-        accepted.remove("unwitnessed");
-        Session.Question question = new Session.Question(asked.since(), asked.until(), asked.expectedVoters(), accepted);
+    /** Empty if the user has added nothing. */
+    Optional<Work> of(List<Path> paths, WindowServices now, Session.Question asked, List<Statement> statements,
+        Loading.Loaded loaded) {
         List<String> options = now.options().stream().filter(option -> !given.options().contains(option))
-            .filter(option -> option.startsWith(PROFILE) || option.startsWith(LOG_ZONE)).toList();
-        Work work = new Work(paths, options, question, logsOf(loaded, question));
-        return Optional.of(work).filter(_ -> !work.equals(new Work(opened, List.of(), Session.Question.NONE, work.logs())));
+            .filter(option -> KEPT_OPTIONS.stream().map(name -> name + "=").anyMatch(option::startsWith)).toList();
+        Work work = new Work(paths, options, asked.withoutStatements(), statements, loaded.clusterIds());
+        return Optional.of(work)
+            .filter(_ -> !work.equals(new Work(opened, List.of(), Session.Question.NONE, List.of(), work.clusterIds())));
     }
 
     void save(Optional<Work> work) {
@@ -94,18 +109,5 @@ record KeptWork(List<Path> opened, WindowServices given) {
             given.status().accept("Your statements could not be saved; save the session instead (Ctrl+S): "
                 + refused.getMessage());
         }
-    }
-
-    /**
-     * The id of a statement ends with an offset, which means something else in another log. So this names each log, with the
-     * times that it has at those offsets.
-     */
-    static String logsOf(Loading.Loaded loaded, Session.Question question) {
-        List<Long> offsets = question.accepted().keySet().stream().sorted()
-            .flatMap(id -> OFFSET.matcher(id).results().map(found -> Long.valueOf(found.group()))).toList();
-        return loaded.clusters().stream().map(cluster -> cluster.timeline().clusterId() + " "
-            + Generations.key(cluster.analysis())
-            + offsets.stream().map(offset -> (long) cluster.timeline().clock().timeAt(offset)).toList())
-            .collect(Collectors.joining("\n"));
     }
 }

@@ -3,8 +3,10 @@ package kraftaudit.gui;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.cli.WrongUsage;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.CaptureInput;
@@ -16,9 +18,11 @@ import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.verdict.answers.Answers;
+import kraftaudit.audit.verdict.compliance.Acceptable;
 import kraftaudit.audit.verdict.compliance.ComplianceCheck;
 import kraftaudit.audit.verdict.compliance.LostChanges;
 import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.model.Statement;
 import kraftaudit.gui.widgets.Problem;
 import kraftaudit.gui.widgets.Reading;
 import kraftaudit.gui.widgets.WindowServices;
@@ -36,9 +40,13 @@ final class Loading extends Reading<Loading.Loaded> {
      */
     record Loaded(CaptureInput capture, AuditReport report, Answers answers, List<Explorer> clusters, Archives archives,
         List<Loaded> earlier) {
-        /** The ids of the lost changes and of the moments without a witness. */
-        List<String> acceptable() {
-            return clusters.stream().flatMap(cluster -> cluster.verdict().ids().stream()).toList();
+        List<Acceptable> acceptable() {
+            return clusters.stream().flatMap(cluster -> cluster.verdict().acceptable().stream()).toList();
+        }
+
+        /** With those from before a wipe. */
+        List<String> clusterIds() {
+            return choices().stream().map(choice -> choice.timeline().clusterId()).distinct().toList();
         }
 
         /** The present of each cluster, and then the generations that have ended. */
@@ -52,10 +60,15 @@ final class Loading extends Reading<Loading.Loaded> {
     private final ZoneId zone = Zone.current();
     private final Archives archives;
     private final boolean isFirst;
+    private final List<Statement> statements;
     private boolean ended;
 
-    /** @param isFirst whether the statements are those of the command line. Later files can have made one needless */
-    Loading(List<Path> paths, WindowServices services, boolean isFirst) {
+    /**
+     * @param isFirst    whether the statements are those of the command line. Later files can have made one needless
+     * @param statements those that the user made about earlier copies
+     */
+    Loading(List<Path> paths, WindowServices services, boolean isFirst, List<Statement> statements) {
+        this.statements = statements;
         this.isFirst = isFirst;
         this.paths = paths;
         this.services = services;
@@ -83,30 +96,40 @@ final class Loading extends Reading<Loading.Loaded> {
             updateProgress(1, 1);
             updateMessage("Arranging the timeline");
             Answers answers = Answers.of(report);
-            Loaded loaded = new Loaded(capture, report, answers, report.clusters().stream()
-                .map(cluster -> new Explorer(capture, report, cluster, answers.triage(), services.verdict())).toList(), archives,
-                Generations.all(capture).analyses().stream().filter(one -> Generations.of(one).endedBy().isPresent())
-                    .map(one -> earlier(one, report)).toList());
+            ComplianceRequest asked = services.verdict();
+            Loaded loaded = explored(capture, report, answers, asked);
             if (loaded.clusters().stream().anyMatch(cluster -> cluster.verdict().period().isReversed())) {
                 throw new WrongUsage("the period ends before it begins");
             }
-            Optional<String> unknown = LostChanges.unknownId(services.verdict(), loaded.acceptable().stream());
+            Optional<String> unknown = LostChanges.unknownId(asked, loaded.acceptable().stream()
+                .map(Acceptable::id));
             if (unknown.isPresent() && isFirst) {
                 throw new WrongUsage("--accept: " + unknown.get());
             }
+            // No verdict may be shown that applies a statement to something that the user has not seen.
+            Map<String, String> reasons = Statement.applied(statements, asked.accepted(), loaded.acceptable());
+            Loaded decided = reasons.equals(asked.accepted()) ? loaded
+                : explored(capture, report, answers, asked.withAccepted(reasons));
             whole = true;
-            return loaded;
+            return decided;
         } finally {
             end(whole);
         }
     }
 
+    private Loaded explored(CaptureInput capture, AuditReport report, Answers answers, ComplianceRequest request) {
+        return new Loaded(capture, report, answers, report.clusters().stream()
+            .map(cluster -> new Explorer(capture, report, cluster, answers.triage(), request)).toList(), archives,
+            Generations.all(capture).analyses().stream().filter(one -> Generations.of(one).endedBy().isPresent())
+                .map(one -> earlier(one, report, request)).toList());
+    }
+
     /** Advice rests on the present, so the only diagnoses of an earlier generation are the breaks. */
-    private Loaded earlier(Analysis generation, AuditReport present) {
+    private Loaded earlier(Analysis generation, AuditReport present, ComplianceRequest request) {
         CaptureInput capture = present.alone(generation);
         AuditReport report = ComplianceCheck.applyRules(capture);
         Answers answers = Answers.of(Audit.audit(Rules.ALL.stream().filter(rule -> rule.key() == RuleId.R03).toList(), capture));
-        Explorer explorer = new Explorer(capture, present, report.clusters().get(0), answers.triage(), services.verdict());
+        Explorer explorer = new Explorer(capture, present, report.clusters().get(0), answers.triage(), request);
         return new Loaded(capture, report, answers, List.of(explorer), archives, List.of());
     }
 

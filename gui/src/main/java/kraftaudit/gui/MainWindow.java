@@ -105,6 +105,7 @@ final class MainWindow extends StackPane implements SheetHost.Window {
         });
         status.setId("status");
         status.setMaxWidth(Double.MAX_VALUE);
+        status.setWrapText(true);
         status.visibleProperty().bind(status.textProperty().isNotEmpty());
         status.managedProperty().bind(status.visibleProperty());
         root.setTop(tools);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
@@ -21,7 +22,10 @@ import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.exports.CaseFolder;
+import kraftaudit.gui.model.KeptNotes;
 import kraftaudit.gui.model.Session;
+import kraftaudit.gui.model.Statement;
+import kraftaudit.gui.model.Work;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -281,8 +285,52 @@ class SignOffTest {
         opened.run(opened.window().sheets()::close);
         opened.run(opened.window()::closeTab);
         Files.delete(link);
-        Files.createSymbolicLink(link, Samples.folder("made/later-batch").toAbsolutePath());
+        Files.createSymbolicLink(link, Samples.folder("dynamic-4.1").toAbsolutePath());
         opened.open(List.of(link)).shows("status", "were not restored, because they were about other copies");
+    }
+
+    /** The second copies were taken after a restore, so the log is in a new generation. */
+    @Test
+    void thePeriodIsKeptAfterARestore() throws IOException {
+        Path days = Captures.unpacked(Path.of("../audit/src/test/histories/restore-old-side-current.tar.xz"));
+        Path copies = folder.resolve("copies");
+        Samples.copy(days.resolve("day1"), copies.resolve("day1"));
+        opened.open(List.of(copies)).run(opened.window()::choosePeriod);
+        press("period-sheet", "Q1 2027");
+        opened.until(() -> !opened.window().sheets().isShown());
+        opened.run(opened.window()::closeTab);
+        Samples.copy(days.resolve("day2"), copies.resolve("day2"));
+        opened.open(List.of(copies));
+        assertEquals(new Session.Question("2027-01-01", "2027-03-31", List.of(), Map.of()),
+            opened.get(() -> opened.window().view().orElseThrow().question()));
+    }
+
+    /** The saved election had the same offset, but was in another log. */
+    @Test
+    void savedWorkThatNoLongerFitsIsNamedAndTheRestIsKept() throws IOException {
+        List<Path> copies = List.of(Path.of("src/test/resources/change-lost-unseen.tar.xz"));
+        opened.open(copies).run(opened.window()::showVerdict);
+        stateFirst("no backup");
+        KeptNotes notes = opened.view().services().notes();
+        opened.run(opened.window().sheets()::close);
+        opened.run(opened.window()::closeTab);
+        Work saved = notes.work(copies).orElseThrow();
+        Statement other = new Statement("election-at-26", "no ticket", List.of(1_700_000_000_000L));
+        notes.keep(copies, Optional.of(new Work(List.of(copies.getFirst(), folder.resolve("late-logs")),
+            List.of("--profile=gone.json"), saved.question(), List.of(saved.statements().getFirst(), other),
+            saved.clusterIds())));
+
+        String status = opened.open(copies).shows("status", "KIP-1262 was not restored: no profile or file gone.json");
+        assertTrue(status.contains("late-logs is gone") && status.contains("Not all of your statements apply"), status);
+        assertEquals(Map.of("blackout-at-26", "no backup"),
+            opened.get(() -> opened.window().view().orElseThrow().question().accepted()));
+        opened.run(opened.window()::showVerdict);
+        opened.shows("controls", "does not apply to these copies, and is not in the report: no ticket");
+        stateFirst("ticket 7");
+        assertTrue(notes.work(copies).orElseThrow().statements().contains(other));
+        press("controls", "Discard");
+        assertEquals(List.of("no backup", "ticket 7"),
+            notes.work(copies).orElseThrow().statements().stream().map(Statement::reason).toList());
     }
 
     @ParameterizedTest

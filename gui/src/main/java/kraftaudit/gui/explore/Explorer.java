@@ -191,7 +191,7 @@ public final class Explorer {
             }
             ClusterVerdict decided = ComplianceCheck.of(whole, table.orElseThrow(IOException::new), request);
             return new PeriodVerdict(request, period, decided.decision(),
-                period.equals(AskedPeriod.UNBOUNDED) ? history : Optional.of(decided.history()), decided.lostIds());
+                period.equals(AskedPeriod.UNBOUNDED) ? history : Optional.of(decided.history()), decided.acceptable());
         } catch (IOException gone) {
             return new PeriodVerdict(request, period,
                 Decision.unreadable("a file could not be read a second time.", Decision.COPY_AGAIN), history, List.of());

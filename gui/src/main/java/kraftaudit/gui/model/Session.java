@@ -79,6 +79,10 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
             accepted = Map.copyOf(accepted);
         }
 
+        public Question withoutStatements() {
+            return new Question(since, until, expectedVoters, Map.of());
+        }
+
         void write(ObjectNode json) {
             if (!since.isEmpty() || !until.isEmpty()) {
                 json.put("since", since).put("until", until);

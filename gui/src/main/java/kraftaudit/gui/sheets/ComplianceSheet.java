@@ -11,15 +11,18 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.compliance.ComplianceWords;
 import kraftaudit.audit.verdict.compliance.Decision;
 import kraftaudit.audit.verdict.compliance.NextStep;
 import kraftaudit.gui.explore.Gap;
 import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.exports.CaseFolder;
+import kraftaudit.gui.model.Statement;
 import kraftaudit.gui.selection.Exploration;
 import kraftaudit.gui.text.NodeIds;
 import kraftaudit.gui.widgets.Controls;
@@ -130,6 +133,17 @@ public final class ComplianceSheet {
             + "that no voter change was lost" : "You accepted " + id;
     }
 
+    private HBox unused(Statement statement) {
+        Button discard = Controls.button("Discard", () -> {
+            tab.discard(statement);
+            show();
+        });
+        discard.setMinWidth(Region.USE_PREF_SIZE);
+        return Controls.row(8, discard, Paragraphs.whole("Your statement about " + statement.id()
+            + Times.ifKnown(" at ", statement.times().stream().findFirst().orElse(-1L))
+            + " does not apply to these copies, and is not in the report: " + statement.reason(), "plain"));
+    }
+
     private void describe(PeriodVerdict verdict, Paragraphs out) {
         Decision decision = verdict.decision();
         out.text(WindowAdvice.text(decision.summary()), "strong");
@@ -143,6 +157,7 @@ public final class ComplianceSheet {
         gaps.stream().filter(Gap.Unwitnessed.class::isInstance).forEach(gap -> others.remove(((Gap.Unwitnessed) gap).id()));
         others.forEach((id, reason) ->
             out.add(Controls.row(8, steps.withdrawal(id), Paragraphs.whole(accepted(id) + ": " + reason, "plain"))));
+        tab.unusedStatements().forEach(statement -> out.add(unused(statement)));
         steps.ofProfile().ifPresent(out::add);
         steps.ofStaticVoters().ifPresent(out::add);
         List<NextStep> further = decision.allSteps().stream().filter(step -> !StepButtons.isAboutGaps(step)).toList();

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import javafx.scene.Scene;
 import kraftaudit.gui.exports.CaseFolder;
 import kraftaudit.gui.model.Remembered;
+import kraftaudit.gui.model.Statement;
 import kraftaudit.gui.selection.Exploration;
 import kraftaudit.gui.widgets.Problem;
 import kraftaudit.gui.widgets.Sheets;
@@ -46,6 +47,11 @@ public final class SheetHost {
 
         /** What the user has typed into the fields of the verdict, by their ids. */
         Map<String, String> drafts();
+
+        /** Those that the user made about something that these copies do not show. */
+        List<Statement> unusedStatements();
+
+        void discard(Statement unused);
 
         /** Whether files, statements or a period were added to what the tab was opened with. */
         boolean hasWork();

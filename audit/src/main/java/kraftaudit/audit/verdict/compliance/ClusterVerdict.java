@@ -13,10 +13,10 @@ import kraftaudit.audit.verdict.table.QuorumTable;
  * The verdict on one cluster, with the history behind it.
  *
  * @param history     cut to the period
- * @param lostIds     the ids of all lost changes and moments without a witness, also outside the period
+ * @param acceptable  all lost changes and moments without a witness, also outside the period
  * @param beginsLater whether this is a second log of a cluster that had only one during the period
  */
-public record ClusterVerdict(Decision decision, QuorumTable history, ComplianceRequest request, List<String> lostIds,
+public record ClusterVerdict(Decision decision, QuorumTable history, ComplianceRequest request, List<Acceptable> acceptable,
                              boolean beginsLater) {
     /** Those that count for the verdict on the period. */
     public static List<ClusterVerdict> counting(List<ClusterVerdict> all) {
@@ -24,8 +24,13 @@ public record ClusterVerdict(Decision decision, QuorumTable history, ComplianceR
     }
 
     ClusterVerdict beginningLater() {
-        return new ClusterVerdict(decision, history, request, lostIds, true);
+        return new ClusterVerdict(decision, history, request, acceptable, true);
     }
+
+    public List<String> lostIds() {
+        return acceptable.stream().map(Acceptable::id).distinct().toList();
+    }
+
     public Compliance compliance() {
         return decision.compliance();
     }

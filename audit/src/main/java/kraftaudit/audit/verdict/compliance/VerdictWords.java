@@ -36,7 +36,6 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.quorum.witness.RiskyMoment;
 
 /** Folds the rulings of a period into one reason for each control, and one for the verdict. */
 record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, List<CheckedMoment> moments) {
@@ -59,8 +58,9 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls, List<
         Decision decision = new Decision(compliance, summary, CoverageSentences.period(coverage),
             Collections.unmodifiableMap(folded), statements, stated(), moments, steps, periods, notes,
             notes(coverage, true).stream().map(Passage::text).toList());
-        return new ClusterVerdict(decision, period, request, Stream.concat(LostChanges.of(whole).map(LostChanges::id),
-            Witnesses.unwitnessed(whole).map(RiskyMoment::id)).distinct().toList(), false);
+        return new ClusterVerdict(decision, period, request, Stream.concat(
+            LostChanges.of(whole).map(lost -> new Acceptable(LostChanges.id(lost), lost.timestamp().orElse(-1))),
+            Witnesses.unwitnessed(whole).map(moment -> new Acceptable(moment.id(), moment.handover().began()))).toList(), false);
     }
 
     private Passage summary(int statements) {

@@ -1,0 +1,37 @@
+package kraftaudit.gui;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import kraftaudit.audit.verdict.compliance.Acceptable;
+import kraftaudit.gui.model.Statement;
+import org.junit.jupiter.api.Test;
+
+class StatementTest {
+    private static final Acceptable ELECTION = new Acceptable("election-at-26", 1_000_000);
+    private static final Acceptable AFTER_RESTORE = new Acceptable("election-at-26", 2_000_000);
+    private static final Map<String, String> REASONS = Map.of("election-at-26", "no ticket");
+    private static final List<Statement> MADE = Statement.updated(List.of(), REASONS, List.of(ELECTION));
+
+    @Test
+    void itStillAppliesBesideLaterGaps() {
+        assertEquals(REASONS, Statement.applied(MADE, Map.of(), List.of(ELECTION, new Acceptable("blackout-at-26", 2_000_000))));
+    }
+
+    @Test
+    void itNeverCoversAnotherMomentWithTheSameId() {
+        assertEquals(Map.of(), Statement.applied(MADE, REASONS, List.of(ELECTION, AFTER_RESTORE)));
+    }
+
+    @Test
+    void itIsKeptWhileItDoesNotApplyButNotOnceItIsWithdrawn() {
+        assertEquals(MADE, Statement.updated(MADE, Map.of(), List.of(AFTER_RESTORE)));
+        assertEquals(List.of(), Statement.updated(MADE, Map.of(), List.of(ELECTION)));
+    }
+
+    @Test
+    void theStatementAboutEveryMomentIsNotKept() {
+        assertEquals(List.of(), Statement.updated(List.of(), Map.of("unwitnessed", "no ticket"), List.of(ELECTION)));
+    }
+}
