@@ -83,9 +83,10 @@ final class AccountLanes {
     private SpanFigure heldUp(QuorumSpell spell) {
         boolean isLate = spell.state() == QuorumSpell.State.LATE_COMMITS;
         String what = isLate ? "commits late" : "nothing committed";
+        String briefly = isLate ? "late" : "none";
         String length = " " + bars.length(spell.span());
         return new SpanFigure(Kind.COMMITS_HELD_UP, isLate ? Symbol.DEGRADED : Symbol.DOWN, spell.span(), true,
-            List.of(what + length, (isLate ? "late" : "none") + length, what, isLate ? "late" : "none"),
+            List.of(what + length, briefly + length, what, briefly),
             "Quorum: " + what + length, bars.fields(spell.span(), spell.evidence()), Optional.of(spell.evidence()));
     }
 
