@@ -92,7 +92,10 @@ class AnswersTest {
     void theCursorStandsWhereTheCheckFails() {
         opened.open("made/later-batch");
         assertTrue(opened.words("verdict").contains("FAILS at high watermarks 9 to 11"), opened.words("verdict"));
-        assertTrue(opened.words("cursor").matches("(?s)At high watermark 9,.*FAILS: late.*"), opened.words("cursor"));
+        assertTrue(opened.words("cursor").startsWith("At high watermark 9,"), opened.words("cursor"));
+        assertEquals("The cluster id check fails here: metadata.version 34 (4.5-IV0) requires a cluster id record, and the id "
+            + "kRaftAuditSampleClust0 was recorded late.\n",
+            opened.get(() -> Opened.words(opened.window().lookup("#cursor .alarm"))), "only the failure is red");
         assertEquals(List.of("cluster id check: FAILS: late"), redBars());
         assertTrue(opened.words("legend").contains("failure"), opened.words("legend"));
         selects("9 to 11");

@@ -12,9 +12,9 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.voters.AnswerWords;
+import kraftaudit.audit.verdict.table.ClusterIdWords;
 import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumWords;
-import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.MomentAnswer;
 import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.selection.Exploration;
@@ -80,18 +80,30 @@ public final class CursorStrip extends GridPane {
         }
         Optional<String> undone = found.undoneBy().map(event -> "This was undone by " + BreakWords.name(event) + ".")
             .or(() -> whichLog(found));
-        String words = Stream.concat(rest, Stream.of(undone, check(first))).flatMap(Optional::stream)
+        boolean fails = first.clusterIdCheck() == ClusterIdCheck.Result.FAIL;
+        String words = Stream.concat(rest, Stream.of(undone, check(first).filter(_ -> !fails))).flatMap(Optional::stream)
             .collect(Collectors.joining(" "));
-        if (answers.size() == 1 || !words.isEmpty()) {
-            line(words, first.clusterIdCheck() == ClusterIdCheck.Result.FAIL ? "alarm" : "small");
+        if (answers.size() == 1 && !fails || !words.isEmpty()) {
+            line(words, "small");
+        }
+        if (fails) {
+            line(failure(first), "alarm");
         }
     }
 
+    private Optional<QuorumRow> rowOf(QuorumAnswer answer) {
+        return exploration.explorer().rowOf(answer).filter(its -> its.clusterIdResult() == answer.clusterIdCheck());
+    }
+
+    private String failure(QuorumAnswer answer) {
+        return rowOf(answer).filter(row -> row.facts().isPresent()).flatMap(ClusterIdWords::why)
+            .map(why -> "The cluster id check fails here: " + why + ".")
+            .orElseGet(() -> AnswerWords.clusterIdCheck(answer));
+    }
+
     private Optional<String> check(QuorumAnswer answer) {
-        Explorer explorer = exploration.explorer();
-        Optional<QuorumRow> row = explorer.rowOf(answer).filter(its -> its.clusterIdResult() == answer.clusterIdCheck());
-        return Optional.of(row.map(its -> "Cluster id check: " + QuorumWords.check(its) + ".")
-            .orElseGet(() -> AnswerWords.clusterIdCheck(answer))).filter(any -> explorer.checksClusterId());
+        return Optional.of(rowOf(answer).map(its -> "Cluster id check: " + QuorumWords.check(its) + ".")
+            .orElseGet(() -> AnswerWords.clusterIdCheck(answer))).filter(any -> exploration.explorer().checksClusterId());
     }
 
     private static Optional<String> highWatermark(QuorumAnswer answer) {
