@@ -13,6 +13,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.Region;
+import javafx.scene.paint.Color;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import kraftaudit.audit.print.Times;
@@ -21,6 +22,7 @@ import kraftaudit.audit.rules.catalogue.Rules;
 import kraftaudit.audit.views.timeline.Axis;
 import kraftaudit.audit.views.timeline.Group;
 import kraftaudit.audit.views.timeline.Item;
+import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.drawing.Layout;
 import kraftaudit.audit.views.timeline.drawing.Palette;
@@ -108,12 +110,15 @@ class SmallDisplayTest {
 
     /** The sample adds controllers 2 and 3, and removes 3 again. */
     @Test
-    void eachSetOfVotersHasItsColour() {
+    void setsOfVotersAreGreyAndDifferFromTheirNeighbours() {
         opened.open(Captures.unpacked(Path.of("../audit/src/test/packed/disk-replaced.tar.xz")).toString());
-        List<Item> sets = opened.lane("voters").items().stream().filter(item -> Look.of(item, 0) == Look.VOTERS).toList();
+        Lane lane = opened.lane("voters");
+        List<Item> sets = lane.items().stream().filter(item -> Look.of(item, 0) == Look.VOTERS).toList();
         for (Palette palette : Palette.values()) {
-            List<String> colours = sets.stream().map(set -> palette.fill(Look.VOTERS, set)).toList();
+            List<String> colours = sets.stream().map(set -> palette.fill(lane.look(set, 0))).toList();
             assertEquals(List.of(0, 1, 0), colours.stream().map(colours::indexOf).toList());
+            assertEquals(List.of(), colours.stream().map(Color::web)
+                .filter(colour -> colour.getSaturation() * colour.getBrightness() > 0.1).toList(), "colour is for trouble");
         }
     }
 

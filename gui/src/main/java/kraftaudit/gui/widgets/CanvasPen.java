@@ -105,7 +105,7 @@ public final class CanvasPen implements Pen {
     @Override
     public void shape(double x, double y, double width, double height, Look look, Item item, int count) {
         Paint stroke = color(palette.stroke(look));
-        gc.setFill(look == Look.VOTERS ? color(palette.fill(look, item)) : fillOf(look));
+        gc.setFill(fillOf(look));
         switch (look.form()) {
             case BAR -> bar(x, y, width, height, stroke);
             case DASHED -> {

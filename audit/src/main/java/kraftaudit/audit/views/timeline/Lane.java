@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -35,6 +38,8 @@ public final class Lane {
     private final Optional<LogChart> chart;
     private final Order byOffset;
     private final Order byTime;
+    /** The bars of every second set of voters, in the order of time. */
+    private final Set<Item> shaded;
 
     /**
      * @param row    lanes with the same row are drawn over each other
@@ -75,6 +80,23 @@ public final class Lane {
         this.figuresByOffset = hasFigures() ? sorted.stream().flatMap(item -> figure(item).stream()).toList() : List.of();
         this.byOffset = new Order(this, Axis.OFFSET);
         this.byTime = new Order(this, Axis.TIME);
+        this.shaded = subject.is(Subject.Type.VOTER_SETS) ? everySecondSet(byTime) : Set.of();
+    }
+
+    private static Set<Item> everySecondSet(Order order) {
+        Set<Item> bars = new HashSet<>();
+        OptionalInt previous = OptionalInt.empty();
+        boolean isSecond = false;
+        for (Item item : order.items) {
+            if (item.fact() instanceof Fact.Voters voters && Look.of(item, 0) == Look.VOTERS) {
+                isSecond ^= previous.orElse(voters.number()) != voters.number();
+                previous = OptionalInt.of(voters.number());
+                if (isSecond) {
+                    bars.add(item);
+                }
+            }
+        }
+        return bars;
     }
 
     public Lane mapped(UnaryOperator<Item> change) {
@@ -206,6 +228,9 @@ public final class Lane {
 
     /** What is broken in the cluster, and not in the bytes of a copy, has the strongest look. */
     public Look look(Item item, int index) {
+        if (item.kind() == Kind.VOTERS && shaded.contains(item)) {
+            return Look.NEXT_VOTERS;
+        }
         return item.kind().isFailure() && group() != Group.COPIES ? Look.LEADERLESS : Look.drawn(item, index);
     }
 

@@ -14,7 +14,9 @@ public enum Look {
     LOST(Form.BAR, 'x', "lost", "#fdecea", "#c0392b", "#4a1d19", "#ff7a6b"),
     STATIC(Form.BAR, 's', "voter by configuration", "#e6eef5", "#9dbbd6", "#1c2f3f", "#41698b"),
     OBSERVER(Form.THIN, '-', "has a copy, not a voter", "#ccd3da", "none", "#4a545e", "none"),
-    VOTERS(Form.BAR, '=', "set of voters", "#e2ecf6", "#b8cfe3", "#1b3347", "#35597a"),
+    VOTERS(Form.BAR, '=', "set of voters", "#eef1f4", "#a3adb7", "#20262e", "#5b6571"),
+    /** Every second set, so that a change shows even where the bars have no room for their labels. */
+    NEXT_VOTERS(Form.BAR, '=', "set of voters", "#ccd3db", "#a3adb7", "#3d4652", "#5b6571"),
     CHANGING(Form.BAR, '~', "voters changing", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
     UNKNOWN(Form.BAR, '?', "unknown", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
     EPOCH(Form.BAR, '0', "leader epoch", "#eaedf1", "#c3ced8", "#252c35", "#46525e"),

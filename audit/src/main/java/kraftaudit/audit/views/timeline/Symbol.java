@@ -19,7 +19,7 @@ public enum Symbol {
     ROUTINE("stopped or routine", "#9aa3ad #0d1117", "#9aa3ad #0d1117"),
     UNKNOWN("unknown", "#8f99a4 #434b54", "#7d8895 #bcc5cd"),
     /** The interval in which a voter change took effect. */
-    CHANGING("voters changing", "#cdbff0 #3b2a6b", "#4b3d80 #e2d9ff"),
+    CHANGING("voters changing", "#a3adb7 #1f2328", "#6a747e #e6edf3"),
     /** The records waited behind a voter change, or for slow followers. */
     STALL("stalled or late", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
     /** A failed check, or a break in the log. */

@@ -1,8 +1,5 @@
 package kraftaudit.audit.views.timeline.drawing;
 
-import java.util.List;
-import kraftaudit.audit.views.timeline.Fact;
-import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Look;
 import kraftaudit.audit.views.timeline.Pen;
 
@@ -13,12 +10,6 @@ import kraftaudit.audit.views.timeline.Pen;
 public enum Palette {
     LIGHT("#ffffff", "#1f2328", "#434b54", "#eef1f4", "#d5dbe1"),
     DARK("#0d1117", "#e6edf3", "#bcc5cd", "#1b2128", "#39424c");
-
-    /** For sets of voters, in turn. None is red or orange. */
-    private static final List<String> PALE = List.of("#dfd0f7", "#c3e8c9", "#b3e8e8", "#f0e9ae", "#c5ddf5", "#f3cdea", "#c9cdf9",
-        "#d9ecac");
-    private static final List<String> DEEP = List.of("#553a8a", "#1f5c33", "#135e62", "#5e5612", "#1f4e7c", "#71306a", "#383f96",
-        "#44601a");
 
     private final String background;
     private final String text;
@@ -52,14 +43,6 @@ public enum Palette {
     /** Colour of the inside of a shape. */
     public String fill(Look look) {
         return this == LIGHT ? look.fill : look.darkFill;
-    }
-
-    /** The same for an item: each set of voters has a colour of its own. */
-    public String fill(Look look, Item item) {
-        if (look == Look.VOTERS && item.fact() instanceof Fact.Voters voters && voters.number() >= 0) {
-            return (this == LIGHT ? PALE : DEEP).get(voters.number() % PALE.size());
-        }
-        return fill(look);
     }
 
     /** Colour of the outline of a shape. */

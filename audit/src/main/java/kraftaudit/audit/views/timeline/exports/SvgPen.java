@@ -49,7 +49,7 @@ public final class SvgPen implements Pen {
 
     @Override
     public void shape(double x, double y, double width, double height, Look look, Item item, int count) {
-        String fill = look.isDotted() ? "url(#" + id(look) + ")" : palette.fill(look, item);
+        String fill = look.isDotted() ? "url(#" + id(look) + ")" : palette.fill(look);
         String paint = " fill=\"" + fill + "\" stroke=\"" + (look.form() == Look.Form.THIN ? "none" : palette.stroke(look))
             + "\"";
         String title = "<title>" + escaped(item.text(count)) + "</title>";

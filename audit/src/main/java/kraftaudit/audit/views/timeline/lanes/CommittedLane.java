@@ -54,7 +54,7 @@ final class CommittedLane {
                 Math.max(change.timestampTo(), bar.timestampTo()))).orElse(bar);
     }
 
-    /** @param sets the sets of voters on the main branch, which give each bar its label, its colour and its record */
+    /** @param sets the sets of voters on the main branch, which give each bar its label, its number and its record */
     private static Lane of(QuorumTable table, Lane sets) {
         Set<OptionalLong> printed = QuorumLines.ofVoters(table).stream().flatMap(line -> line.row().stream())
             .map(QuorumRow::first).collect(Collectors.toSet());

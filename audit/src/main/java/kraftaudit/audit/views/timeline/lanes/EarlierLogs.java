@@ -180,7 +180,7 @@ public record EarlierLogs(Timeline present, Timeline earlier, Interval time, lon
 
     private Lane moved(Lane lane) {
         return lane.replacing(item -> within(lane, item).map(own -> own.fact() instanceof Fact.Voters voters
-            ? coloured(own, voters, isUndone && item.timestampFrom() > time.first() && item.offsetFrom() > 0) : own),
+            ? renumbered(own, voters, isUndone && item.timestampFrom() > time.first() && item.offsetFrom() > 0) : own),
             EarlierLogs::goingOn, present.clock());
     }
 
@@ -192,8 +192,8 @@ public record EarlierLogs(Timeline present, Timeline earlier, Interval time, lon
         return Stream.of(item).filter(any -> item.isPlaced() && isInside).map(own -> own.over(fork, fork, from, until));
     }
 
-    /** The same nodes have the same colour in both logs. */
-    private Item coloured(Item bar, Fact.Voters voters, boolean wasUndone) {
+    /** The same nodes have the same number in both logs. */
+    private Item renumbered(Item bar, Fact.Voters voters, boolean wasUndone) {
         int number = present.items(Subject.Type.VOTER_SETS).map(Item::fact).filter(Fact.Voters.class::isInstance)
             .map(Fact.Voters.class::cast).filter(own -> own.ids().equals(voters.ids())).mapToInt(Fact.Voters::number).findFirst()
             .orElse(voters.number() + (int) present.items(Subject.Type.VOTER_SETS).count());
