@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,8 @@ import kraftaudit.gui.widgets.Drawer;
 import kraftaudit.gui.widgets.RowTable;
 import kraftaudit.reader.archive.ArchiveLimits;
 import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Entity;
 
 /**
  * Measures how long the window takes to answer a selection, a search and a sort: {@code gui/benchmark answers [FOLDER]}. Each
@@ -50,6 +53,7 @@ public final class AnswerBenchmark {
     private static final double FIRST_SCREEN_AUDITS = 2;
     private static final double CHANGES_AUDITS = 5;
     private static final int ROUNDS = 5;
+    private static final int MORE_PARTITIONS = 26;
 
     private final MainWindow window;
     private final CaptureView view;
@@ -139,6 +143,7 @@ public final class AnswerBenchmark {
         Stories stories = exploration.explorer().stories();
         List<IncidentAccount> incidents = stories.incidents();
         System.out.println(exploration.excerpt().get().changes().orElseThrow().size() + " rows of changes");
+        Scope widest = widestTopic();
         for (int round = 0; round < ROUNDS; round++) {
             int turn = round;
             time("select everything", exploration::showAll);
@@ -152,6 +157,9 @@ public final class AnswerBenchmark {
             time("select everything", exploration::showAll);
             time("open a topic", () -> view.model().unfolded()
                 .set(new Unfolded(ROUNDS, Map.of(topic, Unfolded.FIRST_PARTITIONS))));
+            time("choose widest topic", () -> exploration.choose(widest));
+            time("open more of it", () -> view.model().unfolded().set(Unfolded.NONE.with(widest.name(), MORE_PARTITIONS)));
+            time("drop the filter", () -> exploration.choose(Scope.ALL));
             for (String text : List.of("e", "events.j", "clickstream-" + round, "broker 10", "no such words")) {
                 time("search", () -> window.tools().searchField().setText(text));
             }
@@ -176,6 +184,16 @@ public final class AnswerBenchmark {
         times.forEach((what, all) -> System.out.printf(Locale.ROOT, "%-22s %s; processor time %s%n", what, figures(all),
             work.containsKey(what) ? figures(work.get(what)) : "not measured"));
         return times.values().stream().flatMap(List::stream).allMatch(time -> time < LIMIT_MS);
+    }
+
+    /** Of those that had an outage. */
+    private Scope widestTopic() {
+        Explorer explorer = view.exploration().explorer();
+        ClusterState end = explorer.analysis().end().orElseThrow();
+        Entity topic = TopicOutages.of(explorer.analysis()).topics().stream().flatMap(name -> end.topic(name).stream())
+            .max(Comparator.comparingInt(Entity::partitionCount)).orElseThrow();
+        System.out.println("the widest topic, " + topic.name() + ", has " + topic.partitionCount() + " partitions");
+        return explorer.directory().find("topic " + topic.name()).getFirst();
     }
 
     /** The verdict may take longer than the limit, so this measures the longest time for which the window does not react. */

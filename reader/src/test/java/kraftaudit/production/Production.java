@@ -36,6 +36,7 @@ import tools.jackson.databind.ObjectMapper;
  *
  * <p>The names are those in {@link #settings}. A week of NoOps nearly fills Kafka's 100 MiB, so a node keeps a segment of up to
  * seven days but only its newest checkpoints. {@code keepFirst=1} adds a checkpoint at the start of the log, as a control.
+ * {@code wideTopic=N} adds one topic with that many partitions.
  */
 public final class Production {
     private static final long FIRST_OFFSET = 34_211_907;
@@ -69,7 +70,7 @@ public final class Production {
     /** @param changes each {@code NAME=NUMBER} */
     public static Map<String, Integer> settings(String size, String... changes) {
         Map<String, Integer> settings = new TreeMap<>(Map.of("seed", 1, "acls", 5_000, "users", 500, "hours", 165, "retentionMiB",
-            100, "keepFirst", 0, "elr", 1, "noOpMs", 500));
+            100, "keepFirst", 0, "elr", 1, "noOpMs", 500, "wideTopic", 0));
         settings.putAll(switch (size) {
             case "usual" -> Map.of("brokers", 12, "topics", 2_000, "partitions", 20_000);
             case "large" -> Map.of("brokers", 120, "topics", 20_000, "partitions", 200_000);

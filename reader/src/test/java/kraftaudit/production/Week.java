@@ -61,6 +61,9 @@ public final class Week {
         for (int i = 0; i < 3; i++) {
             admin.createTopic("scratch-" + i, nodes.brokers.size(), p -> List.of(nodes.brokers.get(p)));
         }
+        if (settings.get("wideTopic") > 0) {
+            admin.createTopic("wide", settings.get("wideTopic"), p -> place(3));
+        }
         while (log.image().topics().topicsById().size() < settings.get("topics")) {
             createOrdinaryTopic();
         }
