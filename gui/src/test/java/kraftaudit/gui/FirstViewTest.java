@@ -70,7 +70,8 @@ class FirstViewTest {
         opened.open(TESTS + "resources/account/broker-dies-without-quorum.tar.xz");
         String fields = opened.words("brief");
         Stream.of("Broker 11 was killed", "The quorum committed nothing for about 50 s", "11:02:09Z", "46 s to 1 min",
-            "2 partitions of payments", "Lost").forEach(words -> assertTrue(fields.contains(words), words + " in " + fields));
+            "2 partitions of payments; 1 had no working leader", "Lost")
+            .forEach(words -> assertTrue(fields.contains(words), words + " in " + fields));
         assertEquals(List.of("committed voters", "commits", "voters to spare", "topic payments", "payments-0", "payments-1",
             "controller 1", "controller 2", "controller 3", "broker 11"), rowsInView().stream().map(Row::title).toList());
         assertEquals(Drawer.Section.CHRONOLOGY, opened.view().drawer().section());

@@ -128,7 +128,19 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
             : English.and(topics.stream().map(topic -> Names.topic(topic.topic())).toList());
         return field("Affected", whom(topics),
             (certain.isEmpty() ? "perhaps " : "")
-                + Names.count(topics.stream().mapToInt(topic -> topic.partitions().size()).sum(), "partition") + " of " + names);
+                + Names.count(topics.stream().mapToInt(topic -> topic.partitions().size()).sum(), "partition") + " of " + names
+                + leaderless(topics));
+    }
+
+    /** The headline also counts those whose writes only waited, and they can far outnumber the ones that stopped all clients. */
+    private String leaderless(List<TopicImpact> topics) {
+        if (topics.stream().allMatch(TopicImpact::stoppedAllClients)) {
+            return "";
+        }
+        long count = incident.partitions().stream().filter(spell -> spell.isCertain() && spell.state().stopsAllClients())
+            .flatMap(spell -> spell.partitions().stream()).distinct().count();
+        boolean areAll = count == topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
+        return count == 0 ? "" : "; " + (areAll ? "all" : Names.number(count)) + " had no working leader";
     }
 
     private String whom(List<TopicImpact> topics) {
