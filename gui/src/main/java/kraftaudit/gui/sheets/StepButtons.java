@@ -35,9 +35,9 @@ import kraftaudit.reader.record.Profile;
 record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View view, Label problem) {
     private static final String REASON = "Your reason, such as a ticket";
 
-    /** One row for a step. */
+    /** One row for a step. Evidence is better than a statement, so its buttons come first. */
     Node of(NextStep step) {
-        return row(Stream.concat(step.advice().sentences().stream().flatMap(this::controls), step.ways().stream().map(this::of)));
+        return row(Stream.concat(step.ways().stream().map(this::of), step.advice().sentences().stream().flatMap(this::controls)));
     }
 
     /** Empty if the advice needs no button. */

@@ -1,6 +1,7 @@
 package kraftaudit.gui.sheets;
 
 import java.util.List;
+import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.facts.Advice;
 import kraftaudit.audit.facts.Passage;
 import kraftaudit.audit.print.English;
@@ -29,11 +30,17 @@ final class WindowAdvice {
                 + ", the steps to change them are only available in a terminal. " + Passage.of(advice).text();
             case Advice.BeginAt begin ->
                 "To check the time after it, begin the period at " + Times.second(begin.time().toEpochMilli()) + ".";
-            case Advice.ShorterPeriod period -> "A shorter period passes: "
-                + new ChosenPeriod(period.since().orElse(""), period.until().orElse("")).words() + ".";
+            case Advice.ShorterPeriod period -> "A shorter period passes: " + new ChosenPeriod(
+                period.since().map(WindowAdvice::bound).orElse(""), period.until().map(WindowAdvice::bound).orElse("")).words()
+                + ".";
             case Advice.AcceptLoss _ -> "If it was given up on purpose, record that below.";
             case Advice.StateMoments state -> "If you know that " + state.claim() + ", state that in the row of the gap.";
         };
+    }
+
+    /** A time is shown in the zone of the window. */
+    private static String bound(String moment) {
+        return Moment.parse(moment) instanceof Moment.Time at ? Times.second(at.time().toEpochMilli()) : moment;
     }
 
     private static String words(Advice.SeeAudit advice) {
