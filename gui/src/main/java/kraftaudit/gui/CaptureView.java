@@ -1,18 +1,14 @@
 package kraftaudit.gui;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javafx.application.Platform;
 import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -24,32 +20,24 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.Locator;
 import kraftaudit.audit.facts.Lookup;
-import kraftaudit.audit.facts.Severity;
 import kraftaudit.audit.facts.copies.Recovering;
-import kraftaudit.audit.print.Json;
 import kraftaudit.audit.rules.AuditReport;
 import kraftaudit.audit.rules.ClusterReport;
-import kraftaudit.audit.rules.Family;
-import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.Rule;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.answers.ClusterAnswers;
 import kraftaudit.audit.verdict.answers.NextCommand;
-import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Triage;
 import kraftaudit.audit.views.audit.RulesReport;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.drawing.Palette;
-import kraftaudit.audit.views.timeline.exports.TimelineDocuments;
 import kraftaudit.gui.explore.Brief;
 import kraftaudit.gui.explore.ChosenPeriod;
 import kraftaudit.gui.explore.Explorer;
 import kraftaudit.gui.explore.PeriodVerdict;
 import kraftaudit.gui.explore.Scope;
-import kraftaudit.gui.explore.SelectedMoment;
 import kraftaudit.gui.explore.Stories;
 import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.exports.Exported;
@@ -62,7 +50,6 @@ import kraftaudit.gui.lanes.TimelinePane;
 import kraftaudit.gui.lanes.VoterSteps;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
-import kraftaudit.gui.model.Search;
 import kraftaudit.gui.model.Session;
 import kraftaudit.gui.panes.AccessTable;
 import kraftaudit.gui.panes.ChronologyTable;
@@ -95,7 +82,6 @@ import kraftaudit.gui.widgets.Paragraphs;
 import kraftaudit.gui.widgets.ProportionalSplit;
 import kraftaudit.gui.widgets.Sheets;
 import kraftaudit.gui.widgets.WindowServices;
-import kraftaudit.reader.batch.RecordDetail;
 import kraftaudit.replay.textlog.LogLine;
 import org.kordamp.ikonli.feather.Feather;
 
@@ -126,10 +112,9 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
     private final SummaryPane summary;
     private final Tables tables;
     private final LinesAtCursor lines;
-    private final DetailPane details;
     private final Drawer drawer;
     private final ProportionalSplit right;
-    private final DetailPane.Records records;
+    private final RecordFinder records;
     private final WindowServices services;
     private final MomentActions actions;
     private final Consumer<Action> run;
@@ -153,16 +138,13 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         exploration = new Exploration(explorer, model, services.queries(), new Verdicts(explorer, services.background()));
         report = new AuditReport(whole.capture(), whole.profile(), List.of(cluster), whole.shared(), whole.files());
         Lookup lookup = new Lookup(services.settings().withJarsOf(explorer.analysis().schemas(), whole.profile()));
-        records = locator -> lookup.find(explorer.analysis().generations().stream().map(Analysis::cluster)
-            .filter(log -> cluster.cluster().copy(locator.copy()).isEmpty() && log.copy(locator.copy()).isPresent()).findFirst()
-            .orElse(cluster.cluster()), locator);
+        records = RecordFinder.of(explorer, model, lookup, services.background());
         timeline = new TimelinePane(model, new HoverCard(exploration));
         timeline.setId("timeline");
         gestures = new Gestures(timeline, run);
         overview = new OverviewStrip(model, timeline);
         overview.setId("overview");
         legend = new Legend(model);
-        details = new DetailPane(records, services.background());
         findings = new FindingsPane(new Entries(report, answers, exploration), gestures::fillWithSelection);
         String typed = NextCommand.paths(paths.stream().map(path -> path.toAbsolutePath().normalize()).toList(),
             services.options());
@@ -177,30 +159,8 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         drawer = new Drawer(new CursorStrip(exploration, describe,
             button(Feather.EDIT_3, Action.NOTE, run), button(Feather.MAP_PIN, Action.PIN, run),
             button(Feather.CHEVRONS_UP, Action.ENLARGE, run)), pages(ofCluster));
-        model.selected().addListener((of, old, now) -> now.ifPresentOrElse(
-            item -> details.show(item, shown -> Json.write(TimelineDocuments.item(shown))), this::showAtCursor));
-        model.cursor().addListener(any -> {
-            if (model.selected().get().filter(item -> item.offsetFrom() + 1 == model.cursor().get()).isEmpty()) {
-                showAtCursor();
-            }
-        });
-        model.inOtherLog().addListener(_ -> {
-            if (model.selected().get().filter(item -> item.kind().isMark()).isEmpty()) {
-                showAtCursor();
-            }
-        });
-        exploration.story().addListener((of, old, now) -> openTableOf(now));
-        model.selected().addListener((of, old, now) -> {
-            if (drawer.section().follows() && now.flatMap(explorer.quorumMarks()::change).isPresent()) {
-                drawer.open(Drawer.Section.VOTERS);
-            }
-        });
-        exploration.excerpt().addListener((of, old, now) -> {
-            if (!now.scope().isAll() && !now.scope().equals(old.scope()) && drawer.section().follows()) {
-                boolean troubled = !now.episodes().isEmpty() || !now.diagnoses().isEmpty() || !now.impacts().isEmpty();
-                drawer.open(troubled ? Drawer.Section.PARTITIONS : Drawer.Section.CHANGES);
-            }
-        });
+        records.followSelection();
+        new TableChoice(exploration, drawer).followSelection();
 
         voterSteps = new VoterSteps(model, this::show);
         // The name of a scope stands in the same place.
@@ -221,7 +181,6 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
             || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0),
             new VerdictButtons(exploration.verdicts(), run)));
         setCenter(new ProportionalSplit(Orientation.HORIZONTAL, DIAGNOSES, left, right));
-        showAtCursor();
         exploration.readChanges();
     }
 
@@ -240,7 +199,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
             drawer.open(Drawer.Section.PARTITIONS);
         }));
         pages.put(Drawer.Section.METADATA, new MetadataPane(exploration, services.background()));
-        pages.put(Drawer.Section.RECORD, details);
+        pages.put(Drawer.Section.RECORD, records.details());
         pages.put(Drawer.Section.WHY, new ProofsPane(model, this::showRecord));
         return pages;
     }
@@ -255,38 +214,6 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         button.visibleProperty().bind(exploration.scope().isNotEqualTo(Scope.ALL));
         button.setOnAction(e -> exploration.narrow(Scope.ALL));
         return button;
-    }
-
-    /** Opens the table that has the most to say about a diagnosis, unless the user is on another page. */
-    private void openTableOf(Story story) {
-        boolean isOfVoters = exploration.explorer().quorumMarks().breakOf(story).isPresent()
-            || model.selected().get().flatMap(exploration.explorer().quorumMarks()::change).isPresent();
-        if (drawer.section().follows() && story.account().isPresent() && !isOfVoters) {
-            drawer.open(Drawer.Section.CHRONOLOGY);
-        } else if (drawer.section().follows() && story.diagnosis().isPresent()) {
-            Diagnosis diagnosis = story.diagnosis().get();
-            if (exploration.explorer().quorumMarks().breakOf(story).isPresent()) {
-                drawer.open(Drawer.Section.VOTERS);
-            } else if (!diagnosis.partitions().isEmpty()) {
-                drawer.open(Drawer.Section.PARTITIONS);
-            } else if (diagnosis.findings().stream().limit(1).anyMatch(CaptureView::isAboutVoters)
-                || exploration.explorer().quorumMarks().changeOf(diagnosis).isPresent() || isOnlyAboutControllers(story)) {
-                drawer.open(Drawer.Section.VOTERS);
-            } else {
-                boolean logged = !exploration.landmarks().linesOf(diagnosis).isEmpty();
-                drawer.open(logged ? Drawer.Section.LOGS : Drawer.Section.CHRONOLOGY);
-            }
-        }
-    }
-
-    private boolean isOnlyAboutControllers(Story story) {
-        return story.incident().filter(incident -> incident.brokers().isEmpty()).isPresent()
-            && exploration.explorer().quorumMarks().outageOf(story).isPresent();
-    }
-
-    private static boolean isAboutVoters(Finding finding) {
-        return EnumSet.of(Family.V, Family.M, Family.R).contains(finding.rule().family())
-            || finding.rule().family() == Family.E && finding.severity() == Severity.VIOLATION;
     }
 
     private static Button button(Feather icon, Action action, Consumer<Action> run) {
@@ -372,7 +299,7 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
     }
 
     DetailPane details() {
-        return details;
+        return records.details();
     }
 
     Drawer drawer() {
@@ -471,55 +398,13 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
 
     /** Shows the record at a place and puts the cursor right after it. A position in a file is looked up first. */
     void show(Locator locator) {
-        Optional<Item> known = locator.offset() >= 0 || locator.isEmpty() ? Optional.empty()
-            : Search.of(model.whole(), locator.text()).stream().flatMap(r -> r.item().stream()).findFirst();
-        if (locator.offset() >= 0) {
-            model.goToRecord(locator.offset());
-        } else if (known.isPresent()) {
-            model.show(known.get());
-        } else {
-            services.background().execute(() -> lookUp(locator));
-        }
-        details.show(onMain(locator));
-    }
-
-    private void lookUp(Locator locator) {
-        try {
-            records.find(locator).map(RecordDetail::offset).filter(OptionalLong::isPresent)
-                .ifPresent(offset -> Platform.runLater(() -> {
-                model.goToRecord(offset.getAsLong());
-                details.show(locator);
-            }));
-        } catch (IOException unreadable) {
-            // The record pane shows the reason.
-        }
+        records.goTo(locator);
     }
 
     /** Shows the record that a proof rests on. */
     private void showRecord(Locator locator) {
         drawer.open(Drawer.Section.RECORD);
-        details.show(onMain(locator));
-    }
-
-    /** Names a copy for a bare offset, because those of another branch have other records there. */
-    private Locator onMain(Locator locator) {
-        String copy = model.report().cluster().main().flatMap(main -> main.copies().stream().findFirst()).orElse("");
-        return locator.copy().isEmpty() && locator.offset() >= 0 ? Locator.offset(copy, locator.offset()) : locator;
-    }
-
-    /** Shows the last record before the cursor, unless it is the first one of the selected item. */
-    private void showAtCursor() {
-        Optional<SelectedMoment.HighWatermark> other = model.inOtherLog().get();
-        long h = other.map(SelectedMoment.HighWatermark::value).orElse(model.cursor().get());
-        Optional<String> copy = (other.isEmpty() ? model.branchAtCursor()
-            : model.otherLogs().logOf(other.get()).flatMap(log -> log.cluster().main()))
-            .flatMap(branch -> branch.copies().stream().findFirst());
-        if (h > 0 && copy.isPresent()) {
-            details.forget();
-            details.show(Locator.offset(copy.get(), h - 1));
-        } else {
-            details.clear();
-        }
+        records.show(locator);
     }
 
     /** Moves the keyboard focus to the next pane: the list, the details, the timeline, the drawer. */
