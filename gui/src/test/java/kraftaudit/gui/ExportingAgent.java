@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -73,6 +74,10 @@ public final class ExportingAgent {
         type(window, "reason-election-at-26", "no ticket");
         press(window, "State that nothing was restored");
         until(() -> shown(window).contains(": no backup"));
+        Map<String, String> signed = get(() -> window.view().orElseThrow().question().accepted());
+        if (!signed.equals(Map.of("blackout-at-26", "no backup"))) {
+            throw new IllegalStateException("one button signed " + signed);
+        }
         press(window, "State that no voter change was lost");
         until(() -> shown(window).contains(": no ticket"));
         press(window, "Use this period");
