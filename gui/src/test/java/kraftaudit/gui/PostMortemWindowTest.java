@@ -200,6 +200,8 @@ class PostMortemWindowTest {
         String svg = export(Export.SVG);
         assertTrue(svg.contains(">Only the history of topic orders is shown.</text>"), svg);
         assertFalse(svg.contains(">Brokers 11, 12 and 13 are down, and 21 partitions") || svg.contains("topic payments</text>"));
+        assertTrue(svg.matches("(?s).*font-size=\"11\"[^>]*>no known trouble</text>.*"),
+            "the legend has the font that its entries were measured in");
     }
 
     private String export(Export export) throws IOException {

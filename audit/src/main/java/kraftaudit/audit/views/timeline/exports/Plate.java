@@ -162,7 +162,7 @@ public record Plate(Picture picture, boolean hasHeading, List<String> lines, Lis
                 y += LEGEND_LINE;
             }
             entry.getValue().accept(x, y);
-            pen.text(x + 25, y + 11, entry.getKey(), Pen.Type.TICK, Pen.Align.LEFT);
+            pen.text(x + 25, y + 11, entry.getKey(), Pen.Type.LABEL, Pen.Align.LEFT);
             x += width;
         }
         pen.close();
