@@ -64,9 +64,9 @@ record RecordFinder(ClusterViewModel model, DetailPane.Records records, DetailPa
         try {
             records.find(locator).map(RecordDetail::offset).filter(OptionalLong::isPresent)
                 .ifPresent(offset -> Platform.runLater(() -> {
-                model.goToRecord(offset.getAsLong());
-                details.show(locator);
-            }));
+                    model.goToRecord(offset.getAsLong());
+                    details.show(locator);
+                }));
         } catch (IOException unreadable) {
             // The record pane shows the reason.
         }

@@ -15,8 +15,8 @@ public final class CommandLineAdvice {
             case Advice.Plain(String text) -> text;
             case Advice.SeeAudit audit -> words(audit);
             case Advice.Input input -> words(input);
-            case Advice.AuditWithIdentity(List<Integer> controllers) ->
-                "Copy " + Names.controllers(controllers) + " with meta.properties, and run `kraft-audit audit`.";
+            case Advice.AuditWithIdentity(List<Integer> controllers) -> "Copy " + Names.controllers(controllers)
+                + " with meta.properties, and run `kraft-audit audit`.";
             case Advice.PlanVoters(List<Integer> voters) -> "For the steps to those voters, run `kraft-audit plan --voters "
                 + voters.stream().map(String::valueOf).collect(Collectors.joining(",")) + "` on current copies.";
             case Advice.BeginAt begin -> "To check the time after it, begin with --since " + begin.time() + ".";
@@ -31,8 +31,8 @@ public final class CommandLineAdvice {
             case FOLLOW_PLAN -> "Run `kraft-audit audit` on these copies before you restart any node, and follow its steps.";
             case OTHERWISE_FOLLOW_PLAN -> "Otherwise, follow the steps of `kraft-audit audit`.";
             case SAFE_STEPS -> "`kraft-audit audit` prints the safe steps.";
-            case RESTORE_QUORUM ->
-                "Bring the quorum back with the steps of `kraft-audit audit`, and then copy all controllers again.";
+            case RESTORE_QUORUM -> "Bring the quorum back with the steps of `kraft-audit audit`, and then copy all "
+                + "controllers again.";
             case WHAT_WAS_LOST -> "`kraft-audit audit` shows what is known about the loss.";
             case WHY_NO_LEADER -> "But the quorum has no leader at the end; `kraft-audit audit` shows why.";
             case OF_CURRENT_COPIES -> "Run `kraft-audit audit` on current copies of all nodes, with their server.log.";
@@ -50,8 +50,8 @@ public final class CommandLineAdvice {
             case STATE_STOPPED -> "If every node was stopped when it was copied, add --stopped.";
             case STATE_STATIC_VOTERS -> "If that does not help, you can state the voters with --static-voters.";
             case CORRECT_STATIC_VOTERS -> "Correct --static-voters, or leave it out.";
-            case STATE_NO_RECORD ->
-                "If you cannot get them, and this Kafka does not implement KIP-1262, state that with --profile none.";
+            case STATE_NO_RECORD -> "If you cannot get them, and this Kafka does not implement KIP-1262, state that with "
+                + "--profile none.";
             case STATE_RECORD_NUMBERS -> "Ask the maintainers of this Kafka for the key and the first level of its "
                 + "ClusterIdRecord, and give them with --profile key=KEY,level=LEVEL. If it does not implement KIP-1262, state "
                 + "that with --profile none.";

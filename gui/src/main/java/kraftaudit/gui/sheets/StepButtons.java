@@ -57,10 +57,10 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
             case Advice.BeginAt begin -> Stream.of(Controls.button("Begin the period after it",
                 () -> ask(request().withSince(Moment.parse(begin.time().toString())))));
             case Advice.ShorterPeriod period -> Stream.of(Controls.button("Use this period", () -> ask(within(period))));
-            case Advice.SeeAudit.REPORT_BUG ->
-                Stream.of(Controls.button("Export the whole audit …", () -> window.exportCase(CaseFolder.Content.AUDIT)));
-            case Advice.Plain _, Advice.SeeAudit _, Advice.AuditWithIdentity _, Advice.PlanVoters _, Advice.StateMoments _ ->
-                Stream.empty();
+            case Advice.SeeAudit.REPORT_BUG -> Stream.of(Controls.button("Export the whole audit …",
+                () -> window.exportCase(CaseFolder.Content.AUDIT)));
+            case Advice.Plain _, Advice.SeeAudit _, Advice.AuditWithIdentity _, Advice.PlanVoters _,
+                Advice.StateMoments _ -> Stream.empty();
         };
     }
 

@@ -23,13 +23,13 @@ final class WindowAdvice {
             case Advice.Plain(String text) -> text;
             case Advice.SeeAudit audit -> words(audit);
             case Advice.Input input -> words(input);
-            case Advice.AuditWithIdentity(List<Integer> controllers) ->
-                "Add a copy of " + Names.controllers(controllers) + " with meta.properties, and read the diagnoses.";
+            case Advice.AuditWithIdentity(List<Integer> controllers) -> "Add a copy of " + Names.controllers(controllers)
+                + " with meta.properties, and read the diagnoses.";
             // The window only has the plan for its diagnoses.
             case Advice.PlanVoters(List<Integer> voters) -> "If the voters should be " + English.and(voters)
                 + ", the steps to change them are only available in a terminal. " + Passage.of(advice).text();
-            case Advice.BeginAt begin ->
-                "To check the time after it, begin the period at " + Times.second(begin.time().toEpochMilli()) + ".";
+            case Advice.BeginAt begin -> "To check the time after it, begin the period at "
+                + Times.second(begin.time().toEpochMilli()) + ".";
             case Advice.ShorterPeriod period -> "A shorter period passes: " + new ChosenPeriod(
                 period.since().map(WindowAdvice::bound).orElse(""), period.until().map(WindowAdvice::bound).orElse("")).words()
                 + ".";
@@ -53,8 +53,8 @@ final class WindowAdvice {
             case WHY_NO_LEADER -> "But the quorum has no leader at the end; the diagnoses show why.";
             case OF_CURRENT_COPIES -> "Add current copies of all nodes with their server.log, and read the plan.";
             case OF_OWN_FILES -> "If the node's own files have the problem, read the plan.";
-            case UNLESS_SEPARATE_CLUSTERS ->
-                "If these are separate clusters, open each in a tab of its own. Otherwise, read the plan.";
+            case UNLESS_SEPARATE_CLUSTERS -> "If these are separate clusters, open each in a tab of its own. "
+                + "Otherwise, read the plan.";
             case REPORT_BUG -> "Export the whole audit, and report the bug with it.";
         };
     }
