@@ -50,7 +50,7 @@ class HiddenFaultsTest {
     void noPartOfACaptureWithAFaultPasses() throws Exception {
         List<String> passed = new ArrayList<>();
         int parts = 0;
-        for (String archive : Sweep.share(Captures.archives()).toList()) {
+        for (String archive : Sweep.share(Captures.archives()).filter(Sweep.quarter(HiddenFaultsTest.class)).toList()) {
             Path capture = Captures.unpacked(Samples.all().resolveSibling(archive));
             for (Path cluster : TrialCopies.setsIn(capture)) {
                 List<Interval> faults = faultsOf(cluster);

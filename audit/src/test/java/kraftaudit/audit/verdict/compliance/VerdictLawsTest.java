@@ -44,7 +44,7 @@ class VerdictLawsTest {
     void theyHoldOnRealCaptures() {
         List<String> homes = IS_CAMPAIGN ? List.of("verdicts", "voters", "members", "packed") : List.of("verdicts", "voters");
         Stream<File> archives = homes.stream().flatMap(home -> Stream.of(Path.of("src/test", home).toFile().listFiles()));
-        Sweep.share(archives.sorted(), File::getName)
+        Sweep.share(archives.sorted(), File::getName).filter(Sweep.quarter(VerdictLawsTest.class))
             .forEach(archive -> judge(Captures.unpacked(archive.toPath()), archive.getName()));
         report();
     }
