@@ -70,7 +70,7 @@ class WatermarkSimulationTest {
     void todaysStaticVotersForAllTimesAreCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.branch().asConfigured(answer.span()), answer.below(),
             answer.exposed(), answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.verdict(),
-            answer.nodesAreKnown(), false));
+            answer.nodesAreKnown(), false, answer.isUnconfirmed()));
     }
 
     @Slow
@@ -78,14 +78,14 @@ class WatermarkSimulationTest {
     void theProofOfTheVotersRecordForAllHighWatermarksIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.span().status().orElse(answer.below()),
             answer.exposed(), answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.verdict(),
-            answer.nodesAreKnown(), false));
+            answer.nodesAreKnown(), false, answer.isUnconfirmed()));
     }
 
     @Test
     void takingDurableRecordsForAReachedHighWatermarkIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.below(), answer.below() == Status.PROVEN,
             answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.verdict(),
-            answer.nodesAreKnown(), false));
+            answer.nodesAreKnown(), false, answer.isUnconfirmed()));
     }
 
     @Test

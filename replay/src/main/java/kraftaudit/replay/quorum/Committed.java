@@ -59,6 +59,11 @@ public record Committed(Certainty certainty, List<List<Integer>> candidates, Opt
         return source.flatMap(voters -> voters.verdict().sign());
     }
 
+    /** Whether they are wrong if the node that wrote their checkpoint had missed a voter change. */
+    public boolean isUnconfirmed() {
+        return source.filter(VoterAnswer::isUnconfirmed).isPresent();
+    }
+
     /** These voters, or those of a change that is open. */
     Committed or(List<List<Integer>> later) {
         List<List<Integer>> all = Stream.concat(Stream.of(candidates.get(0)), later.stream()).toList();

@@ -124,7 +124,8 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
 
     /** Whether this is an answer for a time that needs neither a text log nor any assumption about the copies. */
     public boolean isProvenByRecords() {
-        return committed.timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD)) && committed.provisos().isEmpty();
+        return committed.timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD)) && committed.provisos().isEmpty()
+            && !committed.isUnconfirmed();
     }
 
     /** Whether this is an answer for a time after the last record. See {@link kraftaudit.replay.quorum.timing.SilentEnd}. */

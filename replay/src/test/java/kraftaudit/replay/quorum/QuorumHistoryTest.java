@@ -46,7 +46,7 @@ class QuorumHistoryTest {
         QuorumEvidence quorum = Loaded.from(Samples.folder("static-resized"));
         VoterAnswer known = Watermarks.at(quorum, 40).get(0);
         VoterAnswer assumed = new VoterAnswer(known.branch(), known.span(), below, false, Rivalry.NONE, false,
-            Optional.of(StaticList.Basis.LAST_START), Optional.empty(), known.verdict(), true, false);
+            Optional.of(StaticList.Basis.LAST_START), Optional.empty(), known.verdict(), true, false, false);
         assertEquals(Certainty.BY_THE_SETTINGS, new BranchHistory(quorum, known.branch())
             .sinceTheirChange(assumed).certainty());
     }

@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.replay.quorum.Loaded;
 import kraftaudit.replay.quorum.QuorumHistory;
+import kraftaudit.replay.quorum.watermark.Certainty;
 import kraftaudit.replay.raft.Score.Result;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
@@ -50,13 +52,29 @@ class MissingLinesTest {
         });
     }
 
-    /** Controller 5 skipped the record that added it, and the other copies begin later than its checkpoint. */
+    /**
+     * Controller 5 skipped the record that added it, and the other copies begin later than its checkpoint. The next leader had
+     * skipped that record too, so without text logs, no file contradicts the checkpoint.
+     */
     @Test
     void theCheckpointOfANodeThatSkippedARecordProvesNoVoters() throws Exception {
+        RaftHistory.Played played = RaftHistory.play(1076, Kind.LOST_ANSWERS, folder);
+        long time = played.began() + 60_000;
+        assertEquals(Set.of(List.of(1, 2, 3, 4, 5)), played.truth().votersBetween(time, time));
+        assertEquals(Certainty.UNKNOWN, QuorumHistory.of(Loaded.from(played.copies())).atTime(time).getFirst().certainty());
+
         Score score = new Score();
-        RaftJudge.judge(RaftHistory.play(1076, folder), score);
-        assertEquals(0, score.count(Score.Question.VOTERS_AT_A_TIME, Score.Logs.WHOLE, Result.WRONG, Result.WRONG_AS_ASSUMED));
+        RaftJudge.judge(played, score);
+        assertEquals(List.of(), score.cases(Result.WRONG));
+        assertEquals(0, score.count(Score.Question.VOTERS_AT_A_TIME, Score.Logs.WHOLE, Result.WRONG_AS_ASSUMED));
         assertTrue(score.count(Score.Question.VOTERS_AT_A_TIME, Score.Logs.WHOLE, Result.RIGHT) > 100);
+
+        // The judge has deleted the text logs.
+        QuorumHistory answers = QuorumHistory.of(Loaded.from(played.copies()));
+        assertTrue(answers.atTime(time).getFirst().committed().isUnconfirmed());
+        assertEquals(Certainty.COMMITTED, answers.atTime(time).getFirst().certainty());
+        assertEquals(Certainty.COMMITTED, answers.atHighWatermark(100).getFirst().certainty());
+        assertEquals(Certainty.PROVEN, answers.present().certainty());
     }
 
     private Path logs() {

@@ -160,6 +160,8 @@ public final class AnswerWords {
             boolean isFromLogStart = answer.committed().proviso(Proviso.Since.class).isEmpty() && SourceWords.isUnchanged(source);
             String origin = isFromLogStart ? SourceWords.UNCHANGED : SourceWords.briefly(answer.committed());
             return origin.isEmpty() ? word : word + ", " + origin;
+        } else if (source.isUnconfirmed()) {
+            return word;
         }
         return answer.committed().timeBasis().map(basis -> switch (basis) {
             case LATER_RECORD -> "proven by the metadata log";
@@ -270,11 +272,16 @@ public final class AnswerWords {
 
     /** Sentences on what the voters rest on, and for a time also the lower bound of its high watermark. */
     public static List<String> assumptions(QuorumAnswer answer) {
+        List<String> sentences = new ArrayList<>();
+        if (answer.committed().isUnconfirmed()) {
+            sentences.add("Too few voters confirm that checkpoint. Its voters are wrong if its node had missed a voter change.");
+        }
         if (answer.asked() != Asked.TIME) {
-            return answer.committed().source().stream().flatMap(source -> SignWords.sentence(source.verdict()).stream()).toList();
+            answer.committed().source().flatMap(source -> SignWords.sentence(source.verdict())).ifPresent(sentences::add);
+            return sentences;
         }
         HighWatermark range = answer.highWatermark();
-        List<String> sentences = new ArrayList<>(lowerBound(range).stream().toList());
+        lowerBound(range).ifPresent(sentences::add);
         if (answer.committed().timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD))) {
             answer.committed().source().orElseThrow().assumptionsUntil(range.proven(), range.logEnd())
                 .forEach(one -> sentences.add("The proof for that time assumes that " + ProofNames.of(one) + "."));

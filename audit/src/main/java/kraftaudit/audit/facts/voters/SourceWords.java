@@ -16,6 +16,7 @@ import kraftaudit.replay.quorum.watermark.VoterAnswer;
 /** Names the record, the checkpoint or the static list from which the voters of an answer come. */
 final class SourceWords {
     static final String UNCHANGED = "and unchanged throughout the log";
+    private static final String BY_CHECKPOINT = "according to a checkpoint";
 
     private SourceWords() {
     }
@@ -24,6 +25,8 @@ final class SourceWords {
     static String howShown(Committed committed) {
         if (committed.certainty() == Certainty.PROVEN) {
             return "proven";
+        } else if (committed.isUnconfirmed()) {
+            return BY_CHECKPOINT;
         }
         return committed.source().orElseThrow().verdict().sign().map(SignWords::shownBy).orElse("shown by a later change");
     }
@@ -59,7 +62,8 @@ final class SourceWords {
         } else if (span.isAsFormatted() || span.record().isEmpty()) {
             return "as the first node was formatted; no later voters record is proven";
         } else if (isUnchanged(source)) {
-            return present.committed().proviso(Proviso.Since.class).isEmpty() ? "proven, " + UNCHANGED : "proven";
+            String shown = source.isUnconfirmed() ? BY_CHECKPOINT : "proven";
+            return present.committed().proviso(Proviso.Since.class).isEmpty() ? shown + ", " + UNCHANGED : shown;
         } else if (source.verdict().sign().isPresent()) {
             return "committed at offset " + (span.from() - 1) + "; " + SignWords.briefly(source.verdict().sign().get());
         } else if (span.from() > present.highWatermark().proven() && span.source() == VoterSource.VOTERS_RECORD) {
@@ -67,7 +71,8 @@ final class SourceWords {
         }
         Cause record = span.record().get();
         if (record.kind() == Cause.Kind.CHECKPOINT) {
-            return "proven; in the checkpoint that ends at " + (record.offset() + 1);
+            return (source.isUnconfirmed() ? "according to" : "proven; in") + " the checkpoint that ends at "
+                + (record.offset() + 1);
         }
         return "proven; since high watermark " + (record.offset() + 1)
             + (Times.isTime(record.timestamp()) ? ", written " + Times.second(record.timestamp()) : "");

@@ -4,7 +4,10 @@ package kraftaudit.replay.quorum.watermark;
 public enum Certainty {
     /** A proof shows that these voters were committed, and the records after them are final. */
     PROVEN,
-    /** A {@link CommitSign} shows that these voters were committed, but no proof does, or none for that time. */
+    /**
+     * A {@link CommitSign} shows that these voters were committed, but no proof does, or none for that time. Or they come from a
+     * checkpoint that too few voters confirm.
+     */
     COMMITTED,
     /** This time is within the interval in which a committed change took effect. */
     CHANGING,

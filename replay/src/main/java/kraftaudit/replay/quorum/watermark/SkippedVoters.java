@@ -3,6 +3,9 @@ package kraftaudit.replay.quorum.watermark;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import kraftaudit.reader.event.Event;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -13,7 +16,8 @@ import kraftaudit.replay.textlog.NodeLog;
 
 /**
  * A node that has truncated its log can skip a later voters record, and then writes the old voters into its checkpoints. If
- * retention has deleted that record everywhere, only the text logs of the other nodes still show it.
+ * retention has deleted that record everywhere, only the text logs of the other nodes still show it. So a checkpoint alone does
+ * not prove its voters.
  */
 record SkippedVoters(CaptureHistory cluster, TextLogs logs) {
     /** The clocks of two nodes can differ by this much. */
@@ -24,6 +28,31 @@ record SkippedVoters(CaptureHistory cluster, TextLogs logs) {
         return !mayAffect(span) ? span : new VoterSpan(span.from(), span.to(), VoterSource.UNKNOWN, Optional.empty(), List.of(),
             Optional.empty(), Optional.empty(), span.kraftVersion(), span.copies(),
             "the only checkpoint is from a node that missed a voter change");
+    }
+
+    /**
+     * Whether the voters come from a checkpoint, and too few of them are seen to have used the same set. A node only skips a
+     * record after it has held a tail that was never committed, and such a tail is on a minority of the voters in all but the
+     * rarest histories. In the first epoch there is nothing to truncate.
+     */
+    boolean isUnconfirmed(VoterSpan span, Branch branch) {
+        if (span.record().filter(cause -> cause.kind() == Cause.Kind.CHECKPOINT && cause.epoch() > 1).isEmpty()) {
+            return false;
+        }
+        return span.voters().filter(voters -> users(span, branch).filter(voters::hasId).distinct().count() < voters.majority())
+            .isPresent();
+    }
+
+    /** The nodes that wrote voters into a checkpoint or an election record. A span is unknown if one of them disagrees. */
+    private IntStream users(VoterSpan span, Branch branch) {
+        IntStream ofCheckpoints = cluster.named(branch.copies())
+            .filter(copy -> copy.checkpoints().stream().filter(file -> file.usable() && file.voters().isPresent())
+                .anyMatch(file -> span.from() <= file.id().endOffset() && file.id().endOffset() <= span.to()))
+            .flatMapToInt(copy -> copy.id().nodeId().stream());
+        IntStream ofElections = branch.state().elections()
+            .filter(election -> span.from() <= election.at().offset() && election.at().offset() < span.to())
+            .mapToInt(Event.LeaderChange::leaderId);
+        return IntStream.concat(ofCheckpoints, ofElections);
     }
 
     private boolean mayAffect(VoterSpan span) {

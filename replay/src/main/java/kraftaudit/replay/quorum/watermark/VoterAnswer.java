@@ -28,10 +28,11 @@ import kraftaudit.replay.proof.ProofKind;
  * @param verdict   what became of the change that set these voters
  * @param nodesAreKnown whether that change was committed, or keeps the nodes of a committed one, as a new address does
  * @param isPassed  whether a leader's high watermark is known to have got to the end of the span, if only without a proof
+ * @param isUnconfirmed whether these voters come from a checkpoint, and no majority of them is seen to have used the same set
  */
 public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean exposed, Rivalry rivalry, boolean bootstrap,
     Optional<StaticList.Basis> list, Optional<List<Integer>> actedOn, ChangeVerdict verdict, boolean nodesAreKnown,
-    boolean isPassed) {
+    boolean isPassed, boolean isUnconfirmed) {
     public boolean disputed() {
         return rivalry != Rivalry.NONE;
     }
@@ -39,7 +40,7 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
     /** The same answer, with an earlier span that has the same voters as their source. */
     public VoterAnswer from(VoterSpan earlier) {
         return new VoterAnswer(branch, earlier, below, exposed, rivalry, bootstrap, list, actedOn, verdict, nodesAreKnown,
-            isPassed);
+            isPassed, isUnconfirmed);
     }
 
     /** Whether these static voters are only a later setting or the operator's statement. */
@@ -128,7 +129,7 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
             return Certainty.COMMITTED;
         }
         if (below == Status.PROVEN) {
-            return verdict.sign().isPresent() ? Certainty.COMMITTED : Certainty.PROVEN;
+            return verdict.sign().isPresent() || isUnconfirmed ? Certainty.COMMITTED : Certainty.PROVEN;
         }
         // Otherwise another leader can still replace the records after the change, with a change of its own among them.
         return isPassed && below == Status.UNPROVEN ? Certainty.COMMITTED : Certainty.UNDECIDED;

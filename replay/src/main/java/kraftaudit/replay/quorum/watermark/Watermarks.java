@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
@@ -33,6 +34,8 @@ public final class Watermarks {
     private final CaptureHistory cluster;
     private final Branch branch;
     private final NavigableMap<Long, VoterSpan> spans = new TreeMap<>();
+    /** Where the spans begin whose voters rest on too few checkpoints. */
+    private final Set<Long> unconfirmed;
     private final RecordStatuses statuses;
     private final EpochVoters epochs;
     private final LogEnds logEnds;
@@ -48,8 +51,11 @@ public final class Watermarks {
         this.rivalry = rivalry;
         this.cluster = cluster;
         this.branch = branch;
-        cluster.spansOf(branch).stream().filter(span -> span.from() <= span.to())
-            .map(new SkippedVoters(cluster, logs)::checked).forEach(span -> spans.put(span.from(), span));
+        SkippedVoters skipped = new SkippedVoters(cluster, logs);
+        cluster.spansOf(branch).stream().filter(span -> span.from() <= span.to()).map(skipped::checked)
+            .forEach(span -> spans.put(span.from(), span));
+        unconfirmed = spans.values().stream().filter(span -> skipped.isUnconfirmed(span, branch)).map(VoterSpan::from)
+            .collect(Collectors.toSet());
         boolean wasStatic = spans.values().stream().anyMatch(span -> span.source() == VoterSource.STATIC);
         statuses = new RecordStatuses(cluster, branch);
         epochs = new EpochVoters(cluster, branch, wasStatic);
@@ -103,7 +109,7 @@ public final class Watermarks {
         Optional<StaticList.Basis> sourceOfStaticList = epochs.basis(span, highWatermark);
         Optional<List<Integer>> olderVotersOfLeader = epochs.actedOn(span, highWatermark);
         return new VoterAnswer(branch, span, below, isExposed, rival, isBootstrap, sourceOfStaticList, olderVotersOfLeader,
-            verdict, nodesAreKnown(span), span.to() <= verdicts.reached());
+            verdict, nodesAreKnown(span), span.to() <= verdicts.reached(), unconfirmed.contains(span.from()));
     }
 
     private boolean nodesAreKnown(VoterSpan span) {
