@@ -25,6 +25,8 @@ public sealed interface RootCause {
         BEGUN_RECOVERY,
         BLOCKED_BY_REPAIR,
         OVERTAKEN_REPAIR,
+        /** Failed leaders were replaced, and no text log shows what they discarded when they came back. */
+        UNSEEN_TRUNCATIONS,
         /** The copies hold no record of the period that was asked for. */
         PERIOD_NOT_EXAMINED,
         /** Only the operator can tell, so the headline asks. */

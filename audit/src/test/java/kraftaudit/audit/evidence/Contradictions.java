@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -13,6 +15,7 @@ final class Contradictions {
     private static final Set<String> WITH_WITNESSES = Set.of("one-history", "changes-completed");
     /** The rules that a node id has one copy, that an epoch has one leader, and that an offset has one committed record. */
     private static final Set<String> OF_SECOND_MACHINE = Set.of("R04", "E02", "R01");
+    private static final Set<String> OF_LOSSES = Set.of("ACT_NOW", "LOST", "UNCERTAIN");
     private static final String STATIC_LIST = "controller.quorum.voters";
 
     private final TypedAnswers whole;
@@ -37,6 +40,7 @@ final class Contradictions {
         all.commits();
         new CauseContradictions(whole, wholeLogs, reduction).in(part).forEach(all.found::add);
         all.losses();
+        all.droppedLosses();
         return all.found;
     }
 
@@ -133,6 +137,25 @@ final class Contradictions {
         part.ofIncidents("breaks").filter(event -> event.path("certain").asBoolean())
             .filter(_ -> !whole.hadOtherLog(wholeLogs))
             .forEach(event -> found.add("break " + event.path("summary")));
+    }
+
+    /**
+     * The writes that a replaced leader lost must stay in the report, at least as a possible loss. Only after an orderly change
+     * of leader is that left to the account, because every rolling restart without text logs could have cost some.
+     */
+    private void droppedLosses() {
+        Set<String> missing = partitions(diagnoses(whole).filter(one -> is(one, "urgency", "LOST")));
+        missing.retainAll(partitions(whole.losses().filter(loss -> is(loss, "kind", "UNREPLICATED"))));
+        missing.removeAll(partitions(part.losses().filter(loss -> is(loss, "kind", "HANDED_OVER"))));
+        missing.removeAll(partitions(diagnoses(part).filter(one -> OF_LOSSES.contains(one.path("urgency").asString()))));
+        if (reduction.keepsCopies() && !missing.isEmpty()) {
+            found.add("no word of the messages that " + missing + " lost");
+        }
+    }
+
+    private static Set<String> partitions(Stream<JsonNode> objects) {
+        return objects.flatMap(one -> one.path("partitions").valueStream()).map(JsonNode::asString)
+            .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The whole capture has no diagnosis for an orderly stop at the end. It confirms a claim that only says "down". */

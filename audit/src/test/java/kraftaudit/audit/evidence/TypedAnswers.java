@@ -73,6 +73,10 @@ record TypedAnswers(JsonNode check, JsonNode audit, JsonNode incidents, JsonNode
             .filter(node -> node.hasNonNull("clusterId")).map(node -> node.path("clusterId")).distinct().count() > 1;
     }
 
+    Stream<JsonNode> losses() {
+        return incidents.path("clusters").valueStream().flatMap(cluster -> cluster.at("/account/losses").valueStream());
+    }
+
     /** The members of a list that each cluster has in the JSON of {@code incidents}. */
     Stream<JsonNode> ofIncidents(String list) {
         return incidents.path("clusters").valueStream().flatMap(cluster -> cluster.path(list).valueStream());

@@ -64,6 +64,14 @@ class PlayedHistoriesTest {
         assertFalse(screen.startsWith("DOWN") || screen.contains("keep failing to connect"), screen);
     }
 
+    /** Broker 12 was cut off, and its clients could not read back what it had acknowledged with acks=1. */
+    @Test
+    void withoutTextLogsTheFirstScreenSaysThatMessagesMayBeLost() throws Exception {
+        String screen = Ran.run("audit", Captures.unpacked(HISTORIES).resolve("3.9.1-16/none").toString()).flat();
+        assertTrue(screen.startsWith("OVER"), screen);
+        assertHas(screen, "UNCERTAIN Partitions orders-1, clicks-0 and clicks-2 may have lost messages that were sent with");
+    }
+
     @ParameterizedTest
     @EnumSource
     void theAccountMeetsEveryTarget(Logs logs) throws Exception {

@@ -54,7 +54,8 @@ class EachSentenceNamesItsSubjectTest {
     @Test
     void nobodyIsAskedForTheFoldersOfAnEmptyDisk() {
         assertHas(Ran.run("audit", "src/test/crashes/replica-into-metadata-dir.tar.xz").flat(),
-            "partition folders of broker 13 (there are none on the disk)", "To learn more add the server.log of broker 13");
+            "partition folders of broker 13 (there are none on the disk)",
+            "To learn more add the server.log of brokers 11, 12 and 13");
     }
 
     @Test

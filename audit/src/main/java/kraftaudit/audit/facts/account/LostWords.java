@@ -22,8 +22,7 @@ public record LostWords(Nodes nodes, long named) {
         return gone.stream().findFirst().map(worst -> {
             List<Loss> same = gone.stream().filter(loss -> loss.kind() == worst.kind()).toList();
             String count = Names.count(same.stream().mapToLong(loss -> loss.count().orElse(0)).sum(), "message");
-            List<String> all = same.stream().map(loss -> loss.partitions().getFirst()).distinct().toList();
-            String names = (all.size() > 3 ? "" : all.size() == 1 ? "partition " : "partitions ") + ImpactWords.partitions(all);
+            String names = partitions(same);
             if (same.stream().anyMatch(loss -> fewerMessages(loss).isPresent())) {
                 long least = same.stream().mapToLong(loss -> fewerMessages(loss).orElse(loss.count().orElse(0))).sum();
                 return names + " lost at least " + Names.count(least, "committed message");
@@ -31,6 +30,21 @@ public record LostWords(Nodes nodes, long named) {
             return worst.kind() == Loss.Kind.COMMITTED ? names + " lost " + count.replace(" message", " committed message")
                 : names + " lost " + count + " that had not been replicated";
         });
+    }
+
+    /** The writes that replaced leaders may have discarded. */
+    public static String possible(List<Loss> losses) {
+        return partitions(losses) + " may have lost messages that were sent with acks=1";
+    }
+
+    /** A sentence on why those losses are only possible. */
+    public String whyUnknown(List<Loss> losses) {
+        return "No text log shows whether " + nodes.brief(Loss.leadersOf(losses)) + " had messages that the next leaders lacked.";
+    }
+
+    private static String partitions(List<Loss> losses) {
+        List<String> all = losses.stream().flatMap(loss -> loss.partitions().stream()).distinct().toList();
+        return (all.size() > 3 ? "" : all.size() == 1 ? "partition " : "partitions ") + ImpactWords.partitions(all);
     }
 
     /** The committed messages, if there are fewer of them than offsets. */
@@ -98,10 +112,8 @@ public record LostWords(Nodes nodes, long named) {
             return "Not known. A new leader may lack committed messages, and no copy counts them.";
         }
         if (ofMessages.stream().anyMatch(loss -> !loss.isCertain())) {
-            List<Integer> leaders = ofMessages.stream().filter(loss -> !loss.isCertain())
-                .flatMapToInt(loss -> loss.leader().stream()).distinct().sorted().boxed().toList();
-            return "Not known for writes with acks=1. No text log shows whether " + nodes.brief(leaders)
-                + " had messages that the next leaders lacked.";
+            return "Not known for writes with acks=1. "
+                + whyUnknown(ofMessages.stream().filter(loss -> !loss.isCertain()).toList());
         }
         if (!ofMessages.isEmpty()) {
             return "Only the last writes with acks=1 before an orderly change of leader.";

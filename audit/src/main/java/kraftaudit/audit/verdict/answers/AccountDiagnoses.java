@@ -1,6 +1,7 @@
 package kraftaudit.audit.verdict.answers;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -34,6 +35,7 @@ final class AccountDiagnoses {
     static List<Assessment> of(Analysis analysis) {
         List<IncidentAccount> all = Accounts.incidents(analysis);
         List<Assessment> found = new ArrayList<>(all.stream().flatMap(incident -> loss(incident, analysis).stream()).toList());
+        possibleLoss(all, analysis).ifPresent(found::add);
         List<IncidentAccount> brief = new ArrayList<>();
         for (IncidentAccount incident : all.stream().filter(one -> Accounts.ofReplication(one).isPresent()).toList()) {
             if (recorded(incident, analysis).isEmpty() && !incident.faults().getFirst().span().lasts()) {
@@ -68,7 +70,7 @@ final class AccountDiagnoses {
                 .of(Urgency.LOST, new RootCause.Unreplicated(incident.time().first()), IncidentWords.sentence(clause))
                 .at(losses.getFirst().time())
                 .affecting(losses.stream().flatMap(loss -> loss.partitions().stream()).distinct().toList())
-                .about(losses.stream().mapToInt(loss -> loss.leader().orElseThrow()).distinct().sorted().boxed().toList())
+                .about(Loss.leadersOf(losses))
                 .because(PostMortem.cause(incident, analysis))
                 .because("Its last writes were discarded: "
                     + losses.stream().limit(NAMED).map(LostWords::range).collect(Collectors.joining("; "))
@@ -80,6 +82,25 @@ final class AccountDiagnoses {
                         "If the producers of these partitions use acks=1, send those messages again. "
                             + "Use acks=all for messages that have to survive a change of leader.")
                     .tool("incidents", "--details")));
+    }
+
+    /**
+     * A replaced leader discards its last writes when it comes back, and only its text log shows that. Without that log, the
+     * report must not read as if nothing had been lost. All such incidents share one diagnosis.
+     */
+    private static Optional<Assessment> possibleLoss(List<IncidentAccount> all, Analysis analysis) {
+        List<Loss> losses = all.stream().flatMap(incident -> incident.losses().stream()).filter(Loss::mayHaveCostMessages)
+            .sorted(Comparator.comparingLong(Loss::time)).toList();
+        if (losses.isEmpty()) {
+            return Optional.empty();
+        }
+        LostWords words = new LostWords(Nodes.of(analysis), -1);
+        return Optional.of(Assessment
+            .of(Urgency.UNCERTAIN, RootCause.Shared.UNSEEN_TRUNCATIONS, IncidentWords.sentence(LostWords.possible(losses)))
+            .at(losses.getFirst().time()).about(Loss.leadersOf(losses))
+            .affecting(losses.stream().flatMap(loss -> loss.partitions().stream()).distinct().toList())
+            .because(words.whyUnknown(losses))
+            .shownBy(losses.stream().limit(NAMED).map(loss -> Chronology.source(loss.evidence())).toList()));
     }
 
     private static Assessment replication(IncidentAccount incident, Analysis analysis) {

@@ -174,10 +174,15 @@ final class Group {
         return members.stream().anyMatch(member -> member.assessment().rootCause() == Shared.MEMBERS);
     }
 
+    /** A loss that only follows from an outage stands behind that outage, and leaves nothing else in doubt. */
+    private boolean isOwnDoubt() {
+        return lead().urgency() == Urgency.UNCERTAIN && lead().rootCause() != Shared.UNSEEN_TRUNCATIONS;
+    }
+
     /** Whether it is a doubt that must not hide behind what is over: messages may be lost, or a fault may still go on. */
     boolean isGraveDoubt() {
         Assessment lead = lead();
-        if (lead.urgency() != Urgency.UNCERTAIN) {
+        if (!isOwnDoubt()) {
             return false;
         }
         boolean ofMessages = !lead.partitions().isEmpty() && !(lead.rootCause() instanceof RootCause.OfIncident);
@@ -190,7 +195,7 @@ final class Group {
 
     /** Whether it leaves open what works. A look does not, and neither does a complaint of nodes that are up. */
     boolean isDoubtBeyondComplaints() {
-        return lead().urgency() == Urgency.UNCERTAIN && !lead().isLook() && !isOnlyLoggedByNodesThatAreUp();
+        return isOwnDoubt() && !lead().isLook() && !isOnlyLoggedByNodesThatAreUp();
     }
 
     /** Such errors can be about another node, which is down. */

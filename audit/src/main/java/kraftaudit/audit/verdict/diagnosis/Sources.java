@@ -174,6 +174,10 @@ public final class Sources {
 
     /** Partition folders show what messages are lost, and whether a broker can start without losing any. */
     private boolean needsFolders(Group group) {
+        if (group.lead().rootCause() == RootCause.Shared.UNSEEN_TRUNCATIONS) {
+            // Those messages are in no folder any more.
+            return false;
+        }
         Urgency urgency = group.lead().urgency();
         boolean ofBrokers = !group.lead().partitions().isEmpty() || !Collections.disjoint(group.nodes(), nodes.brokers());
         return urgency == Urgency.ACT_NOW || urgency == Urgency.DOWN || urgency != Urgency.OVER && ofBrokers;

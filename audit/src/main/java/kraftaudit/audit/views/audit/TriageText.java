@@ -111,7 +111,8 @@ public final class TriageText {
     /** The numbered steps with their commands. */
     public static void plan(Page page, Triage triage, String paths) {
         if (triage.plan().isEmpty()) {
-            if (triage.urgency().equals(Optional.of(Urgency.OVER))) {
+            if (triage.urgency().equals(Optional.of(Urgency.OVER))
+                && triage.diagnoses().stream().noneMatch(TriageText::isNeverFolded)) {
                 long over = triage.diagnoses().stream().filter(one -> one.urgency() == Urgency.OVER).count();
                 page.blank().line(0, 2, "No action is needed for " + (over == 1 ? "this incident."
                     : "the incidents that are over."));

@@ -76,7 +76,7 @@ class AnswersTest {
             + "2026-12-17 09:12:18Z, and was still going on at the end of the metadata log. The files do not show whether the "
             + "quorum committed the newest metadata records.",
             answers.triage().diagnoses().get(0).why().get(0));
-        assertEquals(List.of(Urgency.DOWN, Urgency.UNCERTAIN, Urgency.OVER, Urgency.OVER),
+        assertEquals(List.of(Urgency.DOWN, Urgency.UNCERTAIN, Urgency.OVER, Urgency.OVER, Urgency.UNCERTAIN),
             answers.triage().diagnoses().stream().map(Diagnosis::urgency).toList());
         assertEquals(List.of("metrics-0"), answers.triage().diagnoses().get(1).partitions());
         assertTrue(answers.clusters().get(0).partitionLeaders().isMissing());

@@ -43,7 +43,8 @@ class CausesTest {
     void withoutTextLogsAFreezeIsNotToldFromABrokenNetwork() throws Exception {
         String nodes = input("controller-freezes");
         JsonNode audit = audit(nodes + "/node1/data", nodes + "/node2/data", nodes + "/node3/data");
-        assertEquals(List.of("UNCERTAIN NOT_SHOWN [1,2,3]"), typedDiagnoses(audit));
+        assertEquals(List.of("UNCERTAIN NOT_SHOWN [1,2,3]", "UNCERTAIN NOT_SHOWN []"), typedDiagnoses(audit));
+        assertHas(audit.at("/diagnoses/1/summary").asString(), "may have lost messages that were sent with acks=1");
         assertHas(first(audit, "summary"), "active controller lost contact with the quorum 3 times");
     }
 

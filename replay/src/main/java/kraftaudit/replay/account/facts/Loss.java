@@ -58,6 +58,16 @@ public record Loss(Kind kind, boolean isCertain, List<String> partitions, Option
         return isCertain && (kind == Kind.COMMITTED || kind == Kind.UNREPLICATED);
     }
 
+    /** Whether a failed leader has come back, and no file shows what it discarded then. */
+    public boolean mayHaveCostMessages() {
+        return !isCertain && kind == Kind.UNREPLICATED && fault.filter(one -> !one.span().lasts()).isPresent();
+    }
+
+    /** The nodes under which some losses were written, in ascending order. */
+    public static List<Integer> leadersOf(List<Loss> losses) {
+        return losses.stream().flatMapToInt(loss -> loss.leader.stream()).distinct().sorted().boxed().toList();
+    }
+
     /** Whether it is no more than the few writes that any leader has under way, with any setting of acks. */
     public boolean isSmall() {
         return count.orElse(0) < UNDER_WAY;
