@@ -11,7 +11,10 @@
   <name>kraft-audit audit</name>
 
   <properties>
-    <fix.jar>${project.build.outputDirectory}/kraftaudit/audit/remedy/repair/fix.jar</fix.jar>
+    <!-- Resources that each build makes again. They only replace older ones if they differ, or Maven would compile the tests and
+         the window again. -->
+    <made>${project.build.directory}/made</made>
+    <fix.jar>${made}/kraftaudit/audit/remedy/repair/fix.jar</fix.jar>
   </properties>
 
   <dependencies>
@@ -98,7 +101,7 @@
                 <exec if:set="repository" executable="git" outputproperty="commit" failifexecutionfails="false">
                   <arg line="rev-parse --short=9 HEAD" />
                 </exec>
-                <copy todir="${project.build.outputDirectory}" overwrite="true">
+                <copy todir="${made}" overwrite="true">
                   <fileset dir="${project.basedir}/src/main/filtered" />
                   <filterchain>
                     <expandproperties />
@@ -119,6 +122,8 @@
               <target>
                 <delete dir="${project.build.directory}/fix" file="${fix.jar}" />
                 <mkdir dir="${project.build.directory}/fix" />
+                <dirname file="${fix.jar}" property="fix.folder" />
+                <mkdir dir="${fix.folder}" />
                 <javac srcdir="${project.basedir}/src/main/java:${project.basedir}/../reader/src/main/java" sourcepath=""
                        includesfile="${project.basedir}/src/main/fix-sources.txt" destdir="${project.build.directory}/fix"
                        classpathref="maven.compile.classpath" release="17" encoding="UTF-8" debug="true"
@@ -126,6 +131,11 @@
                 <!-- Without compression and with a fixed time, so that the bytes do not depend on the machine. -->
                 <zip destfile="${fix.jar}" basedir="${project.build.directory}/fix" compress="false" filesonly="true"
                      modificationtime="2026-01-01T00:00" />
+                <copy todir="${project.build.outputDirectory}" overwrite="true">
+                  <fileset dir="${made}">
+                    <different targetdir="${project.build.outputDirectory}" />
+                  </fileset>
+                </copy>
               </target>
             </configuration>
           </execution>
