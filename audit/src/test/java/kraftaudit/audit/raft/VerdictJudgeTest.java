@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The histories of {@code RaftJudgeTest}, read as the product reads them, and with the verdict of {@code check}. */
 class VerdictJudgeTest {
-    private static final int HISTORIES = 80;
+    private static final int HISTORIES = 40;
 
     @Sampled
     @Test

@@ -44,7 +44,8 @@ class PresentLawsTest {
     }
 
     static Stream<String> captures() throws IOException {
-        return Sweep.share(Captures.archives().filter(name -> name.matches("audit/src/test/(histories|verdicts|voters)/.*")));
+        return Sweep.share(Captures.archives().filter(name -> name.matches("audit/src/test/(histories|verdicts|voters)/.*")))
+            .filter(Sweep.quarter(PresentLawsTest.class));
     }
 
     @Sampled

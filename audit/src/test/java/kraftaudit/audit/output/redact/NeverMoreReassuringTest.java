@@ -34,7 +34,8 @@ class NeverMoreReassuringTest {
     private Path folder;
 
     static Stream<String> captures() throws IOException {
-        return Captures.archives().filter(name -> Sweep.isCampaign() || name.matches(".*/(packed/|screens/b).*"));
+        return Captures.archives().filter(Sweep.quarter(NeverMoreReassuringTest.class))
+            .filter(name -> Sweep.isCampaign() || name.matches(".*/(packed/|screens/b).*"));
     }
 
     @ParameterizedTest

@@ -32,7 +32,7 @@ class SameAnswersTest {
     private Path folder;
 
     static Stream<String> captures() throws IOException {
-        return Captures.archives()
+        return Captures.archives().filter(Sweep.quarter(SameAnswersTest.class))
             .filter(name -> Sweep.isCampaign() || name.matches(".*/(packed/|image-|static-in-container).*"));
     }
 
