@@ -108,7 +108,9 @@ class OnePlanTest {
     }
 
     private static boolean mayBeWrongNow(Diagnosis doubt) {
-        if (doubt.urgency() != Urgency.UNCERTAIN) {
+        // The writes that a replaced leader may have discarded stand behind the outage that caused that (see diagnoses.md).
+        if (doubt.urgency() != Urgency.UNCERTAIN
+            || doubt.summary().endsWith("may have lost messages that were sent with acks=1.")) {
             return false;
         }
         boolean ofMessages = !doubt.partitions().isEmpty() && doubt.incident().stream().allMatch(Incident::mayLoseData);
