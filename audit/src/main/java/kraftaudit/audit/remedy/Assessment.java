@@ -64,7 +64,7 @@ public record Assessment(Urgency urgency, List<RootCause> rootCauses, Role role,
     }
 
     public boolean isLook() {
-        return rootCause() instanceof RootCause.Look;
+        return rootCause().isLook();
     }
 
     /** The first of its root causes. */

@@ -86,6 +86,15 @@ public sealed interface RootCause {
     record Own(Class<?> reporter, List<Object> traits) implements RootCause {
     }
 
+    default boolean isLook() {
+        return this instanceof Look;
+    }
+
+    /** Whether it is only a loss that an outage may have caused. That says nothing about how the cluster is now. */
+    default boolean isUnseenLoss() {
+        return this == Shared.UNSEEN_TRUNCATIONS;
+    }
+
     static RootCause own(Class<?> reporter, Object... traits) {
         return new Own(reporter, List.of(traits));
     }

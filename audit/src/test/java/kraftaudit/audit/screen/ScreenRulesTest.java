@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.verdict.answers.Answers;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.verdict.diagnosis.Triage;
@@ -108,7 +109,7 @@ class ScreenRulesTest {
     void aDiagnosisWithoutEvidenceThatDeniesItsCauseIsNoticed() throws Exception {
         Diagnosis bare = new Diagnosis(Urgency.AT_RISK, "", "Controller 1 is down.", List.of("The files do not show the cause."),
                 OptionalLong.empty(), List.of(1), List.of(), List.of(), List.of(), Optional.empty(), CauseKind.KILLED, List.of(1),
-                List.of("The files do not show the cause."), List.of(), false);
+                List.of("The files do not show the cause."), List.of(), RootCause.Shared.NODES_DOWN);
 
         assertEquals(Set.of(4, 5), broken(changed(screen("reconfiguration"), List.of(bare), List.of())));
     }

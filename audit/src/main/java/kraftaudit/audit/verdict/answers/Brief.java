@@ -52,7 +52,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             CalmFacts.withoutReplicas(report.analysis().whole()).ifPresent(rows::add);
             CalmFacts.notes(report, triage).ifPresent(rows::add);
         }
-        if (triage.certain().stream().allMatch(diagnosis -> diagnosis.urgency() == Urgency.OVER || isUnseenLoss(diagnosis))) {
+        if (triage.certain().stream().allMatch(one -> one.urgency() == Urgency.OVER || one.rootCause().isUnseenLoss())) {
             ClusterFacts.withoutVersion(report.analysis().whole()).ifPresent(rows::add);
             ClusterFacts.withoutTopics(report.analysis().whole()).ifPresent(rows::add);
             ClusterFacts.open(report.analysis()).stream().map(NodeAnswer::doubt).forEach(rows::add);
@@ -123,7 +123,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         boolean cut = report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history()));
         boolean asked = history().options().highWatermark().isPresent();
         boolean inDoubt = cut || !rules.isEmpty()
-            || triage.diagnoses().stream().anyMatch(diagnosis -> !isUnseenLoss(diagnosis) && troublesQuorum(diagnosis));
+            || triage.diagnoses().stream().anyMatch(one -> !one.rootCause().isUnseenLoss() && troublesQuorum(one));
         List<String> assumed = AnswerWords.assumptions(QuorumHistory.of(report.analysis().quorum()).present());
         if (!asked && !inDoubt && !recommendsSource()) {
             return assumed;
@@ -151,11 +151,6 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         }
         doubts.addAll(assumed);
         return doubts;
-    }
-
-    /** Messages that an outage may have cost say nothing about how the cluster is now. */
-    private static boolean isUnseenLoss(Diagnosis diagnosis) {
-        return diagnosis.urgency() == Urgency.UNCERTAIN && diagnosis.findings().isEmpty() && !diagnosis.partitions().isEmpty();
     }
 
     private List<String> signsOfMore() {

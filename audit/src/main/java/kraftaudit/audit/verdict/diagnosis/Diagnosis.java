@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleId;
 import kraftaudit.replay.account.nodes.CauseKind;
@@ -23,13 +24,13 @@ import kraftaudit.replay.health.Incident;
  * @param causeNodes the nodes at which the cause lies; empty if it lies with the whole cluster, or that is unknown
  * @param shortWhy   the cause alone, in at most three sentences
  * @param related    a sentence for each further effect, and for each other trouble that has the same cause
- * @param isLook     whether it is only worth a look: nothing shows that it does harm
+ * @param rootCause  of the assessment that leads it
  */
 public record Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time,
                         List<Integer> nodes, List<String> partitions, List<String> evidence, List<Finding> findings,
                         Optional<Incident> incident,
                         CauseKind causeKind, List<Integer> causeNodes, List<String> shortWhy, List<String> related,
-                        boolean isLook) {
+                        RootCause rootCause) {
     public Diagnosis {
         shortWhy = List.copyOf(shortWhy);
         related = List.copyOf(related);
@@ -44,6 +45,11 @@ public record Diagnosis(Urgency urgency, String clusterId, String summary, List<
     /** All of {@link #why} as one text. */
     public String cause() {
         return String.join(" ", why);
+    }
+
+    /** Whether it is only worth a look: nothing shows that it does harm. */
+    public boolean isLook() {
+        return rootCause.isLook();
     }
 
     /** The ids of the broken rules, the root cause first. */

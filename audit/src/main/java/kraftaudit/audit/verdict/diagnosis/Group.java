@@ -176,7 +176,7 @@ final class Group {
 
     /** A loss that only follows from an outage stands behind that outage, and leaves nothing else in doubt. */
     private boolean isOwnDoubt() {
-        return lead().urgency() == Urgency.UNCERTAIN && lead().rootCause() != Shared.UNSEEN_TRUNCATIONS;
+        return lead().urgency() == Urgency.UNCERTAIN && !lead().rootCause().isUnseenLoss();
     }
 
     /** Whether it is a doubt that must not hide behind what is over: messages may be lost, or a fault may still go on. */
@@ -276,7 +276,7 @@ final class Group {
         List<String> why = stalls.after(Stream.concat(Reasons.of(ranked).stream(), further.stream()).toList());
         return new Diagnosis(lead.urgency(), clusterId(), summary, why, time(), nodes(), partitions, evidence(blame), findings,
             incident(), blame.kind(), blame.nodes(), stalls.after(shortWhy),
-            Stream.concat(further.stream(), related.stream()).toList(), lead.isLook());
+            Stream.concat(further.stream(), related.stream()).toList(), lead.rootCause());
     }
 
     private boolean isRetold() {

@@ -174,7 +174,7 @@ public final class Sources {
 
     /** Partition folders show what messages are lost, and whether a broker can start without losing any. */
     private boolean needsFolders(Group group) {
-        if (group.lead().rootCause() == RootCause.Shared.UNSEEN_TRUNCATIONS) {
+        if (group.lead().rootCause().isUnseenLoss()) {
             // Those messages are in no folder any more.
             return false;
         }

@@ -22,6 +22,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.print.CsvForm;
+import kraftaudit.audit.remedy.RootCause;
 import kraftaudit.audit.verdict.compliance.Retimed;
 import kraftaudit.audit.views.audit.TriageTables;
 import kraftaudit.replay.account.nodes.CauseKind;
@@ -228,7 +229,7 @@ class MisleadingSignsTest {
         List<String> partitions = IntStream.range(0, 5_000).mapToObj(i -> "orders-" + i).toList();
         Triage triage = new Triage(List.of(new Diagnosis(Urgency.OVER, "", "", List.of(), OptionalLong.empty(), List.of(),
                 partitions, List.of(), List.of(), Optional.empty(), CauseKind.NOT_SHOWN, List.of(), List.of(), List.of(),
-                false)), List.of(), List.of(),
+                RootCause.Shared.NODES_DOWN)), List.of(), List.of(),
             List.of(), Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty(), List.of());
         String cell = new Ran(0, TriageTables.diagnosesCsv(triage, CsvForm.of(false)), "").csv().get(0).get("partitions");
 

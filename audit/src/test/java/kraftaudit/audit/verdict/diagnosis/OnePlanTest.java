@@ -109,8 +109,7 @@ class OnePlanTest {
 
     private static boolean mayBeWrongNow(Diagnosis doubt) {
         // The writes that a replaced leader may have discarded stand behind the outage that caused that (see diagnoses.md).
-        if (doubt.urgency() != Urgency.UNCERTAIN
-            || doubt.summary().endsWith("may have lost messages that were sent with acks=1.")) {
+        if (doubt.urgency() != Urgency.UNCERTAIN || doubt.rootCause().isUnseenLoss()) {
             return false;
         }
         boolean ofMessages = !doubt.partitions().isEmpty() && doubt.incident().stream().allMatch(Incident::mayLoseData);
