@@ -273,6 +273,7 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
 
     private void show(Loading.Loaded result) {
         loaded = Optional.of(result);
+        statements = statements.stream().map(Statement::forOtherCopies).toList();
         if (resumed.isPresent()) {
             if (!resumed.get().isAbout(result)) {
                 dropResumed("they were about other copies");
@@ -281,8 +282,7 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
             services.status().accept(resumed.get().report(!unusedStatements().isEmpty()));
             resumed = Optional.empty();
         }
-        Map<String, String> needed = new HashMap<>(Statement.applied(statements, services.verdict().accepted(),
-            result.acceptable()));
+        Map<String, String> needed = new HashMap<>(result.reasons());
         needed.keySet().removeIf(id -> LostChanges.unknownId(ComplianceRequest.DEFAULT.withAccepted(Map.of(id, "")),
             result.acceptable().stream().map(Acceptable::id)).isPresent());
         statements = Statement.updated(statements, needed, result.acceptable());

@@ -37,9 +37,10 @@ final class Loading extends Reading<Loading.Loaded> {
      * A loaded capture: the report, its answers, and each cluster ready to be explored.
      *
      * @param archives unpacked files; to be closed when nothing reads them any more
+     * @param reasons  the statements that the verdicts use, by their ids
      */
     record Loaded(CaptureInput capture, AuditReport report, Answers answers, List<Explorer> clusters, Archives archives,
-        List<Loaded> earlier) {
+        List<Loaded> earlier, Map<String, String> reasons) {
         List<Acceptable> acceptable() {
             return clusters.stream().flatMap(cluster -> cluster.verdict().acceptable().stream()).toList();
         }
@@ -53,6 +54,10 @@ final class Loading extends Reading<Loading.Loaded> {
         List<Explorer> choices() {
             return Stream.concat(clusters.stream(), earlier.stream().map(one -> one.clusters.get(0))).toList();
         }
+    }
+
+    /** What does not depend on the question for the verdict. */
+    private record Audited(CaptureInput capture, AuditReport report, Answers answers) {
     }
 
     private final List<Path> paths;
@@ -95,9 +100,11 @@ final class Loading extends Reading<Loading.Loaded> {
             stopIfCancelled();
             updateProgress(1, 1);
             updateMessage("Arranging the timeline");
-            Answers answers = Answers.of(report);
+            Audited present = new Audited(capture, report, Answers.of(report));
+            List<Audited> earlier = Generations.all(capture).analyses().stream()
+                .filter(one -> Generations.of(one).endedBy().isPresent()).map(one -> earlier(one, report)).toList();
             ComplianceRequest asked = services.verdict();
-            Loaded loaded = explored(capture, report, answers, asked);
+            Loaded loaded = explored(present, earlier, asked);
             if (loaded.clusters().stream().anyMatch(cluster -> cluster.verdict().period().isReversed())) {
                 throw new WrongUsage("the period ends before it begins");
             }
@@ -108,8 +115,7 @@ final class Loading extends Reading<Loading.Loaded> {
             }
             // No verdict may be shown that applies a statement to something that the user has not seen.
             Map<String, String> reasons = Statement.applied(statements, asked.accepted(), loaded.acceptable());
-            Loaded decided = reasons.equals(asked.accepted()) ? loaded
-                : explored(capture, report, answers, asked.withAccepted(reasons));
+            Loaded decided = reasons.equals(asked.accepted()) ? loaded : explored(present, earlier, asked.withAccepted(reasons));
             whole = true;
             return decided;
         } finally {
@@ -117,20 +123,22 @@ final class Loading extends Reading<Loading.Loaded> {
         }
     }
 
-    private Loaded explored(CaptureInput capture, AuditReport report, Answers answers, ComplianceRequest request) {
-        return new Loaded(capture, report, answers, report.clusters().stream()
-            .map(cluster -> new Explorer(capture, report, cluster, answers.triage(), request)).toList(), archives,
-            Generations.all(capture).analyses().stream().filter(one -> Generations.of(one).endedBy().isPresent())
-                .map(one -> earlier(one, report, request)).toList());
+    private Loaded explored(Audited present, List<Audited> earlier, ComplianceRequest request) {
+        return explored(present, present.report(), request,
+            earlier.stream().map(one -> explored(one, present.report(), request, List.of())).toList());
+    }
+
+    private Loaded explored(Audited one, AuditReport present, ComplianceRequest request, List<Loaded> earlier) {
+        List<Explorer> clusters = one.report().clusters().stream()
+            .map(cluster -> new Explorer(one.capture(), present, cluster, one.answers().triage(), request)).toList();
+        return new Loaded(one.capture(), one.report(), one.answers(), clusters, archives, earlier, request.accepted());
     }
 
     /** Advice rests on the present, so the only diagnoses of an earlier generation are the breaks. */
-    private Loaded earlier(Analysis generation, AuditReport present, ComplianceRequest request) {
+    private static Audited earlier(Analysis generation, AuditReport present) {
         CaptureInput capture = present.alone(generation);
-        AuditReport report = ComplianceCheck.applyRules(capture);
-        Answers answers = Answers.of(Audit.audit(Rules.ALL.stream().filter(rule -> rule.key() == RuleId.R03).toList(), capture));
-        Explorer explorer = new Explorer(capture, present, report.clusters().get(0), answers.triage(), request);
-        return new Loaded(capture, report, answers, List.of(explorer), archives, List.of());
+        return new Audited(capture, ComplianceCheck.applyRules(capture),
+            Answers.of(Audit.audit(Rules.ALL.stream().filter(rule -> rule.key() == RuleId.R03).toList(), capture)));
     }
 
     private synchronized void end(boolean whole) {

@@ -34,4 +34,13 @@ class StatementTest {
     void theStatementAboutEveryMomentIsNotKept() {
         assertEquals(List.of(), Statement.updated(List.of(), Map.of("unwitnessed", "no ticket"), List.of(ELECTION)));
     }
+
+    @Test
+    void aStatementAboutAnUndatedChangeIsListedButNotAppliedAfterAnotherLoad() {
+        List<Acceptable> undated = List.of(new Acceptable(ELECTION.id(), -1));
+        List<Statement> made = Statement.updated(List.of(), REASONS, undated);
+        assertEquals(Map.of(), Statement.applied(made, REASONS, undated));
+        List<Statement> kept = Statement.updated(made.stream().map(Statement::forOtherCopies).toList(), Map.of(), undated);
+        assertEquals(List.copyOf(REASONS.values()), kept.stream().map(Statement::reason).toList());
+    }
 }

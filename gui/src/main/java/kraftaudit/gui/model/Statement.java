@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import kraftaudit.audit.print.Times;
 import kraftaudit.audit.verdict.compliance.Acceptable;
 
 /**
@@ -31,11 +32,17 @@ public record Statement(String id, String reason, List<Long> times) {
             <= TOLERANCE_MS));
     }
 
+    /** Without a time, nothing shows that other copies have the same change under this id, so the statement no longer fits it. */
+    public Statement forOtherCopies() {
+        return new Statement(id, reason, times.stream().filter(Times::isTime).toList());
+    }
+
     /** The reasons for these copies: the earlier statements that fit them, and the given reasons that have no such statement. */
     public static Map<String, String> applied(List<Statement> earlier, Map<String, String> given, List<Acceptable> shown) {
         Map<String, String> reasons = new HashMap<>(given);
         earlier.forEach(statement -> reasons.remove(statement.id));
-        earlier.stream().filter(statement -> statement.fits(shown)).forEach(fit -> reasons.put(fit.id, fit.reason));
+        earlier.stream().filter(statement -> statement.forOtherCopies().fits(shown))
+            .forEach(fit -> reasons.put(fit.id, fit.reason));
         return reasons;
     }
 
