@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.gui.model.Session;
@@ -23,10 +24,31 @@ import kraftaudit.gui.widgets.WindowServices;
  * @param given the services that the tab was opened with
  */
 record KeptWork(List<Path> opened, WindowServices given) {
-    private static final String PROFILE = "--profile";
-    private static final String LOG_ZONE = "--log-zone";
-    private static final String STATIC_VOTERS = "--static-voters";
-    private static final List<String> KEPT_OPTIONS = List.of(PROFILE, LOG_ZONE, STATIC_VOTERS);
+    private enum Kept {
+        PROFILE("--profile"), LOG_ZONE("--log-zone"), STATIC_VOTERS("--static-voters");
+
+        private final String option;
+
+        Kept(String option) {
+            this.option = option;
+        }
+
+        Optional<String> valueIn(List<String> options) {
+            return options.stream().filter(this::isGivenBy).map(given -> given.substring(option.length() + 1)).findFirst();
+        }
+
+        boolean isGivenBy(String argument) {
+            return argument.startsWith(option + "=");
+        }
+
+        WindowServices appliedTo(WindowServices services, String value) throws Profiles.BadProfile {
+            return switch (this) {
+                case PROFILE -> services.withProfile(Profiles.find(value));
+                case LOG_ZONE -> services.withLogZone(ZoneId.of(value));
+                case STATIC_VOTERS -> services.withStaticVoters(NodeIds.read(value).orElseThrow(IllegalArgumentException::new));
+            };
+        }
+    }
 
     /**
      * Saved work, as far as it can still be used.
@@ -65,38 +87,25 @@ record KeptWork(List<Path> opened, WindowServices given) {
         List<String> leftOut = new ArrayList<>();
         work.paths().stream().filter(Files::notExists).forEach(gone -> leftOut.add(gone + " is gone, and was left out."));
         WindowServices services = given;
-        for (String name : KEPT_OPTIONS) {
-            Optional<String> value = valueOf(name, work.options()).filter(_ -> valueOf(name, given.options()).isEmpty());
+        for (Kept kept : Kept.values()) {
+            Optional<String> value = kept.valueIn(work.options()).filter(_ -> kept.valueIn(given.options()).isEmpty());
             try {
-                services = value.isPresent() ? with(services, name, value.get()) : services;
+                services = value.isPresent() ? kept.appliedTo(services, value.get()) : services;
             } catch (Profiles.BadProfile unusable) {
                 leftOut.add("Your statement about KIP-1262 was not restored: " + unusable.getMessage() + ".");
             } catch (DateTimeException | IllegalArgumentException _) {
-                leftOut.add("The saved option " + name + " was not restored, because " + value.get() + " is not valid.");
+                leftOut.add("The saved option " + kept.option + " was not restored, because " + value.get() + " is not valid.");
             }
         }
         List<Path> paths = work.paths().stream().filter(Files::exists).toList();
         return new Resumed(work, paths.isEmpty() ? opened : paths, services, leftOut);
     }
 
-    private static Optional<String> valueOf(String name, List<String> options) {
-        return options.stream().filter(option -> option.startsWith(name + "=")).map(option -> option.substring(name.length() + 1))
-            .findFirst();
-    }
-
-    private static WindowServices with(WindowServices services, String name, String value) throws Profiles.BadProfile {
-        return switch (name) {
-            case PROFILE -> services.withProfile(Profiles.find(value));
-            case LOG_ZONE -> services.withLogZone(ZoneId.of(value));
-            default -> services.withStaticVoters(NodeIds.read(value).orElseThrow(IllegalArgumentException::new));
-        };
-    }
-
     /** Empty if the user has added nothing. */
     Optional<Work> of(List<Path> paths, WindowServices now, Session.Question asked, List<Statement> statements,
         Loading.Loaded loaded) {
         List<String> options = now.options().stream().filter(option -> !given.options().contains(option))
-            .filter(option -> KEPT_OPTIONS.stream().map(name -> name + "=").anyMatch(option::startsWith)).toList();
+            .filter(option -> Stream.of(Kept.values()).anyMatch(kept -> kept.isGivenBy(option))).toList();
         Work work = new Work(paths, options, asked.withoutStatements(), statements, loaded.clusterIds());
         return Optional.of(work)
             .filter(_ -> !work.equals(new Work(opened, List.of(), Session.Question.NONE, List.of(), work.clusterIds())));

@@ -73,7 +73,8 @@ public final class CommandLineAdvice {
             case Advice.StateMoments state -> state.ids().stream().flatMap(CommandLineAdvice::accepting);
             case Advice.ShorterPeriod period -> Stream.concat(period.since().stream().flatMap(at -> Stream.of("--since", at)),
                 period.until().stream().flatMap(at -> Stream.of("--until", at)));
-            default -> Stream.empty();
+            case Advice.Plain _, Advice.SeeAudit _, Advice.Input _, Advice.AuditWithIdentity _, Advice.PlanVoters _,
+                Advice.BeginAt _ -> Stream.empty();
         };
     }
 
