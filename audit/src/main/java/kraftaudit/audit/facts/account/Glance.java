@@ -126,21 +126,20 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
         }
         String names = topics.size() > MOST_TOPICS ? Names.count(topics.size(), "topic")
             : English.and(topics.stream().map(topic -> Names.topic(topic.topic())).toList());
-        return field("Affected", whom(topics),
-            (certain.isEmpty() ? "perhaps " : "")
-                + Names.count(topics.stream().mapToInt(topic -> topic.partitions().size()).sum(), "partition") + " of " + names
-                + leaderless(topics));
+        int affected = topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
+        return field("Affected", whom(topics), (certain.isEmpty() ? "perhaps " : "") + Names.count(affected, "partition")
+            + " of " + names + leaderless(topics, affected));
     }
 
     /** The headline also counts those whose writes only waited, and they can far outnumber the ones that stopped all clients. */
-    private String leaderless(List<TopicImpact> topics) {
+    private String leaderless(List<TopicImpact> topics, int affected) {
         if (topics.stream().allMatch(TopicImpact::stoppedAllClients)) {
             return "";
         }
         long count = incident.partitions().stream().filter(spell -> spell.isCertain() && spell.state().stopsAllClients())
             .flatMap(spell -> spell.partitions().stream()).distinct().count();
-        boolean areAll = count == topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
-        return count == 0 ? "" : "; " + (areAll ? "all" : Names.number(count)) + " had no working leader";
+        String howMany = count == affected ? "all" : Names.number(count);
+        return count == 0 ? "" : "; " + howMany + " had no working leader";
     }
 
     private String whom(List<TopicImpact> topics) {

@@ -12,6 +12,9 @@ import kraftaudit.replay.account.facts.TopicImpact;
 
 /** What an incident meant for clients. Clauses have no full stop. */
 public record ImpactWords(long filesEnd) {
+    /** More partitions are only counted. */
+    static final int MOST_NAMED = 3;
+
     /** The worst of it; empty if neither a partition nor the quorum was in trouble. */
     public Optional<String> worst(IncidentAccount incident) {
         List<TopicImpact> certain = incident.impact().stream().filter(TopicImpact::isCertain).toList();
@@ -60,7 +63,7 @@ public record ImpactWords(long filesEnd) {
     }
 
     static String partitions(List<String> names) {
-        return names.size() <= 3 ? English.and(names) : Names.count(names.size(), "partition");
+        return names.size() <= MOST_NAMED ? English.and(names) : Names.count(names.size(), "partition");
     }
 
     /** What some partitions were like from the start of a spell on. */

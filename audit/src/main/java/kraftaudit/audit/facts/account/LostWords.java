@@ -44,7 +44,8 @@ public record LostWords(Nodes nodes, long named) {
 
     private static String partitions(List<Loss> losses) {
         List<String> all = losses.stream().flatMap(loss -> loss.partitions().stream()).distinct().toList();
-        return (all.size() > 3 ? "" : all.size() == 1 ? "partition " : "partitions ") + ImpactWords.partitions(all);
+        String noun = all.size() == 1 ? "partition " : "partitions ";
+        return all.size() > ImpactWords.MOST_NAMED ? ImpactWords.partitions(all) : noun + ImpactWords.partitions(all);
     }
 
     /** The committed messages, if there are fewer of them than offsets. */
