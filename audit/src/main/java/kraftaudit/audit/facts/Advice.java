@@ -25,6 +25,11 @@ public sealed interface Advice {
         STATE_RECORD_NUMBERS, STATE_OTHER_KEY, NO_RECORD_AS_STATED
     }
 
+    /** Copy a node again in a way that records the time of the copy. */
+    enum Collect implements Advice {
+        IF_DISK_EXISTS, IF_STILL_DOWN
+    }
+
     /** Audit these controllers again, this time with their meta.properties. */
     record AuditWithIdentity(List<Integer> controllers) implements Advice {
     }

@@ -59,7 +59,7 @@ record StepButtons(SheetHost.Window window, SheetHost.Tab tab, SheetHost.View vi
             case Advice.ShorterPeriod period -> Stream.of(Controls.button("Use this period", () -> ask(within(period))));
             case Advice.SeeAudit.REPORT_BUG -> Stream.of(Controls.button("Export the whole audit …",
                 () -> window.exportCase(CaseFolder.Content.AUDIT)));
-            case Advice.Plain _, Advice.SeeAudit _, Advice.AuditWithIdentity _, Advice.PlanVoters _,
+            case Advice.Plain _, Advice.SeeAudit _, Advice.Collect _, Advice.AuditWithIdentity _, Advice.PlanVoters _,
                 Advice.StateMoments _ -> Stream.empty();
         };
     }

@@ -23,6 +23,10 @@ final class WindowAdvice {
             case Advice.Plain(String text) -> text;
             case Advice.SeeAudit audit -> words(audit);
             case Advice.Input input -> words(input);
+            case Advice.Collect.IF_DISK_EXISTS -> "If its disk still exists, have the collector copy it on that machine, and add "
+                + "the archive. It records when the copy was made.";
+            case Advice.Collect.IF_STILL_DOWN -> "Add its later files. If it has been down since, have the collector copy it on "
+                + "that machine, and add the archive. It records when the copy was made.";
             case Advice.AuditWithIdentity(List<Integer> controllers) -> "Add a copy of " + Names.controllers(controllers)
                 + " with meta.properties, and read the diagnoses.";
             // The window only has the plan for its diagnoses.

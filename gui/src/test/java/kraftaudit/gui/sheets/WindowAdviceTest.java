@@ -19,7 +19,8 @@ class WindowAdviceTest {
         Advice[] withValues = {new Advice.AuditWithIdentity(List.of(2)), new Advice.BeginAt(Instant.ofEpochSecond(1_800_000_000)),
             new Advice.ShorterPeriod(Optional.of("26"), Optional.empty()), new Advice.AcceptLoss("add-4-at-54"),
             new Advice.StateMoments(List.of("election-at-26"), "nothing was restored")};
-        assertEquals(List.of(), Stream.of(Advice.SeeAudit.values(), Advice.Input.values(), withValues).<Advice>flatMap(Stream::of)
+        assertEquals(List.of(), Stream.of(Advice.SeeAudit.values(), Advice.Input.values(), Advice.Collect.values(), withValues)
+            .<Advice>flatMap(Stream::of)
             .map(advice -> WindowAdvice.text(Passage.of(advice))).filter(text -> text.contains("--") || text.contains("`"))
             .toList());
     }

@@ -51,15 +51,15 @@ record WitnessWords(TextLogs logs) {
             + ", and no node is shown to have kept running through that time.";
     }
 
-    private static String whyNoFile(List<RiskyMoment> moments) {
+    private static Passage whyNoFile(List<RiskyMoment> moments) {
         if (moments.getFirst() instanceof RiskyMoment.Blackout) {
-            return "No text log can rule a restore out, because each node was restarted or out of touch. Only collectors that "
-                + "ran beside the controllers then can. But a controller's text log can reveal a restore, so first add any that "
-                + "you have left out.";
+            return Passage.of("No text log can rule a restore out, because each node was restarted or out of touch. Only "
+                + "collectors that ran beside the controllers then can. But a controller's text log can reveal a restore, so "
+                + "first add any that you have left out.");
         }
         List<Integer> leaders = moments.stream().flatMap(WitnessWords::spotsOf).map(BlindSpot::node).distinct().sorted().toList();
-        return "The old leader (" + Names.controllers(leaders) + ") has not been seen since. If its disk still exists, copy it "
-            + "with `kraft-audit collect` instead, which dates the copy.";
+        return Passage.of("The old leader (" + Names.controllers(leaders) + ") has not been seen since.")
+            .then(Advice.Collect.IF_DISK_EXISTS);
     }
 
     /** One sentence for each reason that the operator gave. */
@@ -151,7 +151,7 @@ record WitnessWords(TextLogs logs) {
 
     /** The file that would be a witness of one moment, or why there is none. */
     Passage advice(RiskyMoment moment) {
-        return moment.mayHaveWitness() ? remedies(List.of(moment)) : Passage.of(whyNoFile(List.of(moment)));
+        return moment.mayHaveWitness() ? remedies(List.of(moment)) : whyNoFile(List.of(moment));
     }
 
     private static String blackoutRemedies(List<RiskyMoment> moments) {
@@ -212,8 +212,7 @@ record WitnessWords(TextLogs logs) {
         return switch (spot.reason()) {
             case FILTERED -> Optional.of(Passage.of(log + " seems to be filtered. Copy it as Kafka wrote it."));
             case NO_TIME_ZONE -> Optional.of(Passage.of(Advice.Input.GIVE_LOG_ZONE));
-            case ENDS_EARLIER -> Optional.of(Passage.of(log + " ends before the election. Add its later files, or if it has been "
-                + "down since, copy it with `kraft-audit collect`, which dates the copy."));
+            case ENDS_EARLIER -> Optional.of(Passage.of(log + " ends before the election.").then(Advice.Collect.IF_STILL_DOWN));
             default -> Optional.empty();
         };
     }
