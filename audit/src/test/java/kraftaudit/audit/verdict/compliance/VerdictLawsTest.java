@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * limit is known: a further copy that may show a split can take a PASS away.
  */
 class VerdictLawsTest {
-    private static final boolean IS_CAMPAIGN = Long.getLong("histories") != null;
+    private static final boolean IS_CAMPAIGN = Long.getLong("histories") != null || Sweep.isCampaign();
 
     /** A violation names its copies, which are kept. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
