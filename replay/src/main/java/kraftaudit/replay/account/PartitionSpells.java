@@ -86,6 +86,18 @@ final class PartitionSpells {
         Optional<When> relieved() {
             return relief.map(PartitionSpells::effect);
         }
+
+        /** The methods that Java generates for a record are slow until its optimizing compiler has seen them. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Role that && isDrop == that.isDrop && led == that.led && hasPartner == that.hasPartner
+                && relief.equals(that.relief) && tookOver.equals(that.tookOver);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * relief.hashCode() + tookOver.hashCode() + (led ? 1 : 0);
+        }
     }
 
     private void addBeforeNotice(Fault fault) {
