@@ -28,17 +28,25 @@ import org.apache.kafka.server.common.MetadataVersion;
 
 /** Starts and stops brokers and controllers. */
 public final class Nodes {
+    static final int USUALLY_JOINING = 25;
     public static final int FIRST_BROKER = 101;
 
     public final List<Integer> brokers = new ArrayList<>();
     private final Agenda agenda;
     private final SharedLog log;
     private final Replication replication;
+    private final int joining;
     private final Set<Integer> down = new HashSet<>();
     private final Map<Integer, Long> started = new HashMap<>();
     private final Map<Integer, Uuid> secondDisks = new HashMap<>();
 
     public Nodes(Agenda agenda, SharedLog log, Replication replication) {
+        this(agenda, log, replication, USUALLY_JOINING);
+    }
+
+    /** @param joining how many replicas of a restarted broker return to their ISRs in one batch */
+    Nodes(Agenda agenda, SharedLog log, Replication replication, int joining) {
+        this.joining = joining;
         this.agenda = agenda;
         this.log = log;
         this.replication = replication;
@@ -164,8 +172,8 @@ public final class Nodes {
         register(id, clean);
         agenda.after(8 * SECOND, () -> unfence(id));
         List<Replication.Partition> all = List.copyOf(replication.hosted(id));
-        for (int from = 0; from < all.size(); from += 25) {
-            List<Replication.Partition> some = all.subList(from, Math.min(all.size(), from + 25));
+        for (int from = 0; from < all.size(); from += joining) {
+            List<Replication.Partition> some = all.subList(from, Math.min(all.size(), from + joining));
             agenda.after((clean ? 10 : 30) * SECOND + agenda.random.nextLong(50 * SECOND), () -> replication.joinIsr(id, some));
         }
         agenda.after(4 * MINUTE, () -> replication.electPreferred(id, all));

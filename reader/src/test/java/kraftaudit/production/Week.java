@@ -40,7 +40,8 @@ public final class Week {
         this.agenda = agenda;
         this.log = log;
         this.replication = replication;
-        this.nodes = new Nodes(agenda, log, replication);
+        // Kafka's image copies a whole topic for each batch that changes it, so a wide topic needs larger batches.
+        this.nodes = new Nodes(agenda, log, replication, Nodes.USUALLY_JOINING + settings.get("wideTopic") / 50);
         this.admin = new Administration(agenda, log, replication);
         this.settings = settings;
         this.users = settings.get("users");
