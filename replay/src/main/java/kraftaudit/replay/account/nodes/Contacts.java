@@ -88,8 +88,15 @@ final class Contacts {
         }
         // Fetches are the more frequent calls, so they show best when it began.
         return toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed)
-            .filter(failed -> failed.peer() != node && (failed.peer() < 0 || !othersMiss(failed.peer(), node, time)))
+            .filter(failed -> failed.peer() < 0 ? failed.timedOut() || missedLeaderBefore(node, term, time)
+                : failed.peer() != node && !othersMiss(failed.peer(), node, time))
             .min(Comparator.comparing(failed -> failed.purpose() != Purpose.QUORUM));
+    }
+
+    /** Otherwise the node may never have learned of this leader, because its bootstrap servers are gone. */
+    private boolean missedLeaderBefore(int node, Term term, long time) {
+        return toControllersBy(node).map(Call::failed).anyMatch(failed -> failed.peer() == term.leader()
+            && failed.last().millis() > term.elected() && failed.first().millis() < time);
     }
 
     /** Whether a leader refused another node's connections during its term, and that node's log ends before they stopped. */
