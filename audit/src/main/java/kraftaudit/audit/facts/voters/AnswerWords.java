@@ -250,7 +250,9 @@ public final class AnswerWords {
         if (answer.stall().filter(stall -> stall.isExact() && stall.highWatermark() == range.atMost()).isPresent()) {
             return Optional.of("The leader logged that its high watermark was " + asked + ".");
         } else if (range.shown() >= range.atMost()) {
-            return Optional.of("The files show that the high watermark reached " + asked + ", but no proof covers that.");
+            return Optional.of("The files show that the high watermark reached " + asked
+                + (answer.certainty() == Certainty.PROVEN ? ", and prove that the records below it can no longer be lost."
+                    : ", but no proof covers that."));
         }
         String unproven = switch (answer.certainty()) {
             case PROVEN -> "These records can no longer be lost, but no file shows that the high watermark reached " + asked;
