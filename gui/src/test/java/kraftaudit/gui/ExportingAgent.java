@@ -4,13 +4,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.text.Text;
@@ -21,7 +25,7 @@ import kraftaudit.gui.widgets.Action;
 
 /**
  * Runs inside the process of {@link LaunchedExportsTest}. It runs every action, signs the verdict for a quarter with the buttons
- * of its form, makes every export, and then closes the window.
+ * of its form, makes every export, presses every button that is left, and then closes the window.
  */
 public final class ExportingAgent {
     /** These need a file chooser of the system, or close the capture. */
@@ -93,7 +97,50 @@ public final class ExportingAgent {
                 throw new IllegalStateException(get(() -> shown(window)));
             }
         }
+        Files.write(folder.resolve("pressed"), pressAll(window));
         run(() -> window.getScene().getWindow().hide());
+    }
+
+    /** Presses each button that the window has after some action. A button can close its sheet, so each opens it again. */
+    private static Set<String> pressAll(MainWindow window) throws Exception {
+        Set<String> pressed = new LinkedHashSet<>();
+        for (Action action : EnumSet.complementOf(LEFT_OUT)) {
+            Optional<String> next;
+            do {
+                until(() -> window.view().isPresent() && window.lookup("#writing") == null);
+                run(window.sheets()::close);
+                run(() -> Actions.run(action, window));
+                next = get(() -> pressNext(window, pressed));
+                if (get(() -> window.lookup("#told") != null && shown(window).contains("Exception"))) {
+                    throw new IllegalStateException(next + ": " + get(() -> shown(window)));
+                }
+            } while (next.isPresent());
+        }
+        return pressed;
+    }
+
+    private static Optional<String> pressNext(MainWindow window, Set<String> pressed) {
+        window.applyCss();
+        window.layout();
+        Optional<ButtonBase> next = window.lookupAll("*").stream().filter(ButtonBase.class::isInstance)
+            .map(ButtonBase.class::cast).filter(button -> !button.isDisabled() && !pressed.contains(name(button))).findFirst();
+        next.ifPresent(button -> {
+            pressed.add(name(button));
+            try {
+                button.fire();
+            } catch (UnsupportedOperationException chooser) {
+                // Without a display, there is no file chooser.
+                if (!chooser.getStackTrace()[0].getClassName().startsWith("com.sun.glass.")) {
+                    throw chooser;
+                }
+            }
+        });
+        return next.map(ExportingAgent::name);
+    }
+
+    private static String name(ButtonBase button) {
+        return Stream.of(button.getId(), button.getText(), button.getAccessibleText())
+            .filter(name -> name != null && !name.isEmpty()).findFirst().orElse("");
     }
 
     private static void type(MainWindow window, String id, String text) throws Exception {

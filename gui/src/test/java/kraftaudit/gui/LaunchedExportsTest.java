@@ -1,6 +1,7 @@
 package kraftaudit.gui;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
@@ -60,6 +61,10 @@ class LaunchedExportsTest {
             window.destroy();
         }
         assertEquals(0, window.exitValue(), Files.readString(said));
+        assertFalse(Files.readString(said).contains("Exception"), Files.readString(said));
+        List<String> pressed = Files.readAllLines(exports.resolve("pressed"));
+        assertTrue(pressed.containsAll(List.of("theme", "chronology-export", "apply-period", "export-report", "Save the note")),
+            pressed::toString);
 
         for (Export export : Export.values()) {
             assertTrue(Files.size(exports.resolve("view." + export.extension())) > 100, export.name());
