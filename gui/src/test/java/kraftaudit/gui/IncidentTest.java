@@ -184,4 +184,14 @@ class IncidentTest {
         assertEquals(List.of("11, 12"),
             rows.stream().filter(row -> row.name().equals("payments-1")).map(PartitionEntry::replicas).toList());
     }
+
+    @Test
+    void partitionsOfOneUrgencyAreListedWithTheLongestOutageFirst() {
+        Exploration exploration = opened.open("night-of-trouble").view().exploration();
+        List<PartitionEntry> rows = opened.get(() -> exploration.excerpt().get().partitions(Story.NONE, Span.ALL));
+        List<Long> harm = rows.stream().filter(row -> row.urgency().equals(rows.getFirst().urgency()))
+            .map(row -> row.harm(Long.MAX_VALUE)).toList();
+        assertTrue(harm.getFirst() > harm.getLast(), harm::toString);
+        assertEquals(harm.stream().sorted().toList().reversed(), harm);
+    }
 }

@@ -1,6 +1,8 @@
 package kraftaudit.gui.explore;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +51,7 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
 
     /**
      * The partitions of a story that had trouble in a span. Those that a diagnosis names because of their folders have no place
-     * in the log, so no span leaves them out. The order is that of the diagnoses.
+     * in the log, so no span leaves them out. The most urgent come first, and then those with the longest outages.
      */
     public List<PartitionEntry> partitions(Story story, Span span) {
         Map<String, List<Episode>> byName = new LinkedHashMap<>();
@@ -75,7 +77,17 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
             Stream.concat(byName.keySet().stream(), spells.keySet().stream()).forEach(name -> entries.computeIfAbsent(name,
                 _ -> entry(name, Optional.empty(), byName.getOrDefault(name, List.of()), spells)));
         }
-        return List.copyOf(entries.values());
+        return worstFirst(entries.values());
+    }
+
+    private List<PartitionEntry> worstFirst(Collection<PartitionEntry> entries) {
+        record Ranked(PartitionEntry entry, int urgency, long harm) {
+        }
+        long filesEnd = Accounts.of(explorer.analysis()).filesEnd();
+        return entries.stream()
+            .map(entry -> new Ranked(entry, entry.rank(), entry.harm(filesEnd)))
+            .sorted(Comparator.comparingInt(Ranked::urgency).thenComparingLong(ranked -> -ranked.harm())).map(Ranked::entry)
+            .toList();
     }
 
     /** When each partition of this scope took no writes, apart from the routine. */

@@ -56,6 +56,20 @@ public record PartitionEntry(String name, Optional<Urgency> urgency, boolean rou
         return Scope.topicOf(name);
     }
 
+    /** The most urgent has the lowest. */
+    public int rank() {
+        return urgency.map(Urgency::ordinal).orElse(Integer.MAX_VALUE);
+    }
+
+    /** The sum of {@link TopicLanes#harm} for its spells. */
+    public long harm(long filesEnd) {
+        long sum = 0;
+        for (PartitionSpell spell : spells) {
+            sum += TopicLanes.harm(spell, filesEnd);
+        }
+        return sum;
+    }
+
     /** Such as {@code its leader 11 was down for 59 s}. */
     public static String words(List<PartitionSpell> spells, long filesEnd) {
         String first = spells.stream().limit(MOST_SPELLS).map(spell -> TopicLanes.captions(spell).getFirst() + " "

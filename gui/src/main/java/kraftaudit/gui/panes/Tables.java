@@ -166,7 +166,7 @@ public final class Tables {
             Column.text("Partition", PartitionEntry::name).orderedBy(PartitionEntry.BY_NAME),
             Column.<PartitionEntry>text("Urgency",
                     row -> row.urgency().map(Urgency::label).orElse(row.routine() ? "routine" : ""))
-                .orderedBy(Comparator.comparingInt(row -> row.urgency().map(Urgency::ordinal).orElse(Integer.MAX_VALUE))),
+                .orderedBy(Comparator.comparingInt(PartitionEntry::rank)),
             Column.<PartitionEntry>text("Trouble", row -> row.allTrouble(filesEnd))
                 .orderedBy(Comparator.<PartitionEntry>comparingLong(row -> row.milliseconds(Episode.Type.OFFLINE))
                     .thenComparingLong(row -> row.milliseconds(Episode.Type.BELOW_MIN_ISR))),

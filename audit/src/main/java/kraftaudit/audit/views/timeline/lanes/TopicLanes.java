@@ -130,13 +130,18 @@ public final class TopicLanes {
         for (TopicOutages.Part part : parts) {
             Span span = part.spell().span();
             if (!part.spell().isRoutine() && span.possible().overlaps(time)) {
-                long length = 1 + (part.spell().isCertain() ? span.atLeast(bars.filesEnd()) : 0);
-                long weight = part.spell().state().stopsAllClients() ? 2 : 1;
-                part.partitions().forEach(partition -> lengths[partition.partition()] += weight * length);
+                long harm = harm(part.spell(), bars.filesEnd());
+                part.partitions().forEach(partition -> lengths[partition.partition()] += harm);
             }
         }
         return IntStream.range(0, lengths.length).boxed().sorted(Comparator.comparingLong(number -> -lengths[number]))
             .mapToInt(Integer::intValue).toArray();
+    }
+
+    /** For ranking partitions: how long a spell certainly lasted, and twice that if it stopped all clients. */
+    public static long harm(PartitionSpell spell, long filesEnd) {
+        long length = 1 + (spell.isCertain() ? spell.span().atLeast(filesEnd) : 0);
+        return spell.state().stopsAllClients() ? 2 * length : length;
     }
 
     /**
