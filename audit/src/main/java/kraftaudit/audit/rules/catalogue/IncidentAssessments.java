@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.history.Histories;
 import kraftaudit.audit.facts.lineage.BreakIncidents;
 import kraftaudit.audit.facts.nodes.ClusterEnd;
@@ -111,7 +112,8 @@ record IncidentAssessments(Analysis analysis, Incident incident) {
             return joined.as(Assessment.Role.CONSEQUENCE);
         }
         String summary = IncidentWords.sentence(English.and(AbsenceWords.clauses(faults, this::name)) + ", and "
-            + IncidentWords.summary(incident) + ", starting at " + Times.second(incident.began()));
+            + IncidentWords.summary(incident) + ", starting at "
+            + Times.second(CommonClock.at(analysis, incident.began()).of(incident)));
         return joined.saying(summary).as(Assessment.Role.CAUSE).inShort(List.of())
             .noting(AbsenceWords.evidence(faults.get(0), this::name).stream().toList());
     }

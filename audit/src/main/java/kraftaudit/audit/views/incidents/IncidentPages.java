@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.words.DiscardWords;
@@ -142,10 +143,24 @@ public final class IncidentPages {
 
     /** A sentence for all that has no page. */
     public List<String> others() {
+        return others(withoutPage().stream().map(this::dated).toList());
+    }
+
+    /** The same, apart from those {@link #withoutPage}. */
+    List<String> otherEvents() {
+        return others(List.of());
+    }
+
+    private String dated(Incident incident) {
+        return IncidentWords.sentence(IncidentWords.summary(incident)) + " It began at "
+            + (incident.beganEarlier() ? "or before " : "")
+            + Times.second(CommonClock.at(chosen.analysis(), incident.began()).of(incident)) + ".";
+    }
+
+    private List<String> others(List<String> incidents) {
         List<String> all = new ArrayList<>();
         untold.breaks().forEach(event -> all.add(BreakWords.sentence(event)));
-        withoutPage().forEach(incident -> all.add(
-            IncidentWords.sentence(IncidentWords.summary(incident)) + " It began at " + Times.second(incident.began()) + "."));
+        all.addAll(incidents);
         untold.stalls().forEach(stall -> all.add(StallWords.outage(stall)));
         untold.late().forEach(spell -> all.add(LateWords.outage(spell)));
         unrecorded().forEach(fault -> all.add(IncidentWords.sentence(fault.clause())));

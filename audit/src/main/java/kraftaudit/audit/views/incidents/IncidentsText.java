@@ -1,5 +1,6 @@
 package kraftaudit.audit.views.incidents;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
@@ -143,17 +144,23 @@ public final class IncidentsText {
 
     private static void incident(Page page, int rank, Incident incident, ChosenIncidents chosen, boolean details) {
         page.blank().line(0, 3, rank + "  " + IncidentWords.sentence(IncidentWords.summary(incident)));
+        facts(incident, chosen, details).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
+    }
+
+    /** Names and values for an incident that has no page. A value with an empty name belongs to the name before it. */
+    static List<List<String>> facts(Incident incident, ChosenIncidents chosen, boolean details) {
         int named = details ? NAMED_IN_DETAIL : NAMED;
-        IncidentFactSheet.of(incident, chosen.analysis(), named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
-        StatedCause.facts(incident, named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
+        List<List<String>> facts = new ArrayList<>(IncidentFactSheet.of(incident, chosen.analysis(), named));
+        facts.addAll(StatedCause.facts(incident, named));
         if (chosen.lostMajorities().containsKey(incident)) {
-            fact(page, "Why", String.join(" ", chosen.lostMajorities().get(incident)));
+            facts.add(List.of("Why", String.join(" ", chosen.lostMajorities().get(incident))));
         }
         List<RecordedCourse.Entry> steps = details ? RecordedCourse.of(incident, chosen.analysis()) : List.of();
         for (int i = 0; i < steps.size(); i++) {
-            fact(page, i == 0 ? "Timeline" : "", Times.second(steps.get(i).time(), incident.from().timestamp())
-                + "  " + steps.get(i).words());
+            facts.add(List.of(i == 0 ? "Timeline" : "", Times.second(steps.get(i).time(), incident.from().timestamp())
+                + "  " + steps.get(i).words()));
         }
+        return facts;
     }
 
     private static void fact(Page page, String name, String value) {

@@ -1,14 +1,19 @@
 package kraftaudit.audit.views.incidents;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.account.Chronology;
 import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.words.CoverageWords;
+import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Quote;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.health.Incident;
 
 /** The pages of the incidents as Markdown, for a ticket. */
 public final class PostMortemMarkdown {
@@ -32,17 +37,22 @@ public final class PostMortemMarkdown {
             IncidentAccount account = chosen.postMortems().get(i);
             page(i + 1, PostMortem.of(account, chosen.analysis(), LISTED), new Told(account).further(chosen, LISTED));
         }
-        List<String> others = new IncidentPages(chosen).others();
+        IncidentPages pages = new IncidentPages(chosen);
+        List<Incident> recorded = pages.withoutPage();
+        for (int i = 0; i < recorded.size(); i++) {
+            entry(chosen.postMortems().size() + i + 1, recorded.get(i), chosen);
+        }
+        List<String> others = pages.otherEvents();
         if (!others.isEmpty()) {
             text.append("## Other events\n\n");
             list(others);
-        } else if (chosen.postMortems().isEmpty()) {
+        } else if (chosen.postMortems().isEmpty() && recorded.isEmpty()) {
             paragraph(chosen.coverage().from().isEmpty() ? "No record could be examined." : "No incident was found.");
         }
     }
 
     private void page(int number, PostMortem report, List<PostMortem.Field> further) {
-        text.append("## ").append(number).append(". ").append(Quote.markdown(report.headline())).append("\n\n");
+        heading(number, report.headline());
         report.fields().forEach(this::field);
         table(report.losses());
         further.forEach(this::field);
@@ -58,6 +68,21 @@ public final class PostMortemMarkdown {
             text.append("### Not known\n\n");
             list(report.questions());
         }
+    }
+
+    private void entry(int number, Incident incident, ChosenIncidents chosen) {
+        heading(number, IncidentWords.sentence(IncidentWords.summary(incident)));
+        Map<String, List<String>> fields = new LinkedHashMap<>();
+        String name = "";
+        for (List<String> fact : IncidentsText.facts(incident, chosen, true)) {
+            name = fact.getFirst().isEmpty() ? name : fact.getFirst();
+            fields.computeIfAbsent(name, _ -> new ArrayList<>()).add(fact.get(1));
+        }
+        fields.forEach((own, lines) -> field(new PostMortem.Field(own, lines)));
+    }
+
+    private void heading(int number, String headline) {
+        text.append("## ").append(number).append(". ").append(Quote.markdown(headline)).append("\n\n");
     }
 
     private void field(PostMortem.Field field) {

@@ -114,6 +114,12 @@ class PostMortemTest {
         assertTrue(text.contains("03:22:56Z node 2 was killed, then or earlier 03:23:05Z controller 2 began to start"), text);
     }
 
+    @Test
+    void theTicketAllowsForASlowClockToo() {
+        String text = run("incidents", "slow-clock", "--format", "markdown").flat();
+        assertTrue(text.contains("## 1. Node 2 was killed. **Began:** at or before 2027-01-05 03:22:56Z"), text);
+    }
+
     /** Broker 12 led orders-1, orders-2 and solo-1, and writes to solo-1 went on failing after it was fenced. */
     @Test
     void aPartitionThatWentOfflineIsNotRelieved() {
