@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.Span;
+import kraftaudit.replay.account.facts.When;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.state.Entity;
 
@@ -46,7 +48,30 @@ final class Overlaps {
             }
         }
         trimmed.sort(Comparator.comparingLong(spell -> spell.span().from().latest()));
-        return trimmed;
+        return afterDoubts(trimmed);
+    }
+
+    /** Writes that certainly waited from some time on can have waited earlier, if it is open whether they worked until then. */
+    private static List<PartitionSpell> afterDoubts(List<PartitionSpell> spells) {
+        TimeIndex<PartitionSpell> doubts = new TimeIndex<>();
+        spells.stream().filter(spell -> !spell.isCertain()).forEach(spell -> doubts.add(spell, spell.span().core()));
+        List<PartitionSpell> all = new ArrayList<>();
+        for (PartitionSpell spell : spells) {
+            When from = spell.span().from();
+            List<Entity> rest = spell.partitions();
+            boolean waits = spell.isCertain() && spell.state() == PartitionSpell.State.WAITS;
+            for (PartitionSpell doubt : waits ? doubts.near(Interval.at(from.earliest())).toList() : List.<PartitionSpell>of()) {
+                if (doubt.span().from().latest() < from.earliest() && doubt.span().holdsAt(from.earliest())) {
+                    Set<Entity> open = new HashSet<>(doubt.partitions());
+                    Map<Boolean, List<Entity>> isOpen = rest.stream().collect(Collectors.partitioningBy(open::contains));
+                    rest = isOpen.get(false);
+                    When earlier = new When(doubt.span().from().earliest(), from.latest());
+                    all.add(spell.of(isOpen.get(true)).during(spell.span().beginning(earlier)));
+                }
+            }
+            all.add(rest.size() == spell.partitions().size() ? spell : spell.of(rest));
+        }
+        return all.stream().filter(spell -> !spell.partitions().isEmpty()).toList();
     }
 
     private static List<PartitionSpell> interruptedByDownLeaders(List<PartitionSpell> spells) {

@@ -80,7 +80,7 @@ final class PartitionSpells {
      *
      * @param relief     the time of the record that took it from the broker
      * @param hasPartner whether the broker replicates it with one of those with which replication failed
-     * @param tookOver   when another broker handed its lead over
+     * @param tookOver   when another broker handed its lead over or lost it
      */
     private record Role(Optional<Long> relief, boolean isDrop, boolean led, boolean hasPartner, Optional<Long> tookOver) {
         Optional<When> relieved() {
@@ -124,7 +124,7 @@ final class PartitionSpells {
             kind.isCertain(), kind.span(), fault.evidence().by(Inference.NEEDED_REPLICA), List.of(fault), relief, isRoutine);
     }
 
-    /** A broker that is stopped can hand the lead to one whose failure Kafka has not noticed yet. */
+    /** A broker that is stopped or fenced can leave the lead to one whose failure Kafka has not noticed yet. */
     private static Stream<Kind> split(Kind kind, Optional<Long> tookOver) {
         if (kind.state() != PartitionSpell.State.LEADER_DOWN || tookOver.filter(kind.span()::holdsAt).isEmpty()) {
             return Stream.of(kind);

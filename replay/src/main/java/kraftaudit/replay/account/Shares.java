@@ -27,6 +27,8 @@ final class Shares {
     private final Map<Integer, NavigableMap<Long, List<Dependencies.Share>>> relieved = new HashMap<>();
     private final Map<Integer, NavigableMap<Long, List<Dependencies.Share>>> noted = new HashMap<>();
     private final NavigableMap<Long, Dependencies.Handover> handovers = new TreeMap<>();
+    /** The partitions that were taken from their leaders. */
+    private final NavigableMap<Long, List<Dependencies.Share>> deposed = new TreeMap<>();
     private final Optional<ClusterState> end;
 
     Shares(Dependencies dependencies, Optional<ClusterState> end) {
@@ -35,6 +37,9 @@ final class Shares {
         for (Dependencies.Share share : dependencies.relieved()) {
             long time = share.relief().orElseThrow().timestamp();
             of(relieved, share.broker()).computeIfAbsent(time, _ -> new ArrayList<>()).add(share);
+            if (share.led()) {
+                deposed.computeIfAbsent(time, _ -> new ArrayList<>()).add(share);
+            }
             if (share.isDrop()) {
                 of(relieved, share.before().leader()).computeIfAbsent(time, _ -> new ArrayList<>()).add(share);
             }
@@ -58,7 +63,8 @@ final class Shares {
         Set<Entity> seen = new HashSet<>();
         for (int node : fault.nodes()) {
             of(relieved, node).subMap(from, true, Math.max(from, until), true).values().stream().flatMap(List::stream)
-                .filter(share -> isPartOf(fault, node, share)).filter(share -> seen.add(share.partition()) || share.isDrop())
+                .filter(share -> isPartOf(fault, node, share))
+                .filter(share -> isDropOnReturn(fault, share) || seen.add(share.partition()) || share.isDrop())
                 .forEach(shares::add);
         }
         for (int node : fault.states().contains(NodeState.DIRECTORY_FAILED) ? List.<Integer>of() : fault.nodes()) {
@@ -67,13 +73,22 @@ final class Shares {
         return shares;
     }
 
-    /** When other brokers gave up the lead of partitions in order, while a fault lasted that nobody had wanted. */
+    /** A leader that was down drops its followers when it wakes up. It had kept the partition until then. */
+    private static boolean isDropOnReturn(Fault fault, Dependencies.Share share) {
+        return share.isDrop() && fault.isDown() && fault.isOf(share.before().leader());
+    }
+
+    /** When other brokers gave up the lead of partitions or were fenced, while a fault lasted that nobody had wanted. */
     Map<Entity, Long> handedOverDuring(Fault fault) {
         Map<Entity, Long> times = new HashMap<>();
         long from = fault.span().from().latest();
         if (!fault.mayBeOrderly()) {
-            handovers.subMap(from, true, Math.clamp(fault.span().end().earliest(), from, from + UNNOTICED_MS), true)
+            long until = Math.clamp(fault.span().end().earliest(), from, from + UNNOTICED_MS);
+            handovers.subMap(from, true, until, true)
                 .forEach((time, handover) -> handover.partitions().forEach(partition -> times.put(partition, time)));
+            deposed.subMap(from, true, until, true).forEach((time, shares) -> shares.stream()
+                .filter(share -> !fault.nodes().contains(share.broker()))
+                .forEach(share -> times.putIfAbsent(share.partition(), time)));
         }
         return times;
     }
