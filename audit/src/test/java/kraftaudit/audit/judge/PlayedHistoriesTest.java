@@ -14,12 +14,14 @@ import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Four real histories: a cut of replication, a leader that loses messages, the removal of a wrong voter, and an upgrade. */
 @Slow
 class PlayedHistoriesTest {
     private static final Path HISTORIES = Path.of("src/test/resources/played-histories.tar.xz");
     private static final Path OVERLAPPING = HISTORIES.resolveSibling("overlapping-histories.tar.xz");
+    private static final Path FROZEN_AND_CUT = HISTORIES.resolveSibling("frozen-leaders-and-a-cut-link.tar.xz");
 
     /** In these, a leader fails while its partitions already take no writes, or a link fails with a node. */
     @Test
@@ -28,6 +30,28 @@ class PlayedHistoriesTest {
         assertEquals(6, histories.size());
         Scoreboard board = Scorer.score(histories, Logs.SHORT);
         assertFalse(board.missed().contains(Scoreboard.Claim.NO_FALSE_FACT), () -> String.join("\n", board.misses()));
+    }
+
+    /** In 9321, broker 12 is fenced in favour of one that is frozen too. In 9322, a frozen leader drops a follower on waking. */
+    @ParameterizedTest
+    @ValueSource(strings = {"3.9.1-9321", "3.9.1-9322"})
+    void aPartitionHasNoWorkingLeaderForAsLongAsThatIsFrozen(String name) throws Exception {
+        Scoreboard board = Scorer.score(List.of(Captures.unpacked(FROZEN_AND_CUT).resolve(name)), Logs.SHORT);
+        assertEquals(List.of(), board.misses().stream().filter(miss -> miss.contains("orders-")).toList());
+    }
+
+    /** Node 3 was cut off, which only may have held up the writes, and node 2 was killed 7 s later. */
+    @Test
+    void aWaitCanHaveBegunWithAnEarlierFault() throws Exception {
+        Scoreboard board = Scorer.score(List.of(Captures.unpacked(FROZEN_AND_CUT).resolve("3.9.1-9329")), Logs.SHORT);
+        assertFalse(board.missed().contains(Scoreboard.Claim.NO_FALSE_FACT), () -> String.join("\n", board.misses()));
+    }
+
+    /** The only two brokers were cut off from each other at 00:22:23, and the writes to six partitions waited from then on. */
+    @Test
+    void theFirstScreenDatesACutLinkFromItsStart() throws Exception {
+        assertHas(Ran.run("audit", Captures.unpacked(FROZEN_AND_CUT).resolve("4.4.0-9303/short").toString()).flat(),
+            "00:22:23Z, brokers 11 and 12 lost contact with each other. 6 partitions");
     }
 
     /** Controller 1 was stopped, the leader was frozen 8 s later, and broker 12 was killed 7 s after that. */

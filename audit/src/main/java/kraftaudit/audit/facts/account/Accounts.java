@@ -122,7 +122,7 @@ public final class Accounts {
         return incident.losses().stream().anyMatch(loss -> loss.kind() == Loss.Kind.COMMITTED);
     }
 
-    /** The cause of an incident, if that is one broker's links to the others, and nothing else went wrong. */
+    /** The cause of an incident, if that is the replication between brokers, and nothing else went wrong. */
     public static Optional<Fault> ofReplication(IncidentAccount incident) {
         boolean isOnlyCause = incident.faults().size() == 1 && !incident.triggers().isEmpty() && !incident.impact().isEmpty();
         return incident.faults().stream().filter(fault -> isOnlyCause && fault.isOfReplication()).findFirst();

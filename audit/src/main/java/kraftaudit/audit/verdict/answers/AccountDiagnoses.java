@@ -111,11 +111,13 @@ final class AccountDiagnoses {
         roots.add(RootCause.own(AccountDiagnoses.class, incident.time()));
         String summary = PostMortem.cause(incident, analysis).orElseThrow() + " " + PostMortem.headline(incident, analysis);
         Action check = Action.of(fault.span().lasts() ? Action.Type.CHECK : Action.Type.FOLLOW_UP, fault.nodes(),
-            "Check this broker's load, and the network to the other brokers on the listener for replication.");
+            fault.isOfLink() ? "Check the load of both brokers, and the network between them on the listener for replication."
+                : "Check this broker's load, and the network to the other brokers on the listener for replication.");
         return Assessment.of(urgency, roots, summary).at(SpanWords.listed(fault.span().from())).about(fault.nodes())
             .blaming(new Blame(CauseKind.NOT_SHOWN, fault.nodes()))
             .affecting(incident.impact().stream().flatMap(topic -> topic.partitions().stream()).map(Entity::name).toList())
-            .because("All links that failed have this broker in common. It kept its heartbeats, so it was not fenced.")
+            .because(fault.isOfLink() ? "Only this link failed, so the files do not show which end was at fault."
+                : "All links that failed have this broker in common. It kept its heartbeats, so it was not fenced.")
             .shownBy(List.of(Chronology.source(fault.evidence()))).needs(check);
     }
 }

@@ -83,9 +83,10 @@ public record Fault(List<Integer> nodes, Set<NodeState> states, Optional<CauseKi
         return isDown() || !reach.controllers().isEmpty() || states.contains(NodeState.SLOW_DISK);
     }
 
-    /** Whether a broker that kept in touch with the quorum could not replicate with several others. */
+    /** Whether a broker that kept in touch with the quorum could not replicate with several others, or two with each other. */
     public boolean isOfReplication() {
-        return !isOfLink() && !takesVote() && reason.isEmpty() && reach.brokers().size() > 1 && !states.contains(NodeState.DEAD);
+        boolean failed = isOfLink() ? reach.replication().isPresent() : reach.brokers().size() > 1;
+        return failed && !takesVote() && reason.isEmpty() && !states.contains(NodeState.DEAD);
     }
 
     public Fault during(Span other) {
