@@ -46,7 +46,7 @@ final class VerdictButtons extends HBox {
         verdict.getStyleClass().removeIf(style -> style.startsWith("check-"));
         verdict.getStyleClass().addAll("check-verdict", ComplianceSheet.style(decision));
         Icons.button(verdict, switch (result) {
-            case PASS -> ComplianceSheet.isByStatement(decision) ? Feather.EDIT_3 : Feather.CHECK_CIRCLE;
+            case PASS -> decision.isByStatement() ? Feather.EDIT_3 : Feather.CHECK_CIRCLE;
             case FAIL -> Feather.X_OCTAGON;
             case INCOMPLETE, NOT_APPLICABLE -> Feather.ALERT_TRIANGLE;
         }, verdict.getText() + ". " + Action.VERDICT.title());

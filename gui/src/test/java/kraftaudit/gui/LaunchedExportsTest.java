@@ -78,6 +78,7 @@ class LaunchedExportsTest {
             assertEquals(0, InProcess.run(verify, new PrintWriter(answer), new PrintWriter(answer)), answer::toString);
             assertSameTables(content, exports, capture);
         }
+        assertTrue(Files.readString(exports.resolve("CHECK/report.html")).contains("Verdict: ✎ PASS by statement"));
         List<String> ofCommand = Ran.run("timeline", "--format", "csv", capture).out().lines().toList();
         List<String> inView = Files.readAllLines(exports.resolve("view.csv"));
         assertEquals(List.of(), inView.stream().filter(row -> !ofCommand.contains(row)).toList());

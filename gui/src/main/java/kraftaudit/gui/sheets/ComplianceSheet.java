@@ -50,15 +50,11 @@ public final class ComplianceSheet {
 
     public static String title(Decision decision) {
         return "Quorum history: " + ComplianceWords.word(decision.compliance().verdict())
-            + (isByStatement(decision) ? " by statement" : "");
-    }
-
-    public static boolean isByStatement(Decision decision) {
-        return decision.compliance().verdict() == Compliance.Result.PASS && !decision.stated().isEmpty();
+            + (decision.isByStatement() ? " by statement" : "");
     }
 
     public static String style(Decision decision) {
-        return isByStatement(decision) ? "check-stated" : style(decision.compliance().verdict());
+        return decision.isByStatement() ? "check-stated" : style(decision.compliance().verdict());
     }
 
     private static String style(Compliance.Result result) {
@@ -174,8 +170,7 @@ public final class ComplianceSheet {
             text.text(WindowAdvice.text(judged.reason()));
             text.text(judged.firstEvidence().stream().filter(evidence -> !judged.details().contains(evidence))
                 .collect(Collectors.joining("; ")), "small");
-            boolean isStated = decision.stated().contains(control)
-                && (judged.result() == Compliance.Result.PASS || judged.result() == Compliance.Result.NOT_APPLICABLE);
+            boolean isStated = decision.isByStatement(control);
             Label result = Controls.label(ComplianceWords.word(judged.result()) + (isStated ? "\nby statement" : ""),
                 "check-result", isStated ? "check-stated" : style(judged.result()));
             out.add(new HBox(result, text));

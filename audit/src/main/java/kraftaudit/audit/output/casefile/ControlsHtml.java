@@ -13,6 +13,7 @@ import kraftaudit.audit.print.Names;
 import kraftaudit.audit.verdict.compliance.CheckedMoment;
 import kraftaudit.audit.verdict.compliance.ComplianceWords;
 import kraftaudit.audit.verdict.compliance.Decision;
+import kraftaudit.audit.verdict.compliance.Judgement;
 import kraftaudit.audit.verdict.compliance.NextStep;
 
 /** The verdict and the controls in the HTML report. Each result has a sign of its own, for readers who see no colours. */
@@ -22,34 +23,37 @@ final class ControlsHtml {
     private ControlsHtml() {
     }
 
-    static void verdict(HtmlPage page, List<Compliance> clusters, LineBudget room) {
+    static void verdict(HtmlPage page, List<Decision> decisions, LineBudget room) {
+        List<Compliance> clusters = decisions.stream().map(Decision::compliance).toList();
         Result verdict = Result.verdictOf(clusters.stream().map(Compliance::verdict).toList());
         String summary = ComplianceWords.summary(clusters);
-        page.open("div", "verdict " + style(verdict)).clamped("p", room.linesFor(summary, 2, 90))
-            .inline("strong", "Verdict: " + signed(verdict)).text(" " + summary).close("p").close("div");
+        boolean isStated = verdict == Result.PASS && decisions.stream().anyMatch(Decision::isByStatement);
+        page.open("div", "verdict " + style(verdict, isStated)).clamped("p", room.linesFor(summary, 2, 90))
+            .inline("strong", "Verdict: " + signed(verdict, isStated)).text(" " + summary).close("p").close("div");
     }
 
     /** For page one. */
-    static void brief(HtmlPage page, Compliance compliance, LineBudget room) {
+    static void brief(HtmlPage page, Decision decision, LineBudget room) {
         Iterator<String> reasons = ComplianceWords
-            .withoutRepeats(compliance.controls().stream().map(Compliance.Control::details).toList()).iterator();
+            .withoutRepeats(decision.controls().values().stream().map(Judgement::details).toList()).iterator();
         page.open("table", "controls").open("thead").open("tr");
         List.of("result", "control and id", "reason").forEach(name -> page.raw("<th scope=\"col\">" + name + "</th>"));
         page.close("tr").close("thead").open("tbody");
-        for (Compliance.Control control : compliance.controls()) {
+        decision.controls().forEach((control, judgement) -> {
             String details = reasons.next();
-            page.open("tr", style(control.result())).inline("td", signed(control.result()));
+            boolean isStated = decision.isByStatement(control);
+            page.open("tr", style(judgement.result(), isStated)).inline("td", signed(judgement.result(), isStated));
             page.open("td").text(control.title() + " ").inline("small", control.id()).close("td");
             page.open("td").clamped("div", room.linesFor(details, 2, 65)).text(details).close("div")
                 .close("td").close("tr");
-        }
+        });
         page.close("tbody").close("table");
     }
 
     static void full(HtmlPage page, Decision decision) {
         decision.controls().forEach((control, judgement) -> {
-            page.open("div", "whole control").element("h4", signed(judgement.result()) + ": " + control.title() + " ("
-                + control.id() + ")").open("dl");
+            page.open("div", "whole control").element("h4", signed(judgement.result(), decision.isByStatement(control)) + ": "
+                + control.title() + " (" + control.id() + ")").open("dl");
             page.inline("dt", "Criterion").open("dd").coded(control.criterion()).close("dd");
             page.inline("dt", "Result").element("dd", judgement.details());
             List<String> evidence = judgement.firstEvidence();
@@ -79,17 +83,17 @@ final class ControlsHtml {
         }
     }
 
-    private static String style(Result result) {
-        return result.name().toLowerCase(Locale.ROOT);
+    private static String style(Result result, boolean isStated) {
+        return isStated ? "stated" : result.name().toLowerCase(Locale.ROOT);
     }
 
-    private static String signed(Result result) {
+    private static String signed(Result result, boolean isStated) {
         String sign = switch (result) {
             case PASS -> "✓";
             case FAIL -> "■";
             case INCOMPLETE -> "▲";
             case NOT_APPLICABLE -> "–";
         };
-        return sign + " " + ComplianceWords.word(result);
+        return isStated ? "✎ " + ComplianceWords.word(result) + " by statement" : sign + " " + ComplianceWords.word(result);
     }
 }

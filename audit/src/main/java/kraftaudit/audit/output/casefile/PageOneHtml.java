@@ -110,8 +110,8 @@ final class PageOneHtml {
     private void oneCluster(ClusterCase cluster, Optional<String> picture) {
         page.clamped("h2", 1).text(Names.cluster(cluster.report().clusterId())).close("h2");
         limited(period(cluster));
-        ControlsHtml.verdict(page, List.of(cluster.compliance()), room);
-        ControlsHtml.brief(page, cluster.compliance(), room);
+        ControlsHtml.verdict(page, List.of(cluster.verdict().decision()), room);
+        ControlsHtml.brief(page, cluster.verdict().decision(), room);
         limited(stalls(cluster));
         page.open("div", "spare").open("p", "small")
             .link("#table", "The history of the quorum (the full table is on a later page)").close("p");
@@ -128,7 +128,7 @@ final class PageOneHtml {
     /** Those that fail come first, and those that pass last. */
     private void severalClusters() {
         page.clamped("h2", 1).text(Names.count(clusters.size(), "cluster")).close("h2");
-        ControlsHtml.verdict(page, ClusterCase.counting(clusters).stream().map(ClusterVerdict::compliance).toList(), room);
+        ControlsHtml.verdict(page, ClusterCase.counting(clusters).stream().map(ClusterVerdict::decision).toList(), room);
         limited(Stream.of(Compliance.Result.FAIL, Compliance.Result.INCOMPLETE, Compliance.Result.PASS)
             .flatMap(verdict -> clusters.stream().filter(cluster -> cluster.compliance().verdict() == verdict))
             .filter(cluster -> !cluster.verdict().beginsLater()).limit(CLUSTERS)

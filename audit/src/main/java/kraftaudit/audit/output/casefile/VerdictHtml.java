@@ -74,8 +74,8 @@ final class VerdictHtml {
         entries("Not covered", sentences.notCovered().stream().toList());
         entries("Text logs", verdict.history().blindSpot().stream().toList());
         page.close("dl");
-        ControlsHtml.verdict(page, List.of(verdict.compliance()), new LineBudget());
-        ControlsHtml.brief(page, verdict.compliance(), new LineBudget());
+        ControlsHtml.verdict(page, List.of(decision), new LineBudget());
+        ControlsHtml.brief(page, decision, new LineBudget());
         page.open("dl");
         entries("Statements", decision.statements().isEmpty() ? List.of("The operator made none.")
             : Stream.concat(decision.statements().stream(), Stream.of("A statement is not evidence.")).toList());

@@ -46,6 +46,17 @@ public record Decision(Compliance compliance, Passage summary, String period, Ma
             one.getValue().result(), one.getValue().details(), String.join("; ", one.getValue().evidence()))).toList();
     }
 
+    /** Whether it only passes because of what the operator stated. */
+    public boolean isByStatement() {
+        return compliance.verdict() == Compliance.Result.PASS && !stated.isEmpty();
+    }
+
+    /** The same for one control. */
+    public boolean isByStatement(Control control) {
+        Compliance.Result result = controls.get(control).result();
+        return stated.contains(control) && (result == Compliance.Result.PASS || result == Compliance.Result.NOT_APPLICABLE);
+    }
+
     public List<NextStep> allSteps() {
         return Stream.concat(steps.stream(), periods.stream()).toList();
     }
