@@ -59,7 +59,7 @@ public record Brief(String headline, List<Glance.Field> fields) {
         QuorumMarks marks = explorer.quorumMarks();
         return switch (broken.or(() -> marks.splitOf(diagnosis)).or(() -> marks.changeOf(diagnosis).flatMap(marks::figure))
             .orElse(null)) {
-            case BreakFigure mark -> ofBreak(mark, diagnosis);
+            case BreakFigure mark -> ofBreak(mark, diagnosis, Accounts.of(explorer.analysis()).filesEnd());
             case ChangeFigure mark -> mark.fields().stream().filter(field -> !field.name().equals("Offset"))
                 .map(field -> field(field.name(), field.value())).toList();
             case LeaderFigure _, StateFigure _, CheckFigure _, IncidentFigure _, SpanFigure _ -> ofDiagnosis(diagnosis, explorer);
@@ -71,14 +71,15 @@ public record Brief(String headline, List<Glance.Field> fields) {
         return new Glance.Field(name, "", English.sentences(List.of(value)).replaceFirst("\\.+$", ""));
     }
 
-    private static List<Glance.Field> ofBreak(BreakFigure mark, Diagnosis diagnosis) {
+    private static List<Glance.Field> ofBreak(BreakFigure mark, Diagnosis diagnosis, long filesEnd) {
         Break event = mark.event();
         List<Glance.Field> fields = new ArrayList<>();
         fields.add(field("Cause", BreakWords.label(event) + ": " + BreakWords.change(event)));
         fields.add(field(mark.undidTime() ? "When" : "Began", Times.second(diagnosis.time().orElse(event.time()))));
         Interval time = mark.undidTime() ? event.undoneTime() : event.during();
         if (!time.hasEnd()) {
-            fields.add(field("Lasted", "until the files end"));
+            long shown = Times.isTime(time.first()) ? filesEnd - time.first() : 0;
+            fields.add(field("Lasted", (shown > 0 ? "at least " + Times.lasted(shown) + ", " : "") + "until the files end"));
         } else if (Times.isTime(time.first())) {
             fields.add(field(mark.undidTime() ? "Time undone" : "Lasted", Times.lasted(time.last() - time.first())));
         }

@@ -75,17 +75,21 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
     private Optional<Field> worse() {
         // Without an outage of partitions, the delay of the quorum is the incident itself.
         boolean isOfTopics = incident.impact().stream().anyMatch(TopicImpact::isCertain);
-        List<String> all = incident.factors().stream().filter(factor -> isOfTopics
-            || !(factor instanceof Factor.NobodyCouldFence))
+        List<String> all = incident.factors().stream()
+            .filter(factor -> (isOfTopics || !(factor instanceof Factor.NobodyCouldFence)) && !isCause(factor))
             .sorted(Comparator.comparing(factor -> !comesFirst(factor))).map(this::clause).distinct().toList();
         return all.stream().findFirst()
             .map(first -> field("Made worse by", all.size() > 1 ? "and " + (all.size() - 1) + " more" : "", first));
     }
 
     /** A removal that is the cause itself has its own field. */
-    private boolean comesFirst(Factor factor) {
-        return factor instanceof Factor.NobodyCouldFence || factor instanceof Factor.WorkingVoterRemoved(VoterStep change)
-            && !incident.triggers().contains(new Trigger.OfVoterChange(change));
+    private boolean isCause(Factor factor) {
+        return factor instanceof Factor.WorkingVoterRemoved(VoterStep change)
+            && incident.triggers().contains(new Trigger.OfVoterChange(change));
+    }
+
+    private static boolean comesFirst(Factor factor) {
+        return factor instanceof Factor.NobodyCouldFence || factor instanceof Factor.WorkingVoterRemoved;
     }
 
     private String clause(Factor factor) {
@@ -128,7 +132,14 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
             : English.and(topics.stream().map(topic -> Names.topic(topic.topic())).toList());
         int affected = topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
         return field("Affected", whom(topics), (certain.isEmpty() ? "perhaps " : "") + Names.count(affected, "partition")
-            + " of " + names + leaderless(topics, affected));
+            + " of " + names + leaderless(topics, affected) + longerDelay());
+    }
+
+    /** The other fields are about the partitions, so they would hide that the quorum was in trouble for longer. */
+    private String longerDelay() {
+        boolean isFactor = incident.factors().stream().anyMatch(Factor.NobodyCouldFence.class::isInstance);
+        return longestDelay().filter(spell -> !isFactor && spell.span().atLeast(filesEnd()) > worst().atLeast(filesEnd()))
+            .map(spell -> "; " + new ImpactWords(filesEnd()).clause(spell)).orElse("");
     }
 
     /** The headline also counts those whose writes only waited, and they can far outnumber the ones that stopped all clients. */
