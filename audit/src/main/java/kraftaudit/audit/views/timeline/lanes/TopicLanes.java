@@ -101,13 +101,15 @@ public final class TopicLanes {
     private SpanFigure figure(String subject, List<TopicOutages.Part> parts, Span span, List<Span> longest) {
         PartitionSpell worst = parts.stream().map(TopicOutages.Part::spell).min(Comparator.comparing(PartitionSpell::state))
             .orElseThrow();
-        String count = Names.count(parts.stream().flatMap(part -> part.partitions().stream()).distinct().count(), "partition");
+        long partitions = parts.stream().flatMap(part -> part.partitions().stream()).distinct().count();
+        String count = Names.count(partitions, "partition");
         String what = worst.isCertain() ? "no writes" : "perhaps no writes";
         String acks = parts.stream().allMatch(part -> part.spell().state().stopsAllClients()) ? "" : " with acks=all";
         String length = longest.stream().filter(its -> !worst.isRoutine() && its.from().earliest() >= span.from().earliest()
-            && its.end().latest() <= span.end().latest()).findFirst().map(its -> " " + bars.length(its)).orElse("");
+            && its.end().latest() <= span.end().latest()).findFirst()
+            .map(its -> (partitions == 1 ? " " : ", the worst ") + bars.length(its)).orElse("");
         return new SpanFigure(Kind.NO_WRITES, symbol(worst), span, worst.isCertain(),
-            List.of(count + ": " + what + acks + length, what + acks + length, what + length, what),
+            List.of(count + ": " + what + acks + length, what + acks + length, what + acks, what),
             subject + ": " + what + acks + " to " + count, bars.fields(span, worst.evidence()), Optional.of(worst.evidence()));
     }
 
