@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
@@ -17,6 +18,11 @@ import kraftaudit.audit.views.timeline.Kind;
 import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.drawing.Row;
 import kraftaudit.audit.views.timeline.drawing.Viewport;
+import kraftaudit.gui.explore.Excerpt;
+import kraftaudit.gui.explore.Explorer;
+import kraftaudit.gui.explore.Scope;
+import kraftaudit.gui.explore.Span;
+import kraftaudit.gui.explore.Story;
 import kraftaudit.gui.lanes.TimelinePane;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.widgets.Drawer;
@@ -92,6 +98,18 @@ class FirstViewTest {
             .anyMatch(item -> item.kind() == Kind.FAULT)))
             .map(row -> row.name().split(" ")[1]).toList();
         incident.faults().forEach(fault -> assertTrue(withFaults.contains(fault.nodes().getFirst().toString()), fault::toString));
+    }
+
+    /** The clients of the real cluster could not read back 57 messages of clicks-2. */
+    @Test
+    void aTopicShowsTheMessagesThatItLost() {
+        Explorer explorer = opened.open(TESTS + "resources/account/acknowledged-messages-lost-2.tar.xz").view().exploration()
+            .explorer();
+        Excerpt clicks = explorer.excerpt(Scope.topic("clicks"), Optional.empty());
+        assertTrue(clicks.impacts().getFirst().words().contains("; partition clicks-2 lost 57 messages"),
+            clicks.impacts().getFirst()::words);
+        assertEquals("lost 57 messages that had not been replicated",
+            clicks.partitions(Story.NONE, Span.ALL).getFirst().messages());
     }
 
     @Test

@@ -14,6 +14,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.audit.facts.account.ImpactWords;
+import kraftaudit.audit.facts.account.LostWords;
 import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.account.SpanWords;
 import kraftaudit.audit.facts.replicas.MessageLoss;
@@ -24,6 +25,7 @@ import kraftaudit.audit.verdict.diagnosis.Diagnosis;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.lanes.TopicOutages;
 import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.Loss;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.TopicImpact;
 import kraftaudit.replay.account.nodes.Interval;
@@ -61,13 +63,14 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
             }
         }
         Map<String, List<PartitionSpell>> spells = spells(story, span);
+        Map<String, Long> truncated = truncated(story, span);
         Map<String, PartitionEntry> entries = new LinkedHashMap<>();
         List<Diagnosis> telling = story.isNone() ? explorer.diagnoses() : story.diagnosis().stream().toList();
         for (Diagnosis diagnosis : telling) {
             for (String name : diagnosis.partitions()) {
                 List<Episode> its = byName.getOrDefault(name, List.of());
                 if (!entries.containsKey(name) && tells(diagnosis, name, its)) {
-                    entries.put(name, entry(name, Optional.of(diagnosis.urgency()), its, spells));
+                    entries.put(name, entry(name, Optional.of(diagnosis.urgency()), its, spells, truncated));
                 }
             }
         }
@@ -75,7 +78,7 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
         if (story.diagnosis().isEmpty() || story.diagnosis().get().partitions().isEmpty()
             && (story.incident().isPresent() || story.account().isPresent())) {
             Stream.concat(byName.keySet().stream(), spells.keySet().stream()).forEach(name -> entries.computeIfAbsent(name,
-                _ -> entry(name, Optional.empty(), byName.getOrDefault(name, List.of()), spells)));
+                _ -> entry(name, Optional.empty(), byName.getOrDefault(name, List.of()), spells, truncated)));
         }
         return worstFirst(entries.values());
     }
@@ -106,6 +109,14 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
             }
         }
         return byName;
+    }
+
+    /** How many messages the replaced leaders of each partition discarded. */
+    private Map<String, Long> truncated(Story story, Span span) {
+        return story.account().map(IncidentAccount::losses).orElseGet(Accounts.of(explorer.analysis())::losses).stream()
+            .filter(loss -> loss.costsMessages() && loss.kind() == Loss.Kind.UNREPLICATED)
+            .filter(loss -> span.overlapsTimes(loss.written().earliest(), loss.time()))
+            .collect(Collectors.toMap(loss -> loss.partitions().getFirst(), loss -> loss.count().orElse(0), Long::sum));
     }
 
     private Origin until(Episode episode) {
@@ -141,13 +152,13 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
     }
 
     private PartitionEntry entry(String name, Optional<Urgency> urgency, List<Episode> its,
-        Map<String, List<PartitionSpell>> spells) {
+        Map<String, List<PartitionSpell>> spells, Map<String, Long> truncated) {
         boolean routine = !its.isEmpty() && !spells.containsKey(name)
             && its.stream().allMatch(episode -> explorer.incidentOf(episode).filter(Incident::planned).isPresent());
         List<MessageLoss> losses = Episode.only(Episode.Type.UNCLEAN_ELECTION, its).stream()
             .map(explorer.analysis().replicas()::loss).toList();
         return new PartitionEntry(name, urgency, routine, its, spells.getOrDefault(name, List.of()), explorer.folders(name),
-            losses, explorer.analysis().last());
+            losses, truncated.getOrDefault(name, 0L), explorer.analysis().last());
     }
 
     /**
@@ -185,12 +196,15 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
         Optional<TopicImpact> topic = scope.impactOf(incident).findFirst();
         List<PartitionSpell> spells = scope.type() != Scope.Type.PARTITION ? List.of() : incident.partitions().stream()
             .filter(spell -> spell.partitions().stream().anyMatch(partition -> partition.name().equals(scope.name()))).toList();
+        String lost = scope.topic().isEmpty() ? "" : LostWords.worst(incident.losses().stream()
+            .filter(loss -> loss.partitions().stream().anyMatch(partition -> scope.includes(partition, _ -> false))).toList())
+            .map(clause -> "; " + clause).orElse("");
         if (!spells.isEmpty()) {
-            return new Impact(story, SpanWords.listed(spells.getFirst().span().from()), PartitionEntry.words(spells, filesEnd),
-                cause);
+            return new Impact(story, SpanWords.listed(spells.getFirst().span().from()),
+                PartitionEntry.words(spells, filesEnd) + lost, cause);
         }
         String words = topic.map(its -> new ImpactWords(filesEnd).topic(its, 0)
-            + (hasShorterOngoing(its, incident) ? "; ongoing when the files end" : ""))
+            + (hasShorterOngoing(its, incident) ? "; ongoing when the files end" : "") + lost)
             .orElseGet(() -> PostMortem.headline(incident, analysis));
         return new Impact(story, SpanWords.listed(topic.map(TopicImpact::longest).orElse(incident.span()).from()), words, cause);
     }

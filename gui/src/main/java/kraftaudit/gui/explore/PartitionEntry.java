@@ -34,10 +34,11 @@ import kraftaudit.replay.state.Origin;
  * @param spells   in which it took no writes
  * @param folders  empty if no partition folders were examined
  * @param losses   what each of its unclean elections cost
+ * @param truncated how many messages its replaced leaders discarded before they had been replicated
  * @param end      the end of the log, for episodes that last
  */
 public record PartitionEntry(String name, Optional<Urgency> urgency, boolean routine, List<Episode> episodes,
-    List<PartitionSpell> spells, Optional<Outlook> folders, List<MessageLoss> losses, Origin end) {
+    List<PartitionSpell> spells, Optional<Outlook> folders, List<MessageLoss> losses, long truncated, Origin end) {
     /** By topic, and then by number. */
     public static final Comparator<PartitionEntry> BY_NAME = (one, other) -> compare(one.name, other.name);
 
@@ -166,6 +167,9 @@ public record PartitionEntry(String name, Optional<Urgency> urgency, boolean rou
         List<String> clauses = new ArrayList<>();
         if (!losses.isEmpty()) {
             clauses.add(LossWords.of(losses));
+        }
+        if (truncated > 0) {
+            clauses.add("lost " + Names.count(truncated, "message") + " that had not been replicated");
         }
         List<Integer> lacking = replicas(replica -> replica.why() == Why.LEADS_SHORT || replica.why() == Why.ORDER_DECIDES
             || replica.why() == Why.LEADS_WITHOUT_FOLDER).map(Replica::broker).toList();
