@@ -153,6 +153,7 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
     public void startOver(Runnable then) {
         kept.save(Optional.empty());
         drafts.clear();
+        services.status().accept("Your period, added files and statements were dropped.");
         whenShown = then;
         loadAsGiven();
     }
