@@ -168,9 +168,8 @@ final class Blaming {
     /** Whether the fenced broker is also the leader whose term broke off just before. */
     private boolean hadLed(Silence fencing) {
         When from = fencing.span().from();
-        return leadership.at(from.earliest() + Leadership.PATIENCE_MS).or(() -> leadership.at(from.latest()))
-            .filter(term -> term.leader() == fencing.node() && term.brokeOff() && term.last() <= from.latest() + Suspect.SLACK_MS)
-            .isPresent();
+        return leadership.during(from.earliest() + Leadership.PATIENCE_MS, from.latest()).stream().anyMatch(
+            term -> term.leader() == fencing.node() && term.brokeOff() && term.last() <= from.latest() + Suspect.SLACK_MS);
     }
 
     private Optional<Suspect> besideLeader(Silence silence) {

@@ -50,6 +50,11 @@ public final class Leadership {
         return Optional.ofNullable(terms.floorEntry(time)).map(Map.Entry::getValue);
     }
 
+    /** Those that had begun by the end of a period, from the last that had by its start. */
+    Collection<Term> during(long from, long until) {
+        return terms.subMap(Objects.requireNonNullElse(terms.floorKey(from), from), true, Math.max(from, until), true).values();
+    }
+
     /** {@link When#NEVER} if there is none. */
     public long nextElection(long from) {
         return Objects.requireNonNullElse(terms.ceilingKey(from), When.NEVER);

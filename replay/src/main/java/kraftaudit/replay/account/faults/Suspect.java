@@ -55,7 +55,10 @@ final class Suspect {
             || silence.sign() == Silence.Sign.FELL_BEHIND;
         boolean wasThere = !silence.sign().isFencing() || known.isEmpty()
             || known.get().span().from().earliest() <= silence.span().from().latest() + SLACK_MS;
-        return fits && wasThere && reach().overlaps(known.isPresent() ? began : silence.seen());
+        // A log need not show when the next start finished, but a session that was lost after it began is another fault.
+        boolean wasOver = silence.sign() == Silence.Sign.FENCED && known.filter(Fault::hasEnded)
+            .filter(fault -> fault.span().end().earliest() < silence.span().from().earliest() - SLACK_MS).isPresent();
+        return fits && wasThere && !wasOver && reach().overlaps(known.isPresent() ? began : silence.seen());
     }
 
     Stream<Silence> on(Silence.Channel channel) {
