@@ -39,7 +39,7 @@ record Account(List<NodeFact> nodes, List<LinkFact> links, List<QuorumFact> quor
         implements Lasting {}
 
     record LossFact(String partition, String kind, boolean certain, Long firstOffset, Long lastOffset, Long count,
-        Integer leader) {}
+        Integer leader, When written) {}
 
     record Incident(int number, When from, When until, Cause cause, List<Cause> factors) implements Lasting {}
 

@@ -11,6 +11,9 @@ import kraftaudit.audit.judge.Truth.Loss;
  * may count those that timed out as well.
  */
 record LossJudge(Played played, Account account) {
+    /** The clients only know when they sent a message, and when its answer came or timed out. */
+    private static final long REQUEST_MS = 1500;
+
     Ruling judge(LossFact fact) {
         String text = "%s %s offsets %s to %s, count %s, leader %s".formatted(fact.partition(),
             fact.certain() ? "lost" : "may have lost", fact.firstOffset(), fact.lastOffset(), fact.count(), fact.leader());
@@ -24,7 +27,15 @@ record LossJudge(Played played, Account account) {
         if (fact.certain() && real.stream().noneMatch(loss -> explains(loss, fact))) {
             flaw = Optional.of("really " + (real.isEmpty() ? "nothing" : real.stream().map(LossJudge::words).toList()));
         }
+        if (flaw.isEmpty() && fact.certain() && real.stream().noneMatch(loss -> explains(loss, fact) && isDated(loss, fact))) {
+            flaw = Optional.of("they were written at other times than " + fact.written());
+        }
         return flaw.map(reason -> Ruling.isFalse(text, reason)).orElse(Ruling.isTrue(text));
+    }
+
+    private static boolean isDated(Loss loss, LossFact fact) {
+        return fact.written().first() <= loss.written().first() + REQUEST_MS
+            && fact.written().last() >= loss.written().last() - REQUEST_MS;
     }
 
     private boolean isOfClients(LossFact fact) {

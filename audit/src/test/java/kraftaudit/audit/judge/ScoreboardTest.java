@@ -41,7 +41,8 @@ class ScoreboardTest {
     private static final NodeFact CUT = node(11, NodeState.CUT_OFF, between(18, 22), between(79, 82));
     private static final PartitionFact WAITS = orders(PartitionState.WAITS, between(19, 21), between(59, 61));
     private static final PartitionFact REFUSES = orders(PartitionState.REFUSES, between(59, 61), between(80, 82));
-    private static final LossFact LOSS = new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 4L, 11);
+    private static final When ANY_TIME = new When(null, null);
+    private static final LossFact LOSS = new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 4L, 11, ANY_TIME);
     private static final Incident INCIDENT = incident(11, NodeState.CUT_OFF);
     private static final List<Record> RIGHT = List.of(CUT, WAITS, REFUSES, LOSS, INCIDENT,
         node(3, NodeState.DEAD, between(29, 32), between(51, 52)),
@@ -131,19 +132,21 @@ class ScoreboardTest {
     @Test
     void aLossNeedsItsOffsetsItsCountAndItsLeader() {
         assertEquals(List.of(Claim.LOSSES_NAMED), missedWith(LOSS, null));
-        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 9L, 13L, null, 11));
-        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 11L, 13L, null, 11));
-        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 5L, 11));
-        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 1L, 11));
-        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 4L, 12));
-        assertFalseFact(null, new LossFact("orders-1", "UNREPLICATED", true, null, null, null, null));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 9L, 13L, null, 11, ANY_TIME));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 11L, 13L, null, 11, ANY_TIME));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 5L, 11, ANY_TIME));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 1L, 11, ANY_TIME));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 4L, 12, ANY_TIME));
+        assertFalseFact(LOSS, new LossFact("orders-0", "UNREPLICATED", true, 10L, 13L, 4L, 11, When.between(0, 1)));
+        assertFalseFact(null, new LossFact("orders-1", "UNREPLICATED", true, null, null, null, null, ANY_TIME));
     }
 
     @Test
     void aPossibleLossIsNamedAndOneTooManyIsCounted() {
-        assertEquals(List.of(), missedWith(LOSS, new LossFact("orders-0", "UNREPLICATED", false, null, null, null, null)));
+        assertEquals(List.of(), missedWith(LOSS,
+            new LossFact("orders-0", "UNREPLICATED", false, null, null, null, null, ANY_TIME)));
         assertEquals(1, score(false, replaced(null,
-            new LossFact("orders-1", "UNREPLICATED", false, null, null, null, null))).needlessLosses());
+            new LossFact("orders-1", "UNREPLICATED", false, null, null, null, null, ANY_TIME))).needlessLosses());
     }
 
     @Test
