@@ -37,7 +37,8 @@ record UnnoticedRows(Analysis analysis, long from, long to) {
 
     private static String relief(PartitionSpell spell, boolean led) {
         if (spell.endedBy().isEmpty()) {
-            return "the fault was over";
+            boolean goesOn = Unnoticed.fault(spell).span().end().earliest() > spell.span().end().latest();
+            return goesOn ? "its leader failed or changed, while this fault went on" : "the fault was over";
         }
         return led ? "the broker lost the lead" : "the replica left the ISR";
     }
