@@ -47,6 +47,15 @@ class PlayedHistoriesTest {
         assertFalse(board.missed().contains(Scoreboard.Claim.NO_FALSE_FACT), () -> String.join("\n", board.misses()));
     }
 
+    /** The link of the active controller was slow, so the healthy broker 13 was fenced. Its clients lost acknowledged writes. */
+    @Test
+    void aLeaderThatIsFencedThroughNoFaultOfItsOwnLosesMessagesToo() throws Exception {
+        Path copies = Captures.unpacked(FROZEN_AND_CUT).resolve("4.4.0-9309/short");
+        String page = Ran.run("incidents", "--details", copies.toString()).flat();
+        assertHas(page, "lost 12 messages that had not been replicated");
+        assertFalse(page.contains("orderly") || page.contains("in a restart"), page);
+    }
+
     /** The only two brokers were cut off from each other at 00:22:23, and the writes to six partitions waited from then on. */
     @Test
     void theFirstScreenDatesACutLinkFromItsStart() throws Exception {

@@ -72,13 +72,15 @@ final class Losses {
             replayed.health().dependencies().relieved().stream().filter(Dependencies.Share::led).toList();
         List<Loss> certain = new ArrayList<>(replayed.counted());
         List<Cut> cuts = Faults.dated(quorum.textLogs()).stream().flatMap(Losses::cuts).toList();
+        Set<String> truncated = cuts.stream().map(Cut::partition).collect(Collectors.toSet());
         if (!cuts.isEmpty()) {
-            noteLeaders(replaced, cuts.stream().map(Cut::partition).collect(Collectors.toSet()));
+            noteLeaders(replaced, truncated);
         }
+        FencedLeaders fenced = new FencedLeaders(replaced, truncated);
         Set<String> counted = certain.stream().flatMap(loss -> loss.partitions().stream()).collect(Collectors.toSet());
         Map<List<Object>, List<Cut>> byStart = new LinkedHashMap<>();
         cuts.forEach(cut -> byStart.computeIfAbsent(List.of(cut.partition(), cut.offset()), _ -> new ArrayList<>()).add(cut));
-        byStart.values().stream().map(this::logged)
+        byStart.values().stream().map(same -> logged(same, fenced))
             .filter(loss -> loss.kind() != Loss.Kind.COMMITTED || !counted.containsAll(loss.partitions())).forEach(certain::add);
         return Stream.of(certain, possible(replaced, certain), unclean(certain), handedOver()).flatMap(List::stream)
             .sorted(Loss.WORST_FIRST).toList();
@@ -119,29 +121,42 @@ final class Losses {
     }
 
     /** Several replicas can drop the same offsets, and the former leader has the most of them. */
-    private Loss logged(List<Cut> same) {
+    private Loss logged(List<Cut> same, FencedLeaders fenced) {
         Cut cut = same.stream().max(Comparator.comparing(Cut::isCommitted).thenComparingLong(Cut::count)).orElseThrow();
         Interval before = new Interval(cut.time() - SAME_FAULT_MS, cut.time());
         Optional<Fault> own = faults.last(cut.broker(), before);
         // A follower can be ahead of the replica that takes over from a failed leader.
         Optional<Fault> ofLeader = own.filter(fault -> led(fault, cut.partition(), cut.time()))
             .or(() -> faults.during(before).filter(fault -> led(fault, cut.partition(), cut.time())).reduce((_, later) -> later));
+        List<Dependencies.Share> replaced = fenced.of(cut.partition(), new Interval(before.first(), cut.time() + MOMENT_MS));
+        if (ofLeader.isEmpty() && own.isEmpty() && !replaced.isEmpty() && !cut.isCommitted()) {
+            return new Loss(Loss.Kind.UNREPLICATED, true, List.of(cut.partition()), OptionalLong.of(cut.offset()),
+                OptionalLong.of(cut.count()), OptionalInt.of(replaced.getFirst().broker()), When.by(cut.time()), cut.time(),
+                Optional.empty(), Evidence.logged(cut.line()));
+        }
         Optional<Fault> fault = ofLeader.or(() -> own);
         boolean isRoutine =
             fault.filter(one -> !one.mayBeOrderly()).isEmpty() && (cut.count() < Loss.UNDER_WAY || ofLeader.isEmpty());
         Loss.Kind kind = cut.isCommitted() ? Loss.Kind.COMMITTED : isRoutine ? Loss.Kind.HANDED_OVER : Loss.Kind.UNREPLICATED;
         Optional<Fault> writer = ofLeader.filter(_ -> kind != Loss.Kind.COMMITTED);
-        When written = writer.map(one -> one.mayBeOrderly() ? When.by(one.span().from().latest()) : written(one, cut.time()))
+        When written = writer.map(one -> one.mayBeOrderly() ? When.by(one.span().from().latest())
+            : written(one, fenced.last(cut.partition(), one.nodes().getFirst(), cut.time() + MOMENT_MS), cut.time()))
             .orElse(When.by(cut.time()));
         return new Loss(kind, true, List.of(cut.partition()), OptionalLong.of(cut.offset()), OptionalLong.of(cut.count()),
             writer.stream().mapToInt(one -> one.nodes().getFirst()).findFirst(), written, cut.time(), fault,
             Evidence.logged(cut.line()));
     }
 
-    /** A leader that is cut off goes on accepting writes until it learns that it was replaced. */
-    private static When written(Fault fault, long discarded) {
+    /**
+     * A leader that is cut off goes on accepting writes until it learns that it was replaced. If a replica in its ISR had failed
+     * before, that one lacks earlier writes too, and can be its successor.
+     */
+    private When written(Fault fault, Optional<Dependencies.Share> lead, long discarded) {
         When from = fault.span().from();
-        return new When(from.earliest() - MOMENT_MS,
+        long unreplicated = faults.during(Interval.at(from.latest()))
+            .filter(other -> lead.isPresent() && other.nodes().stream().allMatch(lead.get().before()::isInSync))
+            .mapToLong(other -> other.span().from().earliest()).reduce(from.earliest(), Math::min);
+        return new When(unreplicated - MOMENT_MS,
             Math.min(discarded, fault.hasEnded() ? from.latest() : fault.span().end().latest()));
     }
 
@@ -154,22 +169,33 @@ final class Losses {
         Map<Optional<Fault>, Set<String>> known = certain.stream().collect(
             Collectors.groupingBy(Loss::fault, Collectors.flatMapping(loss -> loss.partitions().stream(), Collectors.toSet())));
         List<Loss> possible = new ArrayList<>();
-        byTime.forEach((at, shares) -> faults.last(at.broker(), new Interval(at.time() - MOMENT_MS, at.time()))
-            .filter(fault -> at.hadSuccessor() ? !fault.states().equals(Set.of(NodeState.STOPPED)) && !isCovered(fault, at.time())
-                : fault.reason().filter(Losses::losesWrites).isPresent())
-            .ifPresent(fault -> {
-                List<String> names =
-                    shares.stream().map(share -> share.partition().name()).filter(name -> !at.hadSuccessor() || !isOfKafka(name))
-                        .filter(name -> !known.getOrDefault(Optional.of(fault), Set.of()).contains(name)).toList();
-                if (!names.isEmpty()) {
-                    possible.add(new Loss(at.hadSuccessor() ? Loss.Kind.UNREPLICATED : Loss.Kind.COMMITTED, false, names,
-                        OptionalLong.empty(), OptionalLong.empty(), OptionalInt.of(at.broker()),
-                        at.hadSuccessor() ? written(fault, When.NEVER) : When.by(fault.span().from().latest()), at.time(),
-                        Optional.of(fault),
-                        Evidence.proven(shares.getFirst().relief().orElseThrow().offset()).by(Inference.REPLACED_LEADER)));
-                }
-            }));
+        byTime.forEach((at, shares) -> {
+            Optional<Fault> fault = faults.last(at.broker(), new Interval(at.time() - MOMENT_MS, at.time()));
+            boolean isOpen = at.hadSuccessor() ? mayHaveTruncated(at.broker(), fault, at.time())
+                : fault.flatMap(Fault::reason).filter(Losses::losesWrites).isPresent();
+            Set<String> told = known.getOrDefault(fault, Set.of());
+            List<String> names = !isOpen ? List.of() : shares.stream().map(share -> share.partition().name())
+                .filter(name -> (!at.hadSuccessor() || !isOfKafka(name)) && !told.contains(name)).toList();
+            if (!names.isEmpty()) {
+                When written = fault.map(one -> at.hadSuccessor() ? written(one, Optional.of(shares.getFirst()), When.NEVER)
+                    : When.by(one.span().from().latest()))
+                    .orElseGet(() -> When.by(backAfter(at.broker(), at.time()).orElseThrow()));
+                possible.add(new Loss(at.hadSuccessor() ? Loss.Kind.UNREPLICATED : Loss.Kind.COMMITTED, false, names,
+                    OptionalLong.empty(), OptionalLong.empty(), OptionalInt.of(at.broker()), written, at.time(), fault,
+                    Evidence.proven(shares.getFirst().relief().orElseThrow().offset()).by(Inference.REPLACED_LEADER)));
+            }
+        });
         return possible;
+    }
+
+    /** @param fault empty if the broker was fenced through no fault of its own */
+    private boolean mayHaveTruncated(int broker, Optional<Fault> fault, long replaced) {
+        return fault.map(one -> !one.states().equals(Set.of(NodeState.STOPPED)) && !isCovered(one, replaced))
+            .orElseGet(() -> backAfter(broker, replaced).filter(back -> !showsTruncations(broker, replaced, back)).isPresent());
+    }
+
+    private Optional<Long> backAfter(int broker, long replaced) {
+        return Optional.ofNullable(unfenced.getOrDefault(broker, Collections.emptyNavigableSet()).higher(replaced));
     }
 
     /** A leader acknowledges writes with acks=1 until it learns that it has handed over. */
@@ -200,11 +226,12 @@ final class Losses {
     /** A broker follows the new leaders before it is unfenced, so by then it has logged every truncation. */
     private boolean isCovered(Fault fault, long replaced) {
         int broker = fault.nodes().getFirst();
-        Long back = unfenced.getOrDefault(broker, Collections.emptyNavigableSet()).higher(replaced);
-        if (back == null || fault.reason().filter(Losses::losesWrites).isPresent()) {
-            return false;
-        }
-        long from = fault.hasEnded() ? Math.min(back, fault.span().end().earliest()) : replaced;
+        return fault.reason().filter(Losses::losesWrites).isEmpty() && backAfter(broker, replaced).filter(back ->
+            showsTruncations(broker, fault.hasEnded() ? Math.min(back, fault.span().end().earliest()) : replaced, back))
+            .isPresent();
+    }
+
+    private boolean showsTruncations(int broker, long from, long back) {
         return quorum.textLogs().ofNode(broker).stream()
             .anyMatch(log -> log.coverage().covers(Lines.CALLS, from, back - MOMENT_MS)
                 && quorum.textLogs().files().stream().filter(file -> log.files().contains(file.name()))

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.Accounts;
@@ -23,6 +24,7 @@ import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.Loss;
 import kraftaudit.replay.account.nodes.Blame;
 import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.state.Entity;
 
 /** Makes a diagnosis of what only the account knows: messages that a replaced leader lost, and faults of replication. */
@@ -89,7 +91,12 @@ final class AccountDiagnoses {
      * report must not read as if nothing had been lost. All such incidents share one diagnosis.
      */
     private static Optional<Assessment> possibleLoss(List<IncidentAccount> all, Analysis analysis) {
-        List<Loss> losses = all.stream().flatMap(incident -> incident.losses().stream()).filter(Loss::mayHaveCostMessages)
+        // A leader that was fenced through no fault of its own need not be in any incident.
+        Stream<Loss> faultless = Accounts.of(analysis).losses().stream()
+            .filter(loss -> loss.fault().isEmpty() && analysis.times().overlaps(Interval.at(loss.time())));
+        Stream<Loss> ofFaults =
+            all.stream().flatMap(incident -> incident.losses().stream()).filter(loss -> loss.fault().isPresent());
+        List<Loss> losses = Stream.concat(ofFaults, faultless).filter(Loss::mayHaveCostMessages)
             .sorted(Comparator.comparingLong(Loss::time)).toList();
         if (losses.isEmpty()) {
             return Optional.empty();

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  * @param count      of offsets; empty if the files do not show it
  * @param leader     the node under which they were written
  * @param time       when they were discarded, or their leader was replaced
- * @param fault      what had happened to that leader
+ * @param fault      what had happened to that leader; empty if it had no fault of its own
  * @param committed  what a copy that still has them shows to be committed
  */
 public record Loss(Kind kind, boolean isCertain, List<String> partitions, OptionalLong first, OptionalLong count,
@@ -58,9 +58,9 @@ public record Loss(Kind kind, boolean isCertain, List<String> partitions, Option
         return isCertain && (kind == Kind.COMMITTED || kind == Kind.UNREPLICATED);
     }
 
-    /** Whether a failed leader has come back, and no file shows what it discarded then. */
+    /** Whether a replaced leader has come back, and no file shows what it discarded then. */
     public boolean mayHaveCostMessages() {
-        return !isCertain && kind == Kind.UNREPLICATED && fault.filter(one -> !one.span().lasts()).isPresent();
+        return !isCertain && kind == Kind.UNREPLICATED && fault.filter(one -> one.span().lasts()).isEmpty();
     }
 
     /** The nodes under which some losses were written, in ascending order. */
