@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlayedHistoriesTest {
     private static final Path HISTORIES = Path.of("src/test/resources/played-histories.tar.xz");
     private static final Path OVERLAPPING = HISTORIES.resolveSibling("overlapping-histories.tar.xz");
-    private static final Path FROZEN_AND_CUT = HISTORIES.resolveSibling("frozen-leaders-and-a-cut-link.tar.xz");
+    private static final Path MISLEADING = HISTORIES.resolveSibling("misleading-histories.tar.xz");
 
     /** In these, a leader fails while its partitions already take no writes, or a link fails with a node. */
     @Test
@@ -36,30 +36,37 @@ class PlayedHistoriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"3.9.1-9321", "3.9.1-9322"})
     void aPartitionHasNoWorkingLeaderForAsLongAsThatIsFrozen(String name) throws Exception {
-        Scoreboard board = Scorer.score(List.of(Captures.unpacked(FROZEN_AND_CUT).resolve(name)), Logs.SHORT);
+        Scoreboard board = Scorer.score(List.of(Captures.unpacked(MISLEADING).resolve(name)), Logs.SHORT);
         assertEquals(List.of(), board.misses().stream().filter(miss -> miss.contains("orders-")).toList());
     }
 
     /** Node 3 was cut off, which only may have held up the writes, and node 2 was killed 7 s later. */
     @Test
     void aWaitCanHaveBegunWithAnEarlierFault() throws Exception {
-        Scoreboard board = Scorer.score(List.of(Captures.unpacked(FROZEN_AND_CUT).resolve("3.9.1-9329")), Logs.SHORT);
+        Scoreboard board = Scorer.score(List.of(Captures.unpacked(MISLEADING).resolve("3.9.1-9329")), Logs.SHORT);
         assertFalse(board.missed().contains(Scoreboard.Claim.NO_FALSE_FACT), () -> String.join("\n", board.misses()));
     }
 
     /** The link of the active controller was slow, so the healthy broker 13 was fenced. Its clients lost acknowledged writes. */
     @Test
     void aLeaderThatIsFencedThroughNoFaultOfItsOwnLosesMessagesToo() throws Exception {
-        Path copies = Captures.unpacked(FROZEN_AND_CUT).resolve("4.4.0-9309/short");
+        Path copies = Captures.unpacked(MISLEADING).resolve("4.4.0-9309/short");
         String page = Ran.run("incidents", "--details", copies.toString()).flat();
-        assertHas(page, "lost 12 messages that had not been replicated");
+        assertHas(page, "lost 12 messages that had not been replicated", "00:42:18Z Broker 13 was fenced");
         assertFalse(page.contains("orderly") || page.contains("in a restart"), page);
+    }
+
+    /** Controller 2 was killed at 00:35:10, and broker 11 only at 00:35:19. Its partitions were back at 00:36:08. */
+    @Test
+    void theFirstScreenDatesAnOutageLikeItsPageIfTwoNodesWereKilled() throws Exception {
+        assertHas(Ran.run("audit", Captures.unpacked(MISLEADING).resolve("4.4.0-9307/short").toString()).flat(),
+            "00:35:19Z, broker 11 was killed", "the worst of them for 49 s");
     }
 
     /** The only two brokers were cut off from each other at 00:22:23, and the writes to six partitions waited from then on. */
     @Test
     void theFirstScreenDatesACutLinkFromItsStart() throws Exception {
-        assertHas(Ran.run("audit", Captures.unpacked(FROZEN_AND_CUT).resolve("4.4.0-9303/short").toString()).flat(),
+        assertHas(Ran.run("audit", Captures.unpacked(MISLEADING).resolve("4.4.0-9303/short").toString()).flat(),
             "00:22:23Z, brokers 11 and 12 lost contact with each other. 6 partitions");
     }
 

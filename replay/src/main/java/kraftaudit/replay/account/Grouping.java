@@ -208,7 +208,8 @@ final class Grouping {
             .mapToLong(factor -> factor instanceof Factor.FewerVoters(VoterStep change) ? change.time() : told.first())
             .reduce(told.first(), Math::min);
         long last = Math.min(told.last(), group.lastStart + TOGETHER_MS) + NO_BREAK_MS;
-        Set<Integer> nodes = faults.stream().flatMap(fault -> fault.nodes().stream()).collect(Collectors.toSet());
+        Set<Integer> nodes = Stream.concat(faults.stream().flatMap(fault -> fault.nodes().stream()),
+            Loss.leadersOf(group.losses.stream().filter(Loss::costsMessages).toList()).stream()).collect(Collectors.toSet());
         List<Milestone> own = milestones.subMap(told.first(), true, Math.max(told.first(), last), true).values().stream()
             .flatMap(List::stream).filter(one -> one.kind() == Milestone.Kind.ELECTED || nodes.contains(one.node())).toList();
         return new IncidentAccount(span(group), group.time, why.triggers(), why.factors(), impact,

@@ -75,8 +75,10 @@ record Retelling(IncidentAccount account, List<Group> groups, Optional<Blame> ca
     private static Optional<Retelling> of(IncidentAccount account, List<Group> told) {
         List<Integer> culprits =
             Trigger.faults(account.triggers()).stream().flatMap(fault -> fault.nodes().stream()).distinct().sorted().toList();
+        // The rules also blame a node that failed in the same way, where the account has that as a factor.
+        List<Integer> failed = account.faults().stream().flatMap(fault -> fault.nodes().stream()).toList();
         Optional<Blame> cause = told.stream().filter(group -> hasCause(group, account)).map(Group::blame)
-            .filter(blame -> blame.nodes().equals(culprits)).findFirst();
+            .filter(blame -> blame.nodes().containsAll(culprits) && failed.containsAll(blame.nodes())).findFirst();
         List<Group> taken = told.stream().filter(group -> !group.blame().kind().isShown()
                 || cause.filter(group.blame()::equals).isPresent())
             .sorted(Comparator.comparing(group -> !group.blame().kind().isShown())).toList();
