@@ -173,7 +173,8 @@ public final class Tables {
             Column.time("Since", PartitionEntry::began),
             Column.text("Replicas (log end)", PartitionEntry::replicas),
             Column.text("Messages", PartitionEntry::messages)
-                .orderedBy(Comparator.comparingLong(PartitionEntry::messagesAtLeast).thenComparingLong(PartitionEntry::truncated)));
+                .orderedBy(Comparator.comparingLong(PartitionEntry::messagesAtLeast)
+                    .thenComparingLong(PartitionEntry::truncated)));
     }
 
     private static List<Column<ChangeEntry>> changeColumns(Exploration exploration) {
