@@ -212,7 +212,8 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
     /** Whether the longest outage of a topic is over, but another one is not. */
     private boolean hasShorterOngoing(TopicImpact topic, IncidentAccount incident) {
         return !topic.longest().lasts() && TopicOutages.of(explorer.analysis()).of(topic.topic().name()).stream()
-            .map(TopicOutages.Part::spell).anyMatch(spell -> spell.span().lasts() && incident.partitions().contains(spell));
+            .map(TopicOutages.Part::spell).filter(spell -> spell.span().lasts())
+            .anyMatch(spell -> incident.partitions().stream().anyMatch(own -> own == spell));
     }
 
     /** The diagnoses that are not over and name no partition, so that they leave open whether they affect this scope. */

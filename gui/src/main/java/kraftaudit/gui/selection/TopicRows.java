@@ -85,7 +85,8 @@ record TopicRows(Explorer explorer, Scope scope, Story story, Optional<ChangeInd
         index.ifPresent(changes -> {
             changes.addStates(topic, states, explorer.timeline().clock().first());
             // One that no copied record has changed was all along as it is at the end.
-            entity.stream().flatMap(its -> end.orElseThrow().partitions(its).stream())
+            entity.filter(_ -> states.containsValue(List.of())).stream()
+                .flatMap(its -> end.orElseThrow().partitions(its).stream())
                 .filter(partition -> states.containsKey(partition.partition()) && states.get(partition.partition()).isEmpty())
                 .forEach(partition -> states.get(partition.partition()).add(ChangeIndex.state(explorer.timeline().clock().first(),
                     end.orElseThrow().certain(partition, Partitions.LEADER), end.orElseThrow()

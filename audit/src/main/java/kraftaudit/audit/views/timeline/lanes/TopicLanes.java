@@ -5,8 +5,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
@@ -101,7 +103,7 @@ public final class TopicLanes {
     private SpanFigure figure(String subject, List<TopicOutages.Part> parts, Span span, List<Span> longest) {
         PartitionSpell worst = parts.stream().map(TopicOutages.Part::spell).min(Comparator.comparing(PartitionSpell::state))
             .orElseThrow();
-        long partitions = parts.stream().flatMap(part -> part.partitions().stream()).distinct().count();
+        long partitions = TopicOutages.Part.count(parts);
         String count = Names.count(partitions, "partition");
         String what = worst.isCertain() ? "no writes" : "perhaps no writes";
         String acks = parts.stream().allMatch(part -> part.spell().state().stopsAllClients()) ? "" : " with acks=all";
@@ -127,17 +129,20 @@ public final class TopicLanes {
      */
     public int[] worstFirst(String topic, int count, Interval time) {
         List<TopicOutages.Part> parts = outages.of(topic);
-        long[] lengths = new long[Math.max(count,
-            parts.stream().flatMap(part -> part.partitions().stream()).mapToInt(Entity::partition).max().orElse(-1) + 1)];
+        long[] lengths = new long[Math.max(count, parts.stream().flatMapToInt(TopicOutages.Part::numbers).max().orElse(-1) + 1)];
         for (TopicOutages.Part part : parts) {
             Span span = part.spell().span();
             if (!part.spell().isRoutine() && span.possible().overlaps(time)) {
                 long harm = harm(part.spell(), bars.filesEnd());
-                part.partitions().forEach(partition -> lengths[partition.partition()] += harm);
+                part.numbers().forEach(number -> lengths[number] += harm);
             }
         }
-        return IntStream.range(0, lengths.length).boxed().sorted(Comparator.comparingLong(number -> -lengths[number]))
-            .mapToInt(Integer::intValue).toArray();
+        // Thousands of partitions share each length, so grouping them is much quicker than sorting them.
+        NavigableMap<Long, IntStream.Builder> byLength = new TreeMap<>();
+        for (int number = 0; number < lengths.length; number++) {
+            byLength.computeIfAbsent(lengths[number], _ -> IntStream.builder()).add(number);
+        }
+        return byLength.reversed().values().stream().flatMapToInt(IntStream.Builder::build).toArray();
     }
 
     /** For ranking partitions: how long a spell certainly lasted, and twice that if it stopped all clients. */

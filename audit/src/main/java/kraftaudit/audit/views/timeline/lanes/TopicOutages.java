@@ -1,11 +1,13 @@
 package kraftaudit.audit.views.timeline.lanes;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.replay.account.Account;
@@ -16,7 +18,36 @@ import kraftaudit.replay.state.Entity;
 /** The spells of the account by topic. Worked out once, because an incident can have hundreds of thousands of partitions. */
 public final class TopicOutages {
     /** The share of one topic in a spell. */
-    public record Part(PartitionSpell spell, List<Entity> partitions) {
+    public static final class Part {
+        private final PartitionSpell spell;
+        private final List<Entity> partitions;
+        /** Counting and ranking need only these, and reading each of many partitions from memory takes long. */
+        private final int[] numbers;
+
+        private Part(PartitionSpell spell, List<Entity> partitions) {
+            this.spell = spell;
+            this.partitions = partitions;
+            numbers = partitions.stream().mapToInt(Entity::partition).toArray();
+        }
+
+        public PartitionSpell spell() {
+            return spell;
+        }
+
+        public List<Entity> partitions() {
+            return partitions;
+        }
+
+        IntStream numbers() {
+            return Arrays.stream(numbers);
+        }
+
+        /** How many different partitions some parts have. */
+        static long count(List<Part> parts) {
+            return parts.stream().collect(Collectors.groupingBy(part -> part.partitions.getFirst().topic())).values().stream()
+                .map(ofTopic -> ofTopic.stream().flatMapToInt(Part::numbers).sorted().toArray())
+                .mapToLong(all -> IntStream.range(0, all.length).filter(i -> i == 0 || all[i] != all[i - 1]).count()).sum();
+        }
     }
 
     private final Map<String, List<Part>> byTopic = new HashMap<>();
