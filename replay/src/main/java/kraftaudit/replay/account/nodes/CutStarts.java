@@ -43,8 +43,13 @@ public record CutStarts(List<KafkaProcess> ended) implements Missing {
 
     private static boolean isCutLike(KafkaProcess process, KafkaProcess latest) {
         long shorter = Math.min(lived(process), lived(latest));
-        return process.startup().isPresent() && process.ending().filter(ending -> !ending.isFailure()).isPresent()
+        return process.startup().isPresent() && process.ending().filter(CutStarts::mayBeFromOutside).isPresent()
             && Math.max(lived(process), lived(latest)) <= shorter + Math.max(shorter, QUIET_MS);
+    }
+
+    /** A start that fails shuts down too, and a filter can have removed its error. Only a signal shows that it was told to. */
+    private static boolean mayBeFromOutside(Ending ending) {
+        return !ending.isFailure() && (!ending.isLogged() || ending.stated().isPresent());
     }
 
     private static long lived(KafkaProcess process) {
