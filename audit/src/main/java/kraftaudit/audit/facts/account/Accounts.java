@@ -125,7 +125,9 @@ public final class Accounts {
     /** The cause of an incident, if that is the replication between brokers, and nothing else went wrong. */
     public static Optional<Fault> ofReplication(IncidentAccount incident) {
         boolean isOnlyCause = incident.faults().size() == 1 && !incident.triggers().isEmpty() && !incident.impact().isEmpty();
-        return incident.faults().stream().filter(fault -> isOnlyCause && fault.isOfReplication()).findFirst();
+        return incident.faults().stream().filter(fault -> isOnlyCause && fault.isOfReplication())
+            // While a single link is still down, the present state of its brokers says more.
+            .filter(fault -> !fault.isOfLink() || !fault.span().lasts()).findFirst();
     }
 
     /** Whether the records alone name a follower for what the account knows to be a fault of replication. */
