@@ -15,10 +15,10 @@ public final class CommandLineAdvice {
             case Advice.Plain(String text) -> text;
             case Advice.SeeAudit audit -> words(audit);
             case Advice.Input input -> words(input);
-            case Advice.Collect.IF_DISK_EXISTS ->
-                "If its disk still exists, copy it with `kraft-audit collect` instead, which dates the copy.";
-            case Advice.Collect.IF_STILL_DOWN ->
-                "Add its later files, or if it has been down since, copy it with `kraft-audit collect`, which dates the copy.";
+            case Advice.Collect.IF_DISK_EXISTS -> "If its disk still exists, copy it with `kraft-audit collect` instead, which "
+                + "dates the copy.";
+            case Advice.Collect.IF_STILL_DOWN -> "Add its later files, or if it has been down since, copy it with "
+                + "`kraft-audit collect`, which dates the copy.";
             case Advice.AuditWithIdentity(List<Integer> controllers) -> "Copy " + Names.controllers(controllers)
                 + " with meta.properties, and run `kraft-audit audit`.";
             case Advice.PlanVoters(List<Integer> voters) -> "For the steps to those voters, run `kraft-audit plan --voters "
