@@ -80,7 +80,10 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
             Stream.concat(byName.keySet().stream(), spells.keySet().stream()).forEach(name -> entries.computeIfAbsent(name,
                 _ -> entry(name, Optional.empty(), byName.getOrDefault(name, List.of()), spells, truncated)));
         }
-        return worstFirst(entries.values());
+        // A diagnosis that is not over has ranked its own partitions, for example by the messages that they lost.
+        boolean isRanked =
+            story.diagnosis().filter(its -> its.urgency() != Urgency.OVER && !its.partitions().isEmpty()).isPresent();
+        return isRanked ? List.copyOf(entries.values()) : worstFirst(entries.values());
     }
 
     private List<PartitionEntry> worstFirst(Collection<PartitionEntry> entries) {
