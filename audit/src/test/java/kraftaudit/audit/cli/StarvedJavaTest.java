@@ -22,7 +22,8 @@ class StarvedJavaTest {
             "--into", folder.resolve("evidence").toString(), "--follow", folder.resolve("missing").toString())
             .redirectErrorStream(true).start();
         String said = new String(collector.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(said.contains("OutOfMemoryError"), said);
+        // Java reports an InternalError instead if the room runs out while it links a method handle.
+        assertTrue(said.contains("OutOfMemoryError") || said.contains("InternalError"), said);
         assertFalse(Set.of(ExitCode.NOTHING, ExitCode.FINDINGS).contains(collector.waitFor()), said);
     }
 }
