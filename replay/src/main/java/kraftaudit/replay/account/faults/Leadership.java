@@ -19,6 +19,8 @@ import kraftaudit.replay.account.nodes.Term;
 public final class Leadership {
     /** Followers give up a silent leader after two seconds, and it resigns a second later. This adds some slack. */
     public static final long PATIENCE_MS = 5_000;
+    /** A new leader starts its timeouts when it has loaded the log, which is a little after its election. */
+    private static final long ACTIVATION_MS = 2_000;
 
     private final NavigableMap<Long, Term> terms = new TreeMap<>();
     private final NavigableMap<Long, VoterStep> voters = new TreeMap<>();
@@ -85,7 +87,7 @@ public final class Leadership {
     public long before(long noticed, long timeout) {
         long earliest = noticed - timeout;
         for (Map.Entry<Long, Long> gap : unsteady.headMap(noticed, true).reversed().entrySet()) {
-            if (gap.getValue() < earliest) {
+            if (gap.getValue() + ACTIVATION_MS < earliest) {
                 break;
             }
             earliest = Math.min(earliest, gap.getKey() - timeout);

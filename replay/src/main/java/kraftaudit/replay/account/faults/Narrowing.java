@@ -58,7 +58,8 @@ final class Narrowing {
             return known;
         }
         When from = known.span().from();
-        if (!later.isEmpty()) {
+        // If the others missed it only after it was certainly gone, they say nothing about the start.
+        if (!later.isEmpty() && Suspect.start(later).overlaps(from)) {
             When missed = Suspect.start(later);
             from = from.notAfter(missed.latest()).notBefore(missed.earliest());
         }
