@@ -86,7 +86,7 @@ public final class Absences {
             return Stream.of(absence);
         }
         long removed = retired.get(absence.node());
-        return removed < absence.from() ? Stream.empty() : Stream.of(absence.until(OptionalLong.of(removed)));
+        return removed <= absence.from() ? Stream.empty() : Stream.of(absence.until(OptionalLong.of(removed)));
     }
 
     /** When each retired controller was removed from the voters. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.textlog.FailedCalls;
 import kraftaudit.replay.textlog.FailedCalls.Purpose;
+import kraftaudit.replay.textlog.LogCoverage.Lines;
 import kraftaudit.replay.textlog.NodeLog;
 
 /**
@@ -42,6 +43,10 @@ final class Contacts {
 
         boolean isToController() {
             return failed.purpose() != Purpose.REPLICATION;
+        }
+
+        boolean showsStart() {
+            return log.coverage().covers(Lines.CALLS, failed.first().millis() - REPEATED_WITHIN_MS, failed.first().millis());
         }
 
         boolean goesOnAt(long time) {
@@ -318,9 +323,9 @@ final class Contacts {
             .filter(failed -> failed.peer() == node && !failed.timedOut());
     }
 
-    /** Connections to a node that began to fail right after its last sign of life. */
+    /** Connections to a node that began to fail right after its last sign of life, and not just after a gap in the caller's log. */
     Optional<FailedCalls> refusals(int node, long lastSign) {
-        return refusals(node, all.stream()).filter(failed -> failed.last().millis() > lastSign + WAKING_MS)
+        return refusals(node, all.stream().filter(Call::showsStart)).filter(failed -> failed.last().millis() > lastSign + WAKING_MS)
             .filter(failed -> Math.abs(failed.first().millis() - lastSign) <= REPEATED_WITHIN_MS).findFirst();
     }
 
