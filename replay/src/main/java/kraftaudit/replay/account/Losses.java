@@ -7,16 +7,19 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.replay.account.ReplacedLeaders.Replaced;
 import kraftaudit.replay.account.facts.Evidence;
 import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.Inference;
@@ -32,7 +35,7 @@ import kraftaudit.replay.health.Dependencies;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.state.Entity;
-import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.PartitionState;
 import kraftaudit.replay.textlog.Field;
 import kraftaudit.replay.textlog.LogCoverage.Lines;
 import kraftaudit.replay.textlog.LogLine;
@@ -53,11 +56,6 @@ final class Losses {
     private final Account.Replayed replayed;
     private final FaultIndex faults;
     private final Map<Integer, NavigableSet<Long>> unfenced = new HashMap<>();
-    /** When each partition that was truncated had been taken from a leader. */
-    private final Map<Led, NavigableSet<Long>> deposed = new HashMap<>();
-
-    private record Led(String partition, int broker) {
-    }
 
     Losses(QuorumEvidence quorum, Account.Replayed replayed, FaultIndex faults) {
         this.quorum = quorum;
@@ -72,37 +70,21 @@ final class Losses {
             replayed.health().dependencies().relieved().stream().filter(Dependencies.Share::led).toList();
         List<Loss> certain = new ArrayList<>(replayed.counted());
         List<Cut> cuts = Faults.dated(quorum.textLogs()).stream().flatMap(Losses::cuts).toList();
-        Set<String> truncated = cuts.stream().map(Cut::partition).collect(Collectors.toSet());
-        if (!cuts.isEmpty()) {
-            noteLeaders(replaced, truncated);
-        }
-        FencedLeaders fenced = new FencedLeaders(replaced, truncated);
+        ReplacedLeaders leaders =
+            new ReplacedLeaders(replayed.health().dependencies(), cuts.stream().map(Cut::partition).collect(Collectors.toSet()));
         Set<String> counted = certain.stream().flatMap(loss -> loss.partitions().stream()).collect(Collectors.toSet());
         Map<List<Object>, List<Cut>> byStart = new LinkedHashMap<>();
         cuts.forEach(cut -> byStart.computeIfAbsent(List.of(cut.partition(), cut.offset()), _ -> new ArrayList<>()).add(cut));
-        byStart.values().stream().map(same -> logged(same, fenced))
+        byStart.values().stream().map(same -> logged(same, leaders))
             .filter(loss -> loss.kind() != Loss.Kind.COMMITTED || !counted.containsAll(loss.partitions())).forEach(certain::add);
         return Stream.of(certain, possible(replaced, certain), unclean(certain), handedOver()).flatMap(List::stream)
             .sorted(Loss.WORST_FIRST).toList();
     }
 
-    private void noteLeaders(List<Dependencies.Share> replaced, Set<String> truncated) {
-        BiConsumer<Led, Origin> note = (led, at) -> {
-            if (truncated.contains(led.partition())) {
-                deposed.computeIfAbsent(led, _ -> new TreeSet<>()).add(at.timestamp());
-            }
-        };
-        replaced.forEach(share -> note.accept(new Led(share.partition().name(), share.broker()), share.relief().orElseThrow()));
-        for (Dependencies.Handover handover : replayed.health().dependencies().handovers()) {
-            handover.partitions().forEach(partition -> note.accept(new Led(partition.name(), handover.broker()), handover.at()));
-        }
-    }
-
-    /** Whether the node of a fault lost the lead of a partition through it, and by a time. */
-    private boolean led(Fault fault, String partition, long by) {
-        Long replaced = deposed.getOrDefault(new Led(partition, fault.nodes().getFirst()), Collections.emptyNavigableSet())
-            .floor(by + MOMENT_MS);
-        return !fault.isOfLink() && replaced != null && replaced >= fault.span().core().first() - MOMENT_MS;
+    /** How the node of a fault lost the lead of a truncated partition through it. */
+    private static Optional<Replaced> lead(Fault fault, Cut cut, ReplacedLeaders leaders) {
+        return leaders.of(cut.partition(), new Interval(fault.span().core().first() - MOMENT_MS, cut.time() + MOMENT_MS))
+            .filter(leader -> fault.isOf(leader.broker())).findFirst();
     }
 
     /** @param isCommitted whether the offsets were below the replica's high watermark */
@@ -121,40 +103,35 @@ final class Losses {
     }
 
     /** Several replicas can drop the same offsets, and the former leader has the most of them. */
-    private Loss logged(List<Cut> same, FencedLeaders fenced) {
+    private Loss logged(List<Cut> same, ReplacedLeaders leaders) {
         Cut cut = same.stream().max(Comparator.comparing(Cut::isCommitted).thenComparingLong(Cut::count)).orElseThrow();
         Interval before = new Interval(cut.time() - SAME_FAULT_MS, cut.time());
         Optional<Fault> own = faults.last(cut.broker(), before);
+        Predicate<Fault> led = fault -> lead(fault, cut, leaders).isPresent();
         // A follower can be ahead of the replica that takes over from a failed leader.
-        Optional<Fault> ofLeader = own.filter(fault -> led(fault, cut.partition(), cut.time()))
-            .or(() -> faults.during(before).filter(fault -> led(fault, cut.partition(), cut.time())).reduce((_, later) -> later));
-        List<Dependencies.Share> replaced = fenced.of(cut.partition(), new Interval(before.first(), cut.time() + MOMENT_MS));
-        if (ofLeader.isEmpty() && own.isEmpty() && !replaced.isEmpty() && !cut.isCommitted()) {
-            return new Loss(Loss.Kind.UNREPLICATED, true, List.of(cut.partition()), OptionalLong.of(cut.offset()),
-                OptionalLong.of(cut.count()), OptionalInt.of(replaced.getFirst().broker()), When.by(cut.time()), cut.time(),
-                Optional.empty(), Evidence.logged(cut.line()));
-        }
+        Optional<Fault> ofLeader = own.filter(led).or(() -> faults.during(before).filter(led).reduce((_, later) -> later));
         Optional<Fault> fault = ofLeader.or(() -> own);
-        boolean isRoutine =
-            fault.filter(one -> !one.mayBeOrderly()).isEmpty() && (cut.count() < Loss.UNDER_WAY || ofLeader.isEmpty());
+        Optional<Replaced> writer = (fault.isPresent() ? ofLeader.flatMap(one -> lead(one, cut, leaders))
+            : leaders.of(cut.partition(), before.with(Interval.at(cut.time() + MOMENT_MS)))
+                .filter(leader -> leader.fenced().isPresent()).findFirst())
+            .filter(_ -> !cut.isCommitted());
+        boolean isRoutine = fault.map(one -> one.mayBeOrderly() && (cut.count() < Loss.UNDER_WAY || ofLeader.isEmpty()))
+            .orElse(writer.isEmpty());
         Loss.Kind kind = cut.isCommitted() ? Loss.Kind.COMMITTED : isRoutine ? Loss.Kind.HANDED_OVER : Loss.Kind.UNREPLICATED;
-        Optional<Fault> writer = ofLeader.filter(_ -> kind != Loss.Kind.COMMITTED);
-        When written = writer.map(one -> one.mayBeOrderly() ? When.by(one.span().from().latest())
-            : written(one, fenced.last(cut.partition(), one.nodes().getFirst(), cut.time() + MOMENT_MS), cut.time()))
-            .orElse(When.by(cut.time()));
+        When written = writer.flatMap(leader -> ofLeader.map(one -> one.mayBeOrderly() ? When.by(one.span().from().latest())
+            : written(one, leader.fenced().stream().toList(), cut.time()))).orElse(When.by(cut.time()));
         return new Loss(kind, true, List.of(cut.partition()), OptionalLong.of(cut.offset()), OptionalLong.of(cut.count()),
-            writer.stream().mapToInt(one -> one.nodes().getFirst()).findFirst(), written, cut.time(), fault,
-            Evidence.logged(cut.line()));
+            writer.stream().mapToInt(Replaced::broker).findFirst(), written, cut.time(), fault, Evidence.logged(cut.line()));
     }
 
     /**
      * A leader that is cut off goes on accepting writes until it learns that it was replaced. If a replica in its ISR had failed
      * before, that one lacks earlier writes too, and can be its successor.
      */
-    private When written(Fault fault, Optional<Dependencies.Share> lead, long discarded) {
+    private When written(Fault fault, List<PartitionState> led, long discarded) {
         When from = fault.span().from();
         long unreplicated = faults.during(Interval.at(from.latest()))
-            .filter(other -> lead.isPresent() && other.nodes().stream().allMatch(lead.get().before()::isInSync))
+            .filter(other -> led.stream().anyMatch(partition -> other.nodes().stream().allMatch(partition::isInSync)))
             .mapToLong(other -> other.span().from().earliest()).reduce(from.earliest(), Math::min);
         return new When(unreplicated - MOMENT_MS,
             Math.min(discarded, fault.hasEnded() ? from.latest() : fault.span().end().latest()));
@@ -166,18 +143,22 @@ final class Losses {
         Map<Replacement, List<Dependencies.Share>> byTime = replaced.stream()
             .collect(Collectors.groupingBy(share -> new Replacement(share.broker(), share.relief().orElseThrow().timestamp(),
                 share.before().replicaCount() != 1), LinkedHashMap::new, Collectors.toList()));
-        Map<Optional<Fault>, Set<String>> known = certain.stream().collect(
-            Collectors.groupingBy(Loss::fault, Collectors.flatMapping(loss -> loss.partitions().stream(), Collectors.toSet())));
+        Map<Optional<Fault>, NavigableMap<Long, List<Loss>>> known = certain.stream()
+            .collect(Collectors.groupingBy(Loss::fault, Collectors.groupingBy(Loss::time, TreeMap::new, Collectors.toList())));
         List<Loss> possible = new ArrayList<>();
         byTime.forEach((at, shares) -> {
             Optional<Fault> fault = faults.last(at.broker(), new Interval(at.time() - MOMENT_MS, at.time()));
             boolean isOpen = at.hadSuccessor() ? mayHaveTruncated(at.broker(), fault, at.time())
                 : fault.flatMap(Fault::reason).filter(Losses::losesWrites).isPresent();
-            Set<String> told = known.getOrDefault(fault, Set.of());
+            NavigableMap<Long, List<Loss>> same = known.getOrDefault(fault, Collections.emptyNavigableMap());
+            // Without a fault, only its time ties a loss to a change of leader.
+            Set<String> told = (fault.isPresent() ? same : same.subMap(at.time() - MOMENT_MS, at.time() + SAME_FAULT_MS)).values()
+                .stream().flatMap(List::stream).flatMap(loss -> loss.partitions().stream()).collect(Collectors.toSet());
             List<String> names = !isOpen ? List.of() : shares.stream().map(share -> share.partition().name())
                 .filter(name -> (!at.hadSuccessor() || !isOfKafka(name)) && !told.contains(name)).toList();
             if (!names.isEmpty()) {
-                When written = fault.map(one -> at.hadSuccessor() ? written(one, Optional.of(shares.getFirst()), When.NEVER)
+                When written = fault.map(one -> at.hadSuccessor()
+                    ? written(one, shares.stream().map(Dependencies.Share::before).toList(), When.NEVER)
                     : When.by(one.span().from().latest()))
                     .orElseGet(() -> When.by(backAfter(at.broker(), at.time()).orElseThrow()));
                 possible.add(new Loss(at.hadSuccessor() ? Loss.Kind.UNREPLICATED : Loss.Kind.COMMITTED, false, names,
