@@ -20,61 +20,77 @@ import kraftaudit.replay.state.Entity;
  * that is down neither refuses a write nor lets it wait.
  */
 final class Overlaps {
+    private final Map<PartitionSpell, Set<Entity>> members = new IdentityHashMap<>();
+
+    /** A spell for the partitions that it shares with another one, and for the others. Either can have none. */
+    private record Split(PartitionSpell shared, PartitionSpell others) {
+    }
+
     private Overlaps() {
     }
 
-    /** @param spells in the order of time, like the result */
     static List<PartitionSpell> trimmed(List<PartitionSpell> spells) {
+        Overlaps overlaps = new Overlaps();
+        return overlaps.afterDoubts(overlaps.afterFailures(overlaps.interruptedByDownLeaders(spells)));
+    }
+
+    private Split split(PartitionSpell spell, PartitionSpell other) {
+        Set<Entity> ofOther = members.computeIfAbsent(other, _ -> new HashSet<>(other.partitions()));
+        Map<Boolean, List<Entity>> isShared = spell.partitions().stream().collect(Collectors.partitioningBy(ofOther::contains));
+        return new Split(spell.of(isShared.get(true)), spell.of(isShared.get(false)));
+    }
+
+    private static List<PartitionSpell> inOrder(List<PartitionSpell> spells) {
+        return spells.stream().filter(spell -> !spell.partitions().isEmpty())
+            .sorted(Comparator.comparingLong(spell -> spell.span().from().latest())).toList();
+    }
+
+    /** @param spells in the order of time */
+    private List<PartitionSpell> afterFailures(List<PartitionSpell> spells) {
         List<PartitionSpell> trimmed = new ArrayList<>();
         List<PartitionSpell> open = new ArrayList<>();
-        Map<PartitionSpell, Set<Entity>> members = new IdentityHashMap<>();
-        for (PartitionSpell next : interruptedByDownLeaders(spells)) {
+        for (PartitionSpell next : spells) {
             long start = next.span().from().latest();
             open.removeIf(earlier -> earlier.span().end().earliest() <= start);
-            List<Entity> rest = next.partitions();
+            PartitionSpell rest = next;
             for (PartitionSpell earlier : next.state() == PartitionSpell.State.WAITS ? open : List.<PartitionSpell>of()) {
-                Set<Entity> failing = members.computeIfAbsent(earlier, spell -> new HashSet<>(spell.partitions()));
-                Map<Boolean, List<Entity>> isFailing = rest.stream().collect(Collectors.partitioningBy(failing::contains));
-                rest = isFailing.get(false);
-                if (!isFailing.get(true).isEmpty() && next.span().end().earliest() > earlier.span().end().latest()) {
-                    trimmed.add(next.of(isFailing.get(true)).during(next.span().beginning(earlier.span().end())));
+                Split failing = split(rest, earlier);
+                rest = failing.others();
+                if (next.span().end().earliest() > earlier.span().end().latest()) {
+                    trimmed.add(failing.shared().during(next.span().beginning(earlier.span().end())));
                 }
             }
-            if (!rest.isEmpty()) {
-                trimmed.add(rest.size() == next.partitions().size() ? next : next.of(rest));
-            }
+            trimmed.add(rest);
             if (next.isCertain()) {
                 open.add(next);
             }
         }
-        trimmed.sort(Comparator.comparingLong(spell -> spell.span().from().latest()));
-        return afterDoubts(trimmed);
+        return inOrder(trimmed);
     }
 
     /** Writes that certainly waited from some time on can have waited earlier, if it is open whether they worked until then. */
-    private static List<PartitionSpell> afterDoubts(List<PartitionSpell> spells) {
+    private List<PartitionSpell> afterDoubts(List<PartitionSpell> spells) {
         TimeIndex<PartitionSpell> doubts = new TimeIndex<>();
         spells.stream().filter(spell -> !spell.isCertain()).forEach(spell -> doubts.add(spell, spell.span().core()));
         List<PartitionSpell> all = new ArrayList<>();
         for (PartitionSpell spell : spells) {
             When from = spell.span().from();
-            List<Entity> rest = spell.partitions();
+            PartitionSpell rest = spell;
             boolean waits = spell.isCertain() && spell.state() == PartitionSpell.State.WAITS;
             for (PartitionSpell doubt : waits ? doubts.near(Interval.at(from.earliest())).toList() : List.<PartitionSpell>of()) {
                 if (doubt.span().from().latest() < from.earliest() && doubt.span().holdsAt(from.earliest())) {
-                    Set<Entity> open = new HashSet<>(doubt.partitions());
-                    Map<Boolean, List<Entity>> isOpen = rest.stream().collect(Collectors.partitioningBy(open::contains));
-                    rest = isOpen.get(false);
+                    Split open = split(rest, doubt);
+                    rest = open.others();
                     When earlier = new When(doubt.span().from().earliest(), from.latest());
-                    all.add(spell.of(isOpen.get(true)).during(spell.span().beginning(earlier)));
+                    all.add(open.shared().during(spell.span().beginning(earlier)));
                 }
             }
-            all.add(rest.size() == spell.partitions().size() ? spell : spell.of(rest));
+            all.add(rest);
         }
-        return all.stream().filter(spell -> !spell.partitions().isEmpty()).toList();
+        return inOrder(all);
     }
 
-    private static List<PartitionSpell> interruptedByDownLeaders(List<PartitionSpell> spells) {
+    private List<PartitionSpell> interruptedByDownLeaders(List<PartitionSpell> spells) {
         TimeIndex<PartitionSpell> down = new TimeIndex<>();
         spells.stream().filter(spell -> spell.isCertain() && spell.state() == PartitionSpell.State.LEADER_DOWN)
             .forEach(spell -> down.add(spell, spell.span().core()));
@@ -88,21 +104,19 @@ final class Overlaps {
             }
             all.addAll(parts);
         }
-        all.sort(Comparator.comparingLong(spell -> spell.span().from().latest()));
-        return all;
+        return inOrder(all);
     }
 
     /** What is left of a spell before and after a worse one, and for the other partitions. */
-    private static List<PartitionSpell> without(PartitionSpell spell, PartitionSpell worse) {
+    private List<PartitionSpell> without(PartitionSpell spell, PartitionSpell worse) {
         Span span = spell.span();
         Span hole = worse.span();
         if (Math.max(span.from().latest(), hole.from().latest()) >= Math.min(span.end().earliest(), hole.end().earliest())) {
             return List.of(spell);
         }
-        Set<Entity> struck = new HashSet<>(worse.partitions());
-        Map<Boolean, List<Entity>> isStruck = spell.partitions().stream().collect(Collectors.partitioningBy(struck::contains));
-        PartitionSpell own = spell.of(isStruck.get(true));
-        List<PartitionSpell> parts = new ArrayList<>(List.of(spell.of(isStruck.get(false))));
+        Split struck = split(spell, worse);
+        PartitionSpell own = struck.shared();
+        List<PartitionSpell> parts = new ArrayList<>(List.of(struck.others()));
         if (span.from().latest() < hole.from().earliest()) {
             parts.add(own.interruptedAt(hole.from()));
         }

@@ -23,19 +23,6 @@ public record Fault(List<Integer> nodes, Set<NodeState> states, Optional<CauseKi
         states = Collections.unmodifiableSet(EnumSet.copyOf(states));
     }
 
-    @Override
-    public boolean equals(Object other) {
-        return this == other || other instanceof Fault that && span.equals(that.span) && nodes.equals(that.nodes)
-            && states.equals(that.states) && reason.equals(that.reason) && reach.equals(that.reach)
-            && evidence.equals(that.evidence) && back.equals(that.back);
-    }
-
-    /** Thousands of spells share a fault, and the hash of all its parts would be worked out for each of them. */
-    @Override
-    public int hashCode() {
-        return 31 * Long.hashCode(span.from().latest()) + nodes.hashCode();
-    }
-
     /**
      * @param controllers those with which it lost contact
      * @param brokers     those with which replication failed
