@@ -20,6 +20,7 @@ import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.faults.Leadership;
 import kraftaudit.replay.account.faults.Timeouts;
 import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.Term;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Dependencies;
 import kraftaudit.replay.health.Episode;
@@ -85,18 +86,6 @@ final class PartitionSpells {
     private record Role(Optional<Long> relief, boolean isDrop, boolean led, boolean hasPartner, Optional<Long> tookOver) {
         Optional<When> relieved() {
             return relief.map(PartitionSpells::effect);
-        }
-
-        /** The methods that Java generates for a record are slow until its optimizing compiler has seen them. */
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Role that && isDrop == that.isDrop && led == that.led && hasPartner == that.hasPartner
-                && relief.equals(that.relief) && tookOver.equals(that.tookOver);
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * relief.hashCode() + tookOver.hashCode() + (led ? 1 : 0);
         }
     }
 
@@ -183,12 +172,19 @@ final class PartitionSpells {
         Optional<Span> unreplicated = fault.reach().replication().filter(_ -> waited)
             .map(replication -> new Span(replication.from(), until)).filter(time -> time.atLeast(filesEnd) > EFFECT_MS);
         if (unreplicated.isPresent()) {
-            return Optional.of(new Kind(PartitionSpell.State.WAITS, true, unreplicated.get()));
+            return Optional.of(new Kind(PartitionSpell.State.WAITS, role.relief().isPresent() || !outlastsLag(unreplicated.get()),
+                unreplicated.get()));
         }
         boolean mayBeUnreachable =
             !fault.isOfLink() && (role.relief().isPresent() || fault.isDown() || !fault.reach().controllers().isEmpty());
         return Optional.of(new Kind(state, false, new Span(span.from(), until)))
             .filter(_ -> mayBeUnreachable && (!fault.mayBeOrderly() || !recorded.isCalm(span.core())));
+    }
+
+    /** If a follower stays in the ISR for longer than it may lag, the partition was idle, or its replication still worked. */
+    private boolean outlastsLag(Span span) {
+        long end = Math.min(span.end().earliest(), leadership.at(When.NEVER).map(Term::last).orElse(When.LONG_AGO));
+        return leadership.before(end, timeouts.lag().most() * 3 / 2 + SLACK_MS) > span.from().latest();
     }
 
     /** A follower is dropped once it has been behind for a time, so an earlier start of its fault did not yet hold up writes. */
