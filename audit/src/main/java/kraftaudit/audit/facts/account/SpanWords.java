@@ -70,7 +70,7 @@ public final class SpanWords {
         if (!When.isKnown(most) || !When.isKnown(span.end().latest())) {
             return least < 1000 ? "an unknown time" : "at least " + Times.lasted(least);
         }
-        if (most - least <= 2 * EXACT_MS && least >= most / 2) {
+        if (most - least <= Math.clamp(least / 5, EXACT_MS, 2 * EXACT_MS) && least >= most / 2) {
             return (most - least > EXACT_MS ? "about " : "") + Times.lasted((least + most) / 2);
         }
         return least < 1000 ? "up to " + Times.lasted(most) : Times.lasted(least) + " to " + Times.lasted(most);

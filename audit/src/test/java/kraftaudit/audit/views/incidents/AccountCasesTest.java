@@ -161,8 +161,8 @@ class AccountCasesTest {
     @Test
     void anIncidentBeforeASecondLogIsOnlyListedForTheFirst() {
         String[] clusters = Ran.run("incidents", folder("incident-listed-in-both-logs")).flat().split("Cluster enI");
-        assertTrue(clusters[1].matches(".*committed nothing for about 1[45] s.*"), clusters[1]);
-        assertFalse(clusters[2].matches(".*(committed nothing|no working leader) for (about )?1[45] s.*"), clusters[2]);
+        assertTrue(clusters[1].matches(".*committed nothing for 1[34] s to 1[5-8] s.*"), clusters[1]);
+        assertFalse(clusters[2].matches(".*(committed nothing|no working leader) for (about )?1[3-5] s.*"), clusters[2]);
     }
 
     /** Node 1 was cut off from the other brokers, and dropped the healthy broker 3 from an ISR. */
