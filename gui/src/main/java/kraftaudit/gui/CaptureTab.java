@@ -175,6 +175,7 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
         forget();
         view.set(Optional.empty());
         with.ifPresent(saved -> services = services.asking(asked(saved.question(), services.verdict())));
+        statements = statements.stream().map(Statement::forOtherCopies).toList();
         Loading next = new Loading(paths, services, with.isEmpty() && resumed.isEmpty(), statements);
         VBox box = next.shown("Loading " + getText(), this::cancel);
         box.setId("loading");
@@ -274,7 +275,6 @@ final class CaptureTab extends Tab implements SheetHost.Tab {
 
     private void show(Loading.Loaded result) {
         loaded = Optional.of(result);
-        statements = statements.stream().map(Statement::forOtherCopies).toList();
         if (resumed.isPresent()) {
             if (!resumed.get().isAbout(result)) {
                 dropResumed("they were about other copies");

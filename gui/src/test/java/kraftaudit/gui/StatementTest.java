@@ -38,9 +38,9 @@ class StatementTest {
     @Test
     void aStatementAboutAnUndatedChangeIsListedButNotAppliedAfterAnotherLoad() {
         List<Acceptable> undated = List.of(new Acceptable(ELECTION.id(), -1));
-        List<Statement> made = Statement.updated(List.of(), REASONS, undated);
+        List<Statement> made = Statement.updated(List.of(), REASONS, undated).stream().map(Statement::forOtherCopies).toList();
         assertEquals(Map.of(), Statement.applied(made, REASONS, undated));
-        List<Statement> kept = Statement.updated(made.stream().map(Statement::forOtherCopies).toList(), Map.of(), undated);
+        List<Statement> kept = Statement.updated(made, Map.of(), undated);
         assertEquals(List.copyOf(REASONS.values()), kept.stream().map(Statement::reason).toList());
     }
 }

@@ -41,8 +41,7 @@ public record Statement(String id, String reason, List<Long> times) {
     public static Map<String, String> applied(List<Statement> earlier, Map<String, String> given, List<Acceptable> shown) {
         Map<String, String> reasons = new HashMap<>(given);
         earlier.forEach(statement -> reasons.remove(statement.id));
-        earlier.stream().filter(statement -> statement.forOtherCopies().fits(shown))
-            .forEach(fit -> reasons.put(fit.id, fit.reason));
+        earlier.stream().filter(statement -> statement.fits(shown)).forEach(fit -> reasons.put(fit.id, fit.reason));
         return reasons;
     }
 
