@@ -80,18 +80,17 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
             Stream.concat(byName.keySet().stream(), spells.keySet().stream()).forEach(name -> entries.computeIfAbsent(name,
                 _ -> entry(name, Optional.empty(), byName.getOrDefault(name, List.of()), spells, truncated)));
         }
-        // A diagnosis that is not over has ranked its own partitions, for example by the messages that they lost.
-        boolean isRanked =
-            story.diagnosis().filter(its -> its.urgency() != Urgency.OVER && !its.partitions().isEmpty()).isPresent();
-        return isRanked ? List.copyOf(entries.values()) : worstFirst(entries.values());
+        return worstFirst(entries.values());
     }
 
+    /** A diagnosis that is not over keeps the order of its partitions, which is by lost messages for a loss. */
     private List<PartitionEntry> worstFirst(Collection<PartitionEntry> entries) {
         record Ranked(PartitionEntry entry, int urgency, long harm) {
         }
         long filesEnd = Accounts.of(explorer.analysis()).filesEnd();
         return entries.stream()
-            .map(entry -> new Ranked(entry, entry.rank(), entry.harm(filesEnd)))
+            .map(entry -> new Ranked(entry, entry.rank(),
+                entry.urgency().orElse(Urgency.OVER) == Urgency.OVER ? entry.harm(filesEnd) : 0))
             .sorted(Comparator.comparingInt(Ranked::urgency).thenComparingLong(ranked -> -ranked.harm())).map(Ranked::entry)
             .toList();
     }
