@@ -44,6 +44,8 @@ final class Grouping {
     private static final long NO_BREAK_MS = 2_000;
     /** A node that fails again this soon had not recovered. */
     private static final long RELAPSE_MS = 15_000;
+    /** That of a broker by default, with the time until the controller notices its end. */
+    private static final long SESSION_MS = 12_000;
 
     private final Causes causes;
     private final Leadership leadership;
@@ -52,6 +54,7 @@ final class Grouping {
     private final long filesEnd;
     private final Set<Integer> brokers = new HashSet<>();
     private final NavigableMap<Long, List<Milestone>> milestones = new TreeMap<>();
+    private final NavigableMap<Long, VoterStep> lostChanges = new TreeMap<>();
 
     /** @param time when it and its cause were at work */
     private record Part(Interval time, Consumer<Group> adding) {
@@ -59,6 +62,8 @@ final class Grouping {
 
     private static final class Group {
         private final List<Fault> faults = new ArrayList<>();
+        /** The faults of controllers that were no voters. */
+        private final List<Fault> unneeded = new ArrayList<>();
         private final List<QuorumSpell> quorum = new ArrayList<>();
         private final List<PartitionSpell> partitions = new ArrayList<>();
         private final List<Loss> losses = new ArrayList<>();
@@ -82,6 +87,7 @@ final class Grouping {
         quorum.cluster().main().stream().flatMap(main -> main.state().elections())
             .forEach(election -> add(new Milestone(Milestone.Kind.ELECTED, election.leaderId(), election.at().timestamp(),
                 Evidence.proven(election.at().offset()))));
+        Leaders.lostChanges(quorum).forEach(change -> lostChanges.put(change.time(), change));
     }
 
     private void add(Milestone milestone) {
@@ -104,16 +110,17 @@ final class Grouping {
         partitions.stream().filter(spell -> !spell.isRoutine())
             .forEach(spell -> parts.add(new Part(withCause(spell.span().core(), spell.faults().reversed().stream().findFirst()),
                 group -> group.partitions.add(spell))));
-        losses.stream().filter(loss -> loss.costsMessages() || loss.kind() == Loss.Kind.COMMITTED).forEach(
-            loss -> parts.add(new Part(withCause(Interval.at(loss.time()), loss.fault()), group -> group.losses.add(loss))));
+        losses.stream().filter(Grouping::isTrouble)
+            .forEach(loss -> parts.add(new Part(withCause(loss), group -> group.losses.add(loss))));
         List<Group> groups = grouped(parts);
         NavigableMap<Long, Group> byStart = new TreeMap<>();
         groups.forEach(group -> byStart.put(group.time.first(), group));
         // What would be no incident by itself is told with the one in which it happened.
         quorum.stream().filter(spell -> spell.holdsUpWrites() && !isTrouble(spell))
             .forEach(spell -> at(byStart, spell.span().from().latest()).ifPresent(group -> group.quorum.add(spell)));
-        losses.stream().filter(loss -> !loss.costsMessages() && loss.kind() != Loss.Kind.COMMITTED)
-            .filter(loss -> loss.kind() != Loss.Kind.COMMITTED_METADATA)
+        faults.stream().filter(fault -> !fault.mayBeOrderly() && whileNeeded(fault).isEmpty())
+            .forEach(fault -> at(byStart, fault.span().from().latest()).ifPresent(group -> group.unneeded.add(fault)));
+        losses.stream().filter(loss -> !isTrouble(loss) && loss.kind() != Loss.Kind.COMMITTED_METADATA)
             .forEach(loss -> at(byStart, loss.time()).ifPresent(group -> group.losses.add(loss)));
         TimeIndex<QuorumSpell> margins = new TimeIndex<>();
         quorum.stream().filter(spell -> !spell.holdsUpWrites()).forEach(spell -> margins.add(spell, spell.span().core()));
@@ -140,6 +147,11 @@ final class Grouping {
             .filter(_ -> isNeeded);
     }
 
+    /** A possible loss that goes with a fault is a part of that fault's incident. */
+    private static boolean isTrouble(Loss loss) {
+        return loss.costsMessages() || loss.kind() == Loss.Kind.COMMITTED || loss.mayHaveCostMessages() && loss.fault().isEmpty();
+    }
+
     /** An ordinary election is no trouble, and neither is a planned stop of the whole cluster or of its only voter. */
     private boolean isTrouble(QuorumSpell spell) {
         if (!spell.holdsUpWrites()) {
@@ -164,6 +176,12 @@ final class Grouping {
             incident -> incident.type() == Incident.Type.FULL_SHUTDOWN && new Interval(incident.from().timestamp() - TOGETHER_MS,
                 incident.lasts() ? When.NEVER : incident.until().timestamp()).overlaps(span.core()))
             || span.lasts() && filesEnd - span.from().latest() < Absences.SLACK_MS;
+    }
+
+    /** A healthy leader is only fenced if it has not reached the quorum for a session. */
+    private static Interval withCause(Loss loss) {
+        return loss.fault().isEmpty() && loss.leader().isPresent() ? new Interval(loss.time() - SESSION_MS, loss.time())
+            : withCause(Interval.at(loss.time()), loss.fault());
     }
 
     private static Interval withCause(Interval time, Optional<Fault> cause) {
@@ -197,7 +215,7 @@ final class Grouping {
                 .toList(),
             group.losses, group.quorum.stream().sorted(Comparator.comparingLong(spell -> -length(spell.span()))).toList(),
             group.faults, filesEnd);
-        List<Fault> faults = Stream.concat(why.faults(), group.faults.stream()).distinct()
+        List<Fault> faults = Stream.concat(why.faults(), Stream.concat(group.faults.stream(), group.unneeded.stream())).distinct()
             .sorted(Comparator.comparingLong(fault -> fault.span().from().latest())).toList();
         Interval told =
             faults.stream().map(fault -> withCause(group.time, Optional.of(fault))).reduce(group.time, Interval::with);
@@ -213,7 +231,8 @@ final class Grouping {
         List<Milestone> own = milestones.subMap(told.first(), true, Math.max(told.first(), last), true).values().stream()
             .flatMap(List::stream).filter(one -> one.kind() == Milestone.Kind.ELECTED || nodes.contains(one.node())).toList();
         return new IncidentAccount(span(group), group.time, why.triggers(), why.factors(), impact,
-            group.losses, faults, quorum, group.partitions, leadership.changes(new Interval(firstChange, last)), own,
+            group.losses, faults, quorum, group.partitions, leadership.changes(new Interval(firstChange, last)),
+            List.copyOf(lostChanges.subMap(told.first() - NO_BREAK_MS, Math.max(told.first(), last)).values()), own,
             unseen(faults));
     }
 

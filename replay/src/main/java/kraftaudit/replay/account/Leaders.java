@@ -12,6 +12,7 @@ import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.faults.Leadership;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.account.nodes.Term;
+import kraftaudit.replay.quorum.changes.QuorumChanges;
 import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 
 /** Reads the {@link Leadership} off the main branch. */
@@ -22,6 +23,14 @@ final class Leaders {
     static Leadership of(QuorumEvidence quorum, List<Interval> heldUp) {
         return quorum.cluster().main().map(main -> new Leadership(Term.of(quorum.cluster(), main), steps(main), heldUp))
             .orElseGet(() -> new Leadership(List.of(), List.of(), heldUp));
+    }
+
+    /** The additions and removals that a leader wrote at a known time, and that the quorum went on without. */
+    static Stream<VoterStep> lostChanges(QuorumEvidence quorum) {
+        return QuorumChanges.of(quorum).all().stream().filter(change -> change.isLost() && change.timestamp().isPresent())
+            .filter(change -> !change.before().isEmpty() && !change.before().equals(change.after()))
+            .map(change -> new VoterStep(change.timestamp().orElseThrow(), change.before(), change.after(),
+                change.line().map(Evidence::logged).orElseGet(() -> Evidence.proven(change.place()))));
     }
 
     /** Each election lists the voters too, and that is all there is of a static quorum. */

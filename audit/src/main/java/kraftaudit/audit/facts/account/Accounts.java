@@ -29,6 +29,7 @@ import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.Chronicle;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.account.nodes.NodeEnd;
+import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -125,15 +126,25 @@ public final class Accounts {
     /** The cause of an incident, if that is the replication between brokers, and nothing else went wrong. */
     public static Optional<Fault> ofReplication(IncidentAccount incident) {
         boolean isOnlyCause = incident.faults().size() == 1 && !incident.triggers().isEmpty() && !incident.impact().isEmpty();
-        return incident.faults().stream().filter(fault -> isOnlyCause && fault.isOfReplication())
-            // While a single link is still down, the present state of its brokers says more.
-            .filter(fault -> !fault.isOfLink() || !fault.span().lasts()).findFirst();
+        return incident.faults().stream().filter(fault -> isOnlyCause && fault.isOfReplication()).findFirst();
     }
 
     /** Whether the records alone name a follower for what the account knows to be a fault of replication. */
     public static boolean replaces(IncidentAccount incident, Incident recorded) {
         return incident.time().overlaps(Interval.at(recorded.from().timestamp())) && recorded.absences().isEmpty()
             && recorded.episodes().getFirst().trigger().type() == Cause.Type.ISR_SHRANK && ofReplication(incident).isPresent();
+    }
+
+    /** The incident of the account that {@link #replaces} one of the records. */
+    public static Optional<IncidentAccount> correcting(Incident recorded, Analysis analysis) {
+        record OfReplication(TimeIndex<IncidentAccount> byTime) {
+        }
+        return analysis.derivedForPeriod(OfReplication.class, _ -> {
+            TimeIndex<IncidentAccount> byTime = new TimeIndex<>();
+            incidents(analysis).stream().filter(one -> ofReplication(one).isPresent())
+                .forEach(one -> byTime.add(one, one.time()));
+            return new OfReplication(byTime);
+        }).byTime().near(Interval.at(recorded.from().timestamp())).filter(incident -> replaces(incident, recorded)).findFirst();
     }
 
     /** Whether a line about a truncation needs no diagnosis of its own: it is routine, or the account reports its loss. */

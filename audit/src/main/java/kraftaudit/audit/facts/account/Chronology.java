@@ -54,6 +54,8 @@ public final class Chronology {
         Chronology all = new Chronology(nodes);
         incident.faults().forEach(fault -> all.add(fault, incident));
         incident.voterChanges().forEach(change -> all.add(When.at(change.time()), all.faults.clause(change), change.evidence()));
+        incident.lostChanges().forEach(
+            change -> all.add(When.at(change.time()), all.faults.clause(change) + ", which was lost", change.evidence()));
         incident.milestones().forEach(all::add);
         incident.heldUp().forEach(all::add);
         all.addPartitions(incident.partitions());
@@ -97,9 +99,10 @@ public final class Chronology {
         fault.span().until().filter(end -> When.isKnown(end.latest())).ifPresent(end -> {
             Evidence evidence = fault.back().orElse(fault.evidence());
             boolean isUnfencing = incident.milestones().stream().anyMatch(milestone -> milestone.evidence().equals(evidence));
-            if (!isUnfencing || SpanWords.isExact(end) || evidence.basis() != Evidence.Basis.PROVEN) {
-                add(fault.hasEnded() && evidence.basis() == Evidence.Basis.LOGGED ? When.at(end.latest()) : end,
-                    faults.back(fault), evidence);
+            if (fault.hasEnded() && evidence.basis() == Evidence.Basis.LOGGED) {
+                add(When.at(end.earliest()), faults.nodes().brief(fault.nodes()) + " was started again", evidence);
+            } else if (!isUnfencing || SpanWords.isExact(end) || evidence.basis() != Evidence.Basis.PROVEN) {
+                add(end, faults.back(fault), evidence);
             }
         });
     }

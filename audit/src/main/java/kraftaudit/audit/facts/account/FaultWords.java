@@ -3,10 +3,10 @@ package kraftaudit.audit.facts.account;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.facts.nodes.Nodes;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
@@ -23,14 +23,21 @@ public record FaultWords(Nodes nodes) {
 
     /** One clause for the faults that have the same words, and another for each other kind. */
     public String clause(List<Fault> faults) {
-        Map<String, List<Fault>> byKind = faults.stream()
-            .collect(Collectors.groupingBy(fault -> fault.isOfLink() ? fault.nodes().toString() : predicate(fault, false),
-                LinkedHashMap::new, Collectors.toList()));
-        return byKind.values().stream().map(same -> {
-            List<Integer> ids = same.stream().flatMap(fault -> fault.nodes().stream()).distinct().sorted().toList();
+        return byWords(faults).map(same -> {
+            List<Integer> ids = ids(same);
             return nodes.brief(ids) + " "
                 + (same.getFirst().isOfLink() ? "lost contact with each other" : predicate(same.getFirst(), ids.size() > 1));
         }).collect(Collectors.joining(", and "));
+    }
+
+    private Stream<List<Fault>> byWords(List<Fault> faults) {
+        return faults.stream()
+            .collect(Collectors.groupingBy(fault -> fault.isOfLink() ? fault.nodes().toString() : predicate(fault, false),
+                LinkedHashMap::new, Collectors.toList())).values().stream();
+    }
+
+    private static List<Integer> ids(List<Fault> faults) {
+        return faults.stream().flatMap(fault -> fault.nodes().stream()).distinct().sorted().toList();
     }
 
     private String predicate(Fault fault, boolean areSeveral) {
@@ -104,22 +111,34 @@ public record FaultWords(Nodes nodes) {
         return name + (fault.states().equals(Set.of(NodeState.FROZEN)) ? " went on" : " was back");
     }
 
-    /** What the files leave open about it; empty if a line states the reason. */
-    Optional<String> question(Fault fault) {
-        String name = nodes.brief(fault.nodes());
+    /** What the files leave open about some faults. Nothing is open if a line states the reason. */
+    List<String> questions(List<Fault> faults) {
+        return byWords(faults.stream().filter(fault -> fault.isOfLink()
+            || fault.reason().isEmpty() && !fault.states().equals(Set.of(NodeState.STOPPED))).toList())
+            .map(this::question).toList();
+    }
+
+    private String question(List<Fault> same) {
+        Fault fault = same.getFirst();
+        String name = nodes.brief(ids(same));
         if (fault.isOfLink()) {
-            return Optional.of("whether one of " + name + " was at fault, or the network between them");
-        }
-        if (fault.reason().isPresent() || fault.states().equals(Set.of(NodeState.STOPPED))) {
-            return Optional.empty();
+            return "whether one of " + name + " was at fault, or the network between them";
         }
         if (fault.states().size() > 1 && fault.states().stream().anyMatch(NodeState::isDown)) {
-            return Optional.of("which of these happened to " + name + ", and why");
+            return "which of these happened to " + name + ", and why";
         }
-        return Optional.of("why " + clause(fault).replace(", or lost power", " or lost power"));
+        return "why " + clause(same).replace(", or lost power", " or lost power");
     }
 
     String clause(VoterStep change) {
+        return "the leader wrote " + name(change);
+    }
+
+    String lost(VoterStep change) {
+        return name(change) + " was lost";
+    }
+
+    private String name(VoterStep change) {
         List<String> parts = new ArrayList<>();
         if (!change.added().isEmpty()) {
             parts.add("add " + nodes.brief(change.added()));
@@ -127,6 +146,6 @@ public record FaultWords(Nodes nodes) {
         if (!change.removed().isEmpty()) {
             parts.add("remove " + nodes.brief(change.removed()));
         }
-        return "the leader wrote the voter change to " + English.and(parts);
+        return "the voter change to " + English.and(parts);
     }
 }

@@ -165,6 +165,7 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
             .findFirst();
         return field("Lost", "", LostWords.worst(incident.losses())
             .or(() -> metadata.map(loss -> "committed " + LostWords.range(loss)))
+            .or(() -> incident.lostChanges().stream().findFirst().map(words()::lost))
             .orElseGet(() -> new LostWords(words().nodes(), -1).summary(incident).split("\\. ")[0]));
     }
 }

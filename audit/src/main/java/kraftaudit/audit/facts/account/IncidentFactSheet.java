@@ -1,7 +1,10 @@
 package kraftaudit.audit.facts.account;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.history.DiscardedWrites;
@@ -14,6 +17,7 @@ import kraftaudit.audit.print.Times;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 
 /** All that is known about an incident, as names and values. The text, the HTML report and the window show the same. */
@@ -50,16 +54,29 @@ public final class IncidentFactSheet {
             + IncidentWords.end(incident)));
         DiscardedWrites.of(analysis).in(incident).forEach(lost -> facts.add(List.of("Discarded", DiscardWords.clause(lost))));
         ClockWords.at(analysis, incident.began()).ifPresent(sentence -> facts.add(List.of("Clocks", sentence)));
-        List<String> before = changedBefore(incident, clock.of(incident), analysis, most);
+        List<String> before = changedBefore(incident, _ -> true, clock.of(incident), analysis, most);
         for (int i = 0; i < before.size(); i++) {
             facts.add(List.of(i == 0 ? "Changed before" : "", before.get(i)));
         }
         return facts;
     }
 
+    /** Puts the rows of each name together. A row with an empty name belongs to the name before it. */
+    public static List<PostMortem.Field> fields(List<List<String>> rows) {
+        Map<String, List<String>> lines = new LinkedHashMap<>();
+        String name = "";
+        for (List<String> row : rows) {
+            name = row.getFirst().isEmpty() ? name : row.getFirst();
+            lines.computeIfAbsent(name, _ -> new ArrayList<>()).add(row.get(1));
+        }
+        return lines.entrySet().stream().map(field -> new PostMortem.Field(field.getKey(), field.getValue())).toList();
+    }
+
     /** What people changed shortly before it, the most closely related first. */
-    public static List<String> changedBefore(Incident incident, long began, Analysis analysis, int most) {
-        List<String> all = IncidentWords.before(incident, began, CommonClock.at(analysis, incident.began()), Integer.MAX_VALUE);
+    public static List<String> changedBefore(Incident incident, Predicate<Change> wanted, long began, Analysis analysis,
+                                             int most) {
+        List<String> all = IncidentWords.before(incident.before().stream().filter(wanted).toList(), began,
+            CommonClock.at(analysis, incident.began()), Integer.MAX_VALUE);
         List<String> before = new ArrayList<>(all.subList(0, Math.min(most, all.size())));
         if (all.size() > most) {
             before.add("and " + Names.count(all.size() - most, "more change"));

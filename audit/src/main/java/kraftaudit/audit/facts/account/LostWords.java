@@ -119,6 +119,10 @@ public record LostWords(Nodes nodes, long named) {
         if (!ofMessages.isEmpty()) {
             return "Only the last writes with acks=1 before an orderly change of leader.";
         }
+        if (incident.lastReplicaDied()) {
+            return "No loss of messages is known. If the last replica of a partition lost power, the messages that were not yet "
+                + "on its disk are gone without a trace.";
+        }
         return incident.replacedLeader()
             ? "No messages. The text logs cover the return of each replaced leader, and show no truncation."
             : "No loss of messages is known. No replica took over from a failed leader.";

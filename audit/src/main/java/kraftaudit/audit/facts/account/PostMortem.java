@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.nodes.Nodes;
@@ -11,7 +12,9 @@ import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Names;
 import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.Loss;
 import kraftaudit.replay.account.facts.Trigger;
+import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Entity;
 
 /**
@@ -48,7 +51,8 @@ public record PostMortem(String headline, String period, String cause, List<Stri
             why.cause(incident.triggers()).orElse("The files do not show it."),
             limited(factors(incident, analysis), most, "factor"),
             impact(incident, impact, analysis, most),
-            lost.summary(incident) + (incident.losses().size() > most
+            incident.lostChanges().stream().map(change -> IncidentWords.sentence(faults.lost(change)) + " ").distinct()
+                .collect(Collectors.joining()) + lost.summary(incident) + (incident.losses().size() > most
                 ? " The table has the worst " + most + " of " + Names.number(incident.losses().size()) + " rows." : ""),
             lost.table(incident.losses(), most), chronology, questions(incident, faults, most));
     }
@@ -60,7 +64,13 @@ public record PostMortem(String headline, String period, String cause, List<Stri
         return IncidentWords
             .sentence(LostWords.worst(incident.losses()).filter(_ -> incident.hasSeriousLoss() || incident.faults().isEmpty())
                 .or(() -> new ImpactWords(Accounts.of(analysis).filesEnd()).worst(incident)).orElseGet(
-                    () -> faults.isEmpty() ? "a new leader may lack committed messages" : new FaultWords(nodes).clause(faults)));
+                    () -> faults.isEmpty() ? possibleLoss(incident) : new FaultWords(nodes).clause(faults)));
+    }
+
+    private static String possibleLoss(IncidentAccount incident) {
+        List<Loss> open = incident.losses().stream().filter(Loss::mayHaveCostMessages).toList();
+        return Accounts.mayLoseCommitted(incident) || open.isEmpty() ? "a new leader may lack committed messages"
+            : LostWords.possible(open);
     }
 
     /** Its cause and the worst thing about it, with the date. */
@@ -70,6 +80,12 @@ public record PostMortem(String headline, String period, String cause, List<Stri
         return cause(incident, analysis).map(cause -> cause + harm.map(words -> " " + IncidentWords.sentence(words)).orElse(""))
             .or(() -> harm.map(words -> IncidentWords.sentence(words + ", starting " + SpanWords.at(incident.span().from(), -1))))
             .orElseGet(() -> headline(incident, analysis));
+    }
+
+    /** The summary of an incident of the records. For a fault of replication, those name only the follower. */
+    public static String summary(Incident recorded, Analysis analysis) {
+        return Accounts.correcting(recorded, analysis).map(account -> summary(account, analysis))
+            .orElseGet(() -> IncidentWords.summary(recorded));
     }
 
     /** What made it worse, as sentences. */
@@ -111,8 +127,8 @@ public record PostMortem(String headline, String period, String cause, List<Stri
     }
 
     private static List<String> questions(IncidentAccount incident, FaultWords faults, int most) {
-        List<String> questions = new ArrayList<>(limited(incident.faults().stream()
-            .flatMap(fault -> faults.question(fault).stream()).map(IncidentWords::sentence).distinct().toList(), most, "fault"));
+        List<String> questions = new ArrayList<>(
+            limited(faults.questions(incident.faults()).stream().map(IncidentWords::sentence).toList(), most, "fault"));
         if (!incident.unseen().isEmpty()) {
             questions.add("No text log of " + faults.nodes().brief(incident.unseen()) + " covers this time.");
         }

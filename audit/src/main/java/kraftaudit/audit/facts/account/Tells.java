@@ -1,7 +1,9 @@
 package kraftaudit.audit.facts.account;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
@@ -41,8 +43,17 @@ public record Tells(IncidentAccount account) {
         if (incident.type() == Incident.Type.LOST_CHANGES) {
             return delay(during(incident));
         }
-        return OF_FAULTS.contains(incident.type()) && account.time().overlaps(during(incident)) && (!incident.lasts() || lasts())
-            && incident.absences().stream().filter(Absence::isFault).allMatch(absence -> hasFaultOf(absence.culprit()));
+        return together(List.of(account), incident).isPresent();
+    }
+
+    /** The first of those that overlap an incident of the records, if they tell all of it between them. */
+    public static Optional<IncidentAccount> together(List<IncidentAccount> accounts, Incident incident) {
+        List<Tells> parts =
+            accounts.stream().filter(account -> account.time().overlaps(during(incident))).map(Tells::new).toList();
+        boolean isTold = OF_FAULTS.contains(incident.type()) && (!incident.lasts() || parts.stream().anyMatch(Tells::lasts))
+            && incident.absences().stream().filter(Absence::isFault)
+                .allMatch(absence -> parts.stream().anyMatch(part -> part.hasFaultOf(absence.culprit())));
+        return parts.stream().map(Tells::account).filter(_ -> isTold).min(Comparator.comparingLong(one -> one.time().first()));
     }
 
     /** A fault of some nodes. */

@@ -22,17 +22,21 @@ import kraftaudit.replay.textlog.LogTime;
 public record StatedCause(int node, LogTime time, String summary, LogLine line) {
     /** The causes of an incident, in the order of time. */
     public static List<StatedCause> of(Incident incident) {
-        return incident.absences().stream().flatMap(absence -> of(absence).stream()).distinct()
+        return of(incident, true);
+    }
+
+    private static List<StatedCause> of(Incident incident, boolean withKills) {
+        return incident.absences().stream().flatMap(absence -> of(absence, withKills).stream()).distinct()
             .sorted(Comparator.comparing(StatedCause::time)).toList();
     }
 
     /** What the process reported or how it ended, and the first start that failed while the node was away. */
-    private static List<StatedCause> of(Absence absence) {
+    private static List<StatedCause> of(Absence absence, boolean withKills) {
         int node = absence.node();
         List<StatedCause> causes = new ArrayList<>();
         absence.reported().ifPresent(event -> causes.add(new StatedCause(node, event.first(),
             "node " + node + " reported at " + LogWords.time(event.first()) + ": " + LogWords.event(event), event.line())));
-        absence.ending().filter(ending -> ending.kind() == Ending.Kind.VANISHED || ending.stated().isPresent())
+        absence.ending().filter(ending -> withKills && ending.kind() == Ending.Kind.VANISHED || ending.stated().isPresent())
             .ifPresent(ending -> causes.add(of(node, ending, "")));
         failedStart(absence).ifPresent(causes::add);
         return causes;
@@ -62,7 +66,15 @@ public record StatedCause(int node, LogTime time, String summary, LogLine line) 
 
     /** Rows of a name and a value, to follow the other facts of an incident. */
     public static List<List<String>> facts(Incident incident, int most) {
-        List<StatedCause> causes = of(incident);
+        return rows(of(incident), most);
+    }
+
+    /** The same without the processes that just vanished, for a page whose chronology has those. */
+    public static List<List<String>> errors(Incident incident, int most) {
+        return rows(of(incident, false), most);
+    }
+
+    private static List<List<String>> rows(List<StatedCause> causes, int most) {
         List<List<String>> rows = new ArrayList<>();
         causes.stream().limit(most).forEach(cause -> rows.add(List.of(rows.isEmpty() ? "Text log" : "", cause.words())));
         if (causes.size() > most) {

@@ -162,7 +162,7 @@ public final class AbsenceWords {
             case KILLED -> "Find out why Kafka was killed, in the logs of the machine or container.";
             case POWER_LOSS -> "Find out why there was a power loss.";
             case FROZEN -> "Find out why Kafka froze, in the GC log and the logs of the machine or container.";
-            case CUT_OFF -> "Check the network in both directions, because Kafka was cut off from the other nodes.";
+            case CUT_OFF -> "Check the network in both directions, because its requests got no answer in time.";
             case DISK_FULL -> "Check the free disk space, because the disk filled up.";
             case SLOW_NETWORK -> "Check the network latency, because requests to the controllers timed out.";
             case OUT_OF_MEMORY -> "Find out why Kafka ran out of memory.";

@@ -246,13 +246,13 @@ public final class IncidentWords {
      * all the time explains nothing, and one that changed twice gets one line.
      */
     public static List<String> before(Incident incident, CommonClock clock, int most) {
-        return before(incident, clock.of(incident), clock, most);
+        return before(incident.before(), clock.of(incident), clock, most);
     }
 
     /** The same, counted from another beginning. Kafka can have recorded the incident long after that. */
-    public static List<String> before(Incident incident, long began, CommonClock clock, int most) {
+    public static List<String> before(List<Change> changes, long began, CommonClock clock, int most) {
         Map<Object, List<Change>> alike = new LinkedHashMap<>();
-        for (Change change : incident.before()) {
+        for (Change change : changes) {
             Object key = change.entity().kind() != Kind.CONFIG ? change
                 : List.of(change.entity().name(), change.differences().stream().map(Difference::attribute).toList());
             alike.computeIfAbsent(key, first -> new ArrayList<>()).add(change);

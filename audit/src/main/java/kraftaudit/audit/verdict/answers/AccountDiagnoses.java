@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.Accounts;
@@ -24,7 +23,6 @@ import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.Loss;
 import kraftaudit.replay.account.nodes.Blame;
 import kraftaudit.replay.account.nodes.CauseKind;
-import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.state.Entity;
 
 /** Makes a diagnosis of what only the account knows: messages that a replaced leader lost, and faults of replication. */
@@ -91,12 +89,7 @@ final class AccountDiagnoses {
      * report must not read as if nothing had been lost. All such incidents share one diagnosis.
      */
     private static Optional<Assessment> possibleLoss(List<IncidentAccount> all, Analysis analysis) {
-        // A leader that was fenced through no fault of its own need not be in any incident.
-        Stream<Loss> faultless = Accounts.of(analysis).losses().stream()
-            .filter(loss -> loss.fault().isEmpty() && analysis.times().overlaps(Interval.at(loss.time())));
-        Stream<Loss> ofFaults =
-            all.stream().flatMap(incident -> incident.losses().stream()).filter(loss -> loss.fault().isPresent());
-        List<Loss> losses = Stream.concat(ofFaults, faultless).filter(Loss::mayHaveCostMessages)
+        List<Loss> losses = all.stream().flatMap(incident -> incident.losses().stream()).filter(Loss::mayHaveCostMessages)
             .sorted(Comparator.comparingLong(Loss::time)).toList();
         if (losses.isEmpty()) {
             return Optional.empty();
@@ -112,12 +105,12 @@ final class AccountDiagnoses {
 
     private static Assessment replication(IncidentAccount incident, Analysis analysis) {
         Fault fault = incident.faults().getFirst();
-        boolean isOutage = incident.partitions().stream().anyMatch(spell -> spell.span().lasts());
+        boolean isOutage = incident.partitions().stream().anyMatch(spell -> spell.isCertain() && spell.span().lasts());
         Urgency urgency = isOutage ? Urgency.DOWN : fault.span().lasts() ? Urgency.AT_RISK : Urgency.OVER;
         List<RootCause> roots = new ArrayList<>(recorded(incident, analysis));
-        roots.add(RootCause.own(AccountDiagnoses.class, incident.time()));
+        roots.add(new RootCause.OfAccount(incident.time()));
         String summary = PostMortem.cause(incident, analysis).orElseThrow() + " " + PostMortem.headline(incident, analysis);
-        Action check = Action.of(fault.span().lasts() ? Action.Type.CHECK : Action.Type.FOLLOW_UP, fault.nodes(),
+        Action check = Action.of(isOutage ? Action.Type.CHECK : Action.Type.FOLLOW_UP, fault.nodes(),
             fault.isOfLink() ? "Check the load of both brokers, and the network between them on the listener for replication."
                 : "Check this broker's load, and the network to the other brokers on the listener for replication.");
         return Assessment.of(urgency, roots, summary).at(SpanWords.listed(fault.span().from())).about(fault.nodes())

@@ -280,7 +280,7 @@ final class Group {
     }
 
     private boolean isRetold() {
-        return lead().rootCause() instanceof RootCause.OfAccount;
+        return lead().rootCauses().stream().anyMatch(RootCause.OfAccount.class::isInstance);
     }
 
     private Optional<Aftermath> aftermath() {

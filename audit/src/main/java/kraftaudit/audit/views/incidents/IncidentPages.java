@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.account.Tells;
 import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.facts.history.Discard;
 import kraftaudit.audit.facts.lineage.BreakWords;
@@ -19,6 +20,7 @@ import kraftaudit.audit.facts.words.LateWords;
 import kraftaudit.audit.facts.words.StallWords;
 import kraftaudit.audit.print.Times;
 import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.health.Incident;
 
 /**
@@ -33,6 +35,7 @@ public final class IncidentPages {
     private final Map<Object, Integer> numbers = new IdentityHashMap<>();
     private final Map<Object, Integer> ranks = new IdentityHashMap<>();
     private final Set<Object> firstRows = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final TimeIndex<IncidentAccount> pagesByTime = new TimeIndex<>();
     private final ChosenIncidents.WorstFirst untold;
 
     public IncidentPages(ChosenIncidents chosen) {
@@ -43,12 +46,14 @@ public final class IncidentPages {
         List<Discard> discards = chosen.discards();
         for (IncidentAccount account : chosen.accounts()) {
             Told page = new Told(account);
+            pagesByTime.add(account, account.time());
             List<Object> rows = Stream.of(page.incidents(chosen).stream().filter(one -> !chosen.isToldAsBreak(one)),
                 own.stalls().stream().filter(page::tells), own.late().stream().filter(page::tells),
                 chosen.unrecordedByTime().near(account.time()).filter(page::tells), discards.stream().filter(page::tells))
                 .<Object>flatMap(entries -> entries).filter(entry -> !pageOf.containsKey(entry)).toList();
             add(account, rows.isEmpty() ? List.of(account) : rows);
         }
+        Stream.concat(unnumbered(own.worse()).stream(), unnumbered(own.lesser()).stream()).forEach(this::addIfSpread);
         untold = new ChosenIncidents.WorstFirst(own.breaks(), unnumbered(own.worse()), rest(own.stalls()), rest(own.late()),
             unnumbered(own.lesser()));
         Stream.of(untold.worse(), untold.stalls(), untold.late(), untold.lesser()).flatMap(List::stream).forEach(this::number);
@@ -63,6 +68,14 @@ public final class IncidentPages {
             pageOf.put(row, page);
             rank(row);
         }
+    }
+
+    /** The records can join outages that the account tells apart. Their entry then belongs to the first of those pages. */
+    private void addIfSpread(Incident incident) {
+        Tells.together(pagesByTime.near(Tells.during(incident)).toList(), incident).ifPresent(page -> {
+            pageOf.put(incident, page);
+            rank(incident);
+        });
     }
 
     private void number(Object entry) {
@@ -143,12 +156,8 @@ public final class IncidentPages {
 
     /** A sentence for all that has no page. */
     public List<String> others() {
-        return others(withoutPage().stream().map(this::dated).toList());
-    }
-
-    /** The same, apart from those {@link #withoutPage}. */
-    List<String> otherEvents() {
-        return others(List.of());
+        return Stream.of(untold.breaks().stream().map(BreakWords::sentence), withoutPage().stream().map(this::dated),
+            otherEvents().stream()).flatMap(sentences -> sentences).toList();
     }
 
     private String dated(Incident incident) {
@@ -157,10 +166,9 @@ public final class IncidentPages {
             + Times.second(CommonClock.at(chosen.analysis(), incident.began()).of(incident)) + ".";
     }
 
-    private List<String> others(List<String> incidents) {
+    /** A sentence for each of the others, apart from the breaks and those {@link #withoutPage}. */
+    List<String> otherEvents() {
         List<String> all = new ArrayList<>();
-        untold.breaks().forEach(event -> all.add(BreakWords.sentence(event)));
-        all.addAll(incidents);
         untold.stalls().forEach(stall -> all.add(StallWords.outage(stall)));
         untold.late().forEach(spell -> all.add(LateWords.outage(spell)));
         unrecorded().forEach(fault -> all.add(IncidentWords.sentence(fault.clause())));

@@ -164,13 +164,13 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
         Optional<Origin> until = incident.lasts() ? Optional.empty() : Optional.of(incident.until());
         Unnoticed felt = Unnoticed.of(incident, cluster.analysis());
         Origin end = cluster.analysis().last();
-        Optional<IncidentAccount> corrected = pages.pageOf(incident).filter(page -> Accounts.replaces(page, incident));
+        Optional<IncidentAccount> corrected = Accounts.correcting(incident, cluster.analysis());
         return new IncidentEntry(pages.rankOf(incident), incident.type(), incident.planned(),
             Times.iso(incident.from().timestamp()),
             until.flatMap(at -> Times.iso(at.timestamp())), incident.from().offset(),
             until.stream().mapToLong(Origin::offset).findFirst(), incident.status(), incident.brokers(),
             incident.offline().partitions(), incident.belowMinIsr().partitions(), incident.unclean().partitions(),
-            corrected.map(page -> PostMortem.summary(page, cluster.analysis())).orElseGet(() -> IncidentWords.summary(incident)),
+            PostMortem.summary(incident, cluster.analysis()),
             incident.reach(Episode.Type.LAST_LEADER_RETURNED).partitions(), until.map(at -> IncidentWords.end(incident)),
             corrected.flatMap(page -> PostMortem.cause(page, cluster.analysis()))
                 .or(() -> Optional.of(incident).filter(its -> !its.planned()).map(IncidentWords::trigger)),

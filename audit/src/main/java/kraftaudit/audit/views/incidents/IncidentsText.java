@@ -2,6 +2,7 @@ package kraftaudit.audit.views.incidents;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
 import kraftaudit.audit.facts.account.IncidentFactSheet;
@@ -77,10 +78,7 @@ public final class IncidentsText {
             page.heading("Discarded writes");
             pages.discards().forEach(lost -> page.line(2, 4, IncidentWords.sentence(DiscardWords.clause(lost))));
         }
-        if (chosen.truncatedChanges() > 0) {
-            page.blank().line(0, 2, "The text logs also show " + English.count(chosen.truncatedChanges(), "lost voter change")
-                + ". See `kraft-audit voters --changes`.");
-        }
+        truncatedChanges(chosen).ifPresent(sentence -> page.blank().line(0, 2, sentence));
         RoutineText.write(page, chosen, pages, details);
     }
 
@@ -102,18 +100,30 @@ public final class IncidentsText {
 
     private static void historyBreak(Page page, int rank, Break event, ChosenIncidents chosen) {
         page.blank().line(0, 3, rank + "  " + BreakWords.sentence(event));
+        facts(event, chosen).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
+    }
+
+    /** Names and values for a restore, a wipe or a second log. */
+    static List<List<String>> facts(Break event, ChosenIncidents chosen) {
+        List<List<String>> facts = new ArrayList<>();
         if (!chosen.breaks().get(event).isEmpty()) {
-            fact(page, "Lost", String.join(" ", chosen.breaks().get(event)));
+            facts.add(List.of("Lost", String.join(" ", chosen.breaks().get(event))));
         }
         if (!event.holders().isEmpty()) {
             String log = event.kind().isSuccession() ? "the earlier log" : "one of the two logs";
-            fact(page, "Ongoing", log + " is still on " + Names.nodes("node", event.holders()));
+            facts.add(List.of("Ongoing", log + " is still on " + Names.nodes("node", event.holders())));
         }
-        chosen.faultsIn(event).forEach(fault -> fact(page, "With it", fault));
+        chosen.faultsIn(event).forEach(fault -> facts.add(List.of("With it", fault)));
         if (event.kind() == Break.Kind.INTERLUDE) {
-            fact(page, "Not counted", "the outages while the other log was in use");
+            facts.add(List.of("Not counted", "the outages while the other log was in use"));
         }
-        fact(page, "Evidence", BreakWords.evidence(event));
+        facts.add(List.of("Evidence", BreakWords.evidence(event)));
+        return facts;
+    }
+
+    static Optional<String> truncatedChanges(ChosenIncidents chosen) {
+        return Optional.of(chosen.truncatedChanges()).filter(count -> count > 0).map(count -> "The text logs also show "
+            + English.count(count, "lost voter change") + ". See `kraft-audit voters --changes`.");
     }
 
     private static void late(Page page, int rank, LateSpell spell, ChosenIncidents chosen) {

@@ -1,13 +1,14 @@
 package kraftaudit.audit.views.incidents;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.account.Chronology;
+import kraftaudit.audit.facts.account.IncidentFactSheet;
 import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.lineage.BreakWords;
 import kraftaudit.audit.facts.words.CoverageWords;
 import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.print.Quote;
@@ -33,29 +34,32 @@ public final class PostMortemMarkdown {
     private void cluster(ChosenIncidents chosen) {
         text.append("# ").append(Quote.markdown(IncidentsText.title(chosen))).append("\n\n");
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(this::paragraph);
-        for (int i = 0; i < chosen.postMortems().size(); i++) {
-            IncidentAccount account = chosen.postMortems().get(i);
-            page(i + 1, PostMortem.of(account, chosen.analysis(), LISTED), new Told(account).further(chosen, LISTED));
-        }
         IncidentPages pages = new IncidentPages(chosen);
         List<Incident> recorded = pages.withoutPage();
-        for (int i = 0; i < recorded.size(); i++) {
-            entry(chosen.postMortems().size() + i + 1, recorded.get(i), chosen);
-        }
+        pages.untold().breaks().forEach(event -> section(pages.numberOf(event), BreakWords.sentence(event),
+            IncidentsText.facts(event, chosen)));
+        chosen.ofBreaks().forEach(account -> page(OptionalInt.empty(), account, chosen));
+        Consumer<Incident> entry = incident -> section(pages.numberOf(incident),
+            IncidentWords.sentence(IncidentWords.summary(incident)), IncidentsText.facts(incident, chosen, true));
+        pages.splits().forEach(entry);
+        chosen.accounts().forEach(account -> page(pages.numberOf(account), account, chosen));
+        recorded.stream().skip(pages.splits().size()).forEach(entry);
         List<String> others = pages.otherEvents();
         if (!others.isEmpty()) {
             text.append("## Other events\n\n");
             list(others);
-        } else if (chosen.postMortems().isEmpty() && recorded.isEmpty()) {
+        } else if (chosen.postMortems().isEmpty() && pages.count() == 0) {
             paragraph(chosen.coverage().from().isEmpty() ? "No record could be examined." : "No incident was found.");
         }
+        IncidentsText.truncatedChanges(chosen).ifPresent(this::paragraph);
     }
 
-    private void page(int number, PostMortem report, List<PostMortem.Field> further) {
+    private void page(OptionalInt number, IncidentAccount account, ChosenIncidents chosen) {
+        PostMortem report = PostMortem.of(account, chosen.analysis(), LISTED);
         heading(number, report.headline());
         report.fields().forEach(this::field);
         table(report.losses());
-        further.forEach(this::field);
+        new Told(account).further(chosen, LISTED).forEach(this::field);
         long first = report.chronology().stream().mapToLong(Chronology.Entry::time).findFirst().orElse(0);
         text.append("### Chronology\n\n");
         table(
@@ -70,19 +74,15 @@ public final class PostMortemMarkdown {
         }
     }
 
-    private void entry(int number, Incident incident, ChosenIncidents chosen) {
-        heading(number, IncidentWords.sentence(IncidentWords.summary(incident)));
-        Map<String, List<String>> fields = new LinkedHashMap<>();
-        String name = "";
-        for (List<String> fact : IncidentsText.facts(incident, chosen, true)) {
-            name = fact.getFirst().isEmpty() ? name : fact.getFirst();
-            fields.computeIfAbsent(name, _ -> new ArrayList<>()).add(fact.get(1));
-        }
-        fields.forEach((own, lines) -> field(new PostMortem.Field(own, lines)));
+    private void section(OptionalInt number, String headline, List<List<String>> facts) {
+        heading(number, headline);
+        IncidentFactSheet.fields(facts).forEach(this::field);
     }
 
-    private void heading(int number, String headline) {
-        text.append("## ").append(number).append(". ").append(Quote.markdown(headline)).append("\n\n");
+    /** @param number as in the text and the tables; empty for a part of a restore or a wipe */
+    private void heading(OptionalInt number, String headline) {
+        text.append("## ").append(number.isPresent() ? number.getAsInt() + ". " : "With it: ").append(Quote.markdown(headline))
+            .append("\n\n");
     }
 
     private void field(PostMortem.Field field) {

@@ -22,6 +22,9 @@ import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.quorum.timing.LateSpell;
 import kraftaudit.replay.quorum.watermark.Stall;
+import kraftaudit.replay.state.Action;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Kind;
 
 /** Which entries of the metadata log's own list an incident of the account tells, and what only they can add to its page. */
 public record Told(IncidentAccount account) {
@@ -29,7 +32,7 @@ public record Told(IncidentAccount account) {
     private static final int CHANGES = 3;
     /** The rows of an {@link IncidentFactSheet} that the account has no fact for. */
     private static final Set<String> FURTHER = Set.of("Unclean leader", "Messages", "Out of sync", "Moving", "Re-elected",
-        "Discarded", "Clocks", "Text log");
+        "Discarded", "Clocks");
 
     boolean tells(Incident incident) {
         return new Tells(account).recorded(incident);
@@ -58,22 +61,24 @@ public record Told(IncidentAccount account) {
             .anyMatch(loss -> loss.partitions().isEmpty() && loss.first().equals(OptionalLong.of(lost.offset())));
     }
 
+    /** A new topic can use up a disk or the memory, but it does not kill a process or cut a link. */
+    private boolean mayMatter(Change change) {
+        return change.entity().kind() != Kind.TOPIC || change.action() != Action.CREATED || account.triggers().isEmpty()
+            || new Tells(account).hasStatedReason();
+    }
+
     /** The errors that its nodes logged, what people had changed, and the details of elections and voter changes. */
     public List<PostMortem.Field> further(ChosenIncidents chosen, int most) {
         Map<String, List<String>> fields = new LinkedHashMap<>();
         BiConsumer<String, String> add = (name, line) -> fields.computeIfAbsent(name, _ -> new ArrayList<>()).add(line);
         for (Incident incident : incidents(chosen)) {
-            if (incident.type() == Incident.Type.LOST_CHANGES) {
+            if (incident.type() == Incident.Type.LOST_CHANGES && account.lostChanges().isEmpty()) {
                 add.accept("Lost change", IncidentWords.sentence(IncidentWords.summary(incident)));
             }
-            String name = "";
-            for (List<String> row : Stream.concat(IncidentFactSheet.of(incident, chosen.analysis(), most).stream(),
-                StatedCause.facts(incident, most).stream()).toList()) {
-                name = row.getFirst().isEmpty() ? name : row.getFirst();
-                if (FURTHER.contains(name)) {
-                    add.accept(name, row.get(1));
-                }
-            }
+            Stream.concat(IncidentFactSheet.fields(IncidentFactSheet.of(incident, chosen.analysis(), most)).stream()
+                    .filter(field -> FURTHER.contains(field.name())),
+                IncidentFactSheet.fields(StatedCause.errors(incident, most)).stream())
+                .forEach(field -> field.lines().forEach(line -> add.accept(field.name(), line)));
             chosen.lostMajorities().getOrDefault(incident, List.of()).forEach(sentence -> add.accept("The quorum", sentence));
         }
         chosen.unrecordedByTime().near(account.time()).filter(this::tells)
@@ -81,7 +86,8 @@ public record Told(IncidentAccount account) {
             .forEach(fault -> add.accept(fault.nodes().isEmpty() ? "The quorum" : "Also", IncidentWords.sentence(fault.event())));
         // The changes before a later entry are those of the first one again.
         long began = SpanWords.listed(account.span().from());
-        incidents(chosen).stream().map(incident -> IncidentFactSheet.changedBefore(incident, began, chosen.analysis(), CHANGES))
+        incidents(chosen).stream()
+            .map(incident -> IncidentFactSheet.changedBefore(incident, this::mayMatter, began, chosen.analysis(), CHANGES))
             .filter(changes -> !changes.isEmpty()).findFirst().ifPresent(changes -> fields.put("Changed before", changes));
         chosen.stallsByThemselves().stream().filter(this::tells).forEach(stall -> {
             add.accept("The quorum", StallWords.why(stall));

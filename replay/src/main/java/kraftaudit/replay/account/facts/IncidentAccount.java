@@ -16,7 +16,8 @@ import kraftaudit.replay.account.nodes.Interval;
  */
 public record IncidentAccount(Span span, Interval time, List<Trigger> triggers, List<Factor> factors, List<TopicImpact> impact,
                               List<Loss> losses, List<Fault> faults, List<QuorumSpell> quorum, List<PartitionSpell> partitions,
-                              List<VoterStep> voterChanges, List<Milestone> milestones, List<Integer> unseen) {
+                              List<VoterStep> voterChanges, List<VoterStep> lostChanges, List<Milestone> milestones,
+                              List<Integer> unseen) {
     public IncidentAccount {
         triggers = List.copyOf(triggers);
         factors = List.copyOf(factors);
@@ -26,6 +27,7 @@ public record IncidentAccount(Span span, Interval time, List<Trigger> triggers, 
         quorum = List.copyOf(quorum);
         partitions = List.copyOf(partitions);
         voterChanges = List.copyOf(voterChanges);
+        lostChanges = List.copyOf(lostChanges);
         milestones = List.copyOf(milestones);
         unseen = List.copyOf(unseen);
     }
@@ -39,6 +41,12 @@ public record IncidentAccount(Span span, Interval time, List<Trigger> triggers, 
         return partitions.stream()
             .anyMatch(spell -> spell.state() == PartitionSpell.State.LEADER_DOWN && spell.endedBy().isPresent()
                 && spell.partitions().stream().anyMatch(partition -> partition.partitionState().leader() >= 0));
+    }
+
+    /** Whether a partition had no leader because its last replica died, which can cost what that had not written to disk. */
+    public boolean lastReplicaDied() {
+        return partitions.stream().filter(spell -> spell.state() == PartitionSpell.State.NO_LEADER)
+            .flatMap(spell -> spell.faults().stream()).anyMatch(fault -> fault.states().contains(NodeState.DEAD));
     }
 
     /** The times in which commits were late or absent. */
