@@ -86,7 +86,8 @@ class IncidentTest {
     void whatHappenedToTheClusterAndItsMetadataAtAnyMoment() {
         opened.open("night-of-trouble");
         List<Incident> incidents = opened.model().report().analysis().unplanned();
-        String happened = EntryWords.of(new Entry.Happened(incidents.get(0))).what();
+        String happened =
+            EntryWords.of(Entry.Happened.of(incidents.get(0), opened.model().report().analysis())).what();
         assertTrue(happened.contains("Brokers 12 and 13 stopped sending heartbeats: 4 partitions offline"),
             happened);
         assertTrue(opened.words("verdict").startsWith("DOWN\nBrokers 11, 12 and 13 are down, and 21 partitions are offline"),

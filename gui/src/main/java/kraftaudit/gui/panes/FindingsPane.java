@@ -150,7 +150,7 @@ public final class FindingsPane extends VBox {
         Optional<Entry> entry = story.diagnosis().<Entry>map(Entry.Diagnosed::new)
             .or(() -> story.account().map(incident ->
                 new Entry.Accounted(incident, PostMortem.headline(incident, exploration.explorer().analysis()))))
-            .or(() -> story.incident().map(Entry.Happened::new));
+            .or(() -> story.incident().map(incident -> Entry.Happened.of(incident, exploration.explorer().analysis())));
         if (entry.isPresent() && !list.getItems().contains(entry.get())) {
             opened.add(story.incident().filter(Incident::planned).isPresent() ? Entry.Section.ROUTINE : Entry.Section.INCIDENTS);
             refill();

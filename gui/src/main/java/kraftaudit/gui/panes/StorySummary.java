@@ -145,7 +145,7 @@ public record StorySummary(Exploration exploration, Triage triage, List<NodeFact
     }
 
     private void incident(Paragraphs out, Incident incident) {
-        EntryWords words = EntryWords.of(new Entry.Happened(incident));
+        EntryWords words = EntryWords.of(Entry.Happened.of(incident, exploration.explorer().analysis()));
         out.text((incident.planned() ? "Routine, " : "Incident, ") + words.when(), "small");
         out.text(words.what() + ".", "strong");
         partitionsLink(out, partitions(Story.of(incident)).size(), "");

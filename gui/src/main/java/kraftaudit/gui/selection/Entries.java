@@ -94,7 +94,8 @@ public record Entries(AuditReport report, Answers answers, Exploration explorati
 
     private List<Entry> incidents(Predicate<Incident> wanted) {
         return exploration.explorer().analysis().incidents().stream().filter(wanted)
-            .filter(incident -> filter().statuses().contains(incident.status())).<Entry>map(Entry.Happened::new).toList();
+            .filter(incident -> filter().statuses().contains(incident.status()))
+            .<Entry>map(incident -> Entry.Happened.of(incident, exploration.explorer().analysis())).toList();
     }
 
     /** Changes of voters and leaders, in the order of time. */

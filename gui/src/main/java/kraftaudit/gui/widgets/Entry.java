@@ -1,5 +1,8 @@
 package kraftaudit.gui.widgets;
 
+import kraftaudit.audit.facts.Analysis;
+import kraftaudit.audit.facts.account.PostMortem;
+import kraftaudit.audit.facts.history.CommonClock;
 import kraftaudit.audit.rules.Finding;
 import kraftaudit.audit.rules.RuleOutcome;
 import kraftaudit.audit.verdict.diagnosis.Diagnosis;
@@ -36,7 +39,11 @@ public sealed interface Entry {
     }
 
     /** A piece of routine, or something else that only the records show. */
-    record Happened(Incident incident) implements Entry {
+    record Happened(Incident incident, String summary, long began) implements Entry {
+        public static Happened of(Incident incident, Analysis analysis) {
+            return new Happened(incident, PostMortem.summary(incident, analysis),
+                CommonClock.at(analysis, incident.began()).of(incident));
+        }
     }
 
     /** A finding that is not part of any diagnosis. */

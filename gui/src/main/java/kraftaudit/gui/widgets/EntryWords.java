@@ -34,7 +34,7 @@ public record EntryWords(String what, String when) {
             case Entry.Found found -> of(found.finding());
             case Entry.Changed changed -> new EntryWords(changed.figure().title(), line(changed.mark().timestampFrom(),
                 changed.mark().locator().isEmpty() ? "" : "offset " + Names.number(changed.mark().offsetFrom())));
-            case Entry.Happened happened -> of(happened.incident());
+            case Entry.Happened happened -> of(happened);
             case Entry.Accounted(IncidentAccount incident, String headline) ->
                 new EntryWords(headline, SpanWords.period(incident.span()));
             case Entry.Led led -> of(led.takeover());
@@ -54,8 +54,9 @@ public record EntryWords(String what, String when) {
             finding.ruleId() + "  " + (at.isEmpty() ? finding.where().copy() : at.text())));
     }
 
-    private static EntryWords of(Incident incident) {
-        return new EntryWords(English.sentences(List.of(IncidentWords.summary(incident))), Times.second(incident.began())
+    private static EntryWords of(Entry.Happened entry) {
+        Incident incident = entry.incident();
+        return new EntryWords(English.sentences(List.of(entry.summary().replaceFirst("\\.$", ""))), Times.second(entry.began())
             + (incident.lasts() ? ", ongoing" : ", over after " + IncidentWords.duration(incident))
             + (incident.status() != Status.UNPROVEN ? "" : ", " + Names.status(incident.status())));
     }

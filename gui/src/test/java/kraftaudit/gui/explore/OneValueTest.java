@@ -22,11 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.cli.Ran;
-import kraftaudit.audit.facts.account.Accounts;
 import kraftaudit.audit.facts.account.PostMortem;
-import kraftaudit.audit.facts.words.IncidentWords;
 import kraftaudit.audit.screen.AuditedFixtures;
-import kraftaudit.replay.health.Incident;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
@@ -155,18 +152,12 @@ class OneValueTest {
         assertEquals(incidents.stream().filter(incident -> !incident.get("planned").asBoolean())
             .map(incident -> fields(incident, "kind", "fromOffset", "partitionsOffline", "summary")).collect(Collectors.toSet()),
             window.stream().flatMap(view -> view.explorer().analysis().unplanned().stream().map(shown -> values(shown.type(),
-                shown.from().offset(), shown.offline().partitions(), summary(shown, view.explorer()))))
+                shown.from().offset(), shown.offline().partitions(), PostMortem.summary(shown, view.explorer().analysis()))))
                 .collect(Collectors.toSet()));
         Set<List<String>> events = all(logs, "nodes", "events").stream().map(event -> fields(event, "line", "count", "summary"))
             .collect(Collectors.toSet());
         window.stream().flatMap(view -> view.logs().stream()).map(LogEntry::row).forEach(
             row -> assertTrue(events.contains(values(row.line().number(), row.count(), row.summary())), row::toString));
-    }
-
-    /** For a fault of replication, the records name only the follower, so every output has the words of the account. */
-    private static String summary(Incident incident, Explorer explorer) {
-        return explorer.stories().accountOf(incident).filter(account -> Accounts.replaces(account, incident))
-            .map(account -> PostMortem.summary(account, explorer.analysis())).orElseGet(() -> IncidentWords.summary(incident));
     }
 
     /** No partition in the window has lost fewer messages than {@code partitions} counts on one of its replicas. */
