@@ -81,6 +81,9 @@ class FirstViewTest {
         assertEquals(List.of("committed voters", "commits", "voters to spare", "topic payments", "payments-0", "payments-1",
             "controller 1", "controller 2", "controller 3", "broker 11"), rowsInView().stream().map(Row::title).toList());
         assertEquals(Drawer.Section.CHRONOLOGY, opened.view().drawer().section());
+        assertTrue(rowsInView().stream().filter(row -> row.title().equals("topic payments")).flatMap(row -> row.lanes().stream())
+            .flatMap(lane -> lane.figures().stream())
+            .anyMatch(bar -> bar.captions().getFirst().matches("2 partitions: .*, the worst for 46 s to 1 min.*")));
     }
 
     @Slow
@@ -98,6 +101,19 @@ class FirstViewTest {
             .anyMatch(item -> item.kind() == Kind.FAULT)))
             .map(row -> row.name().split(" ")[1]).toList();
         incident.faults().forEach(fault -> assertTrue(withFaults.contains(fault.nodes().getFirst().toString()), fault::toString));
+    }
+
+    /** Controller 1 was elected at 07:48:29, and the last record is of 07:48:45. */
+    @Test
+    void aSplitHasItsCauseAndItsLength() {
+        opened.open("split-quorum").shows("brief", "Controller 1 became leader with the votes of only 2 of the 5 voters");
+        assertTrue(opened.words("brief").matches("(?s).*At least 1[56] s, until the files end.*"), opened.words("brief"));
+    }
+
+    /** Controller 3 was formatted by itself and started at 10:51:09, and the last file ends at 10:55:15. */
+    @Test
+    void aWarningNotToStartHasTheLengthOfTheSplitBeforeIt() {
+        opened.open(TESTS + "resources/account/incident-listed-in-both-logs.tar.xz").shows("brief", "At least 4 min");
     }
 
     /** The clients of the real cluster could not read back 57 messages of clicks-2. */

@@ -74,18 +74,24 @@ public record Brief(String headline, List<Glance.Field> fields) {
     private static List<Glance.Field> ofBreak(BreakFigure mark, Diagnosis diagnosis, long filesEnd) {
         Break event = mark.event();
         List<Glance.Field> fields = new ArrayList<>();
-        fields.add(field("Cause", BreakWords.label(event) + ": " + BreakWords.change(event)));
-        fields.add(field(mark.undidTime() ? "When" : "Began", Times.second(diagnosis.time().orElse(event.time()))));
-        Interval time = mark.undidTime() ? event.undoneTime() : event.during();
-        if (!time.hasEnd()) {
-            long shown = Times.isTime(time.first()) ? filesEnd - time.first() : 0;
-            fields.add(field("Lasted", (shown > 0 ? "at least " + Times.lasted(shown) + ", " : "") + "until the files end"));
-        } else if (Times.isTime(time.first())) {
-            fields.add(field(mark.undidTime() ? "Time undone" : "Lasted", Times.lasted(time.last() - time.first())));
-        }
+        // The headline already says that the quorum has split, and the last of its reasons says how that began.
+        fields.add(field("Cause", diagnosis.shortWhy().reversed().stream().findFirst().filter(_ -> !mark.undidTime())
+            .orElseGet(() -> BreakWords.label(event) + ": " + BreakWords.change(event))));
+        long began = diagnosis.time().orElse(event.time());
+        fields.add(field(mark.undidTime() ? "When" : "Began", Times.second(began)));
+        length(mark.undidTime() ? event.undoneTime() : event.during().with(Interval.at(began)), filesEnd)
+            .ifPresent(length -> fields.add(field(mark.undidTime() ? "Time undone" : "Lasted", length)));
         fields.add(field("Affected", "the metadata of the cluster"));
         mark.undone().stream().findFirst().or(() -> BreakWords.loss(event)).ifPresent(lost -> fields.add(field("Lost", lost)));
         return fields;
+    }
+
+    private static Optional<String> length(Interval time, long filesEnd) {
+        if (time.hasEnd()) {
+            return Optional.of(Times.lasted(time.last() - time.first())).filter(_ -> Times.isTime(time.first()));
+        }
+        long shown = Times.isTime(time.first()) ? filesEnd - time.first() : 0;
+        return Optional.of((shown > 0 ? "at least " + Times.lasted(shown) + ", " : "") + "until the files end");
     }
 
     private static List<Glance.Field> ofDiagnosis(Diagnosis diagnosis, Explorer explorer) {
@@ -98,15 +104,15 @@ public record Brief(String headline, List<Glance.Field> fields) {
         } else if (!diagnosis.nodes().isEmpty()) {
             fields.add(field("Affected", Nodes.of(analysis).brief(diagnosis.nodes())));
         }
-        // A warning about a node that still has the earlier log ranks above the restore that is the reason for it.
+        // A warning about a node that still has the other log ranks above the restore or the split that is the reason for it.
         analysis.lineage().breaks().reversed().stream()
-            .filter(event -> event.isUnfinished() && !Collections.disjoint(event.holders(), diagnosis.nodes()))
-            .filter(_ -> diagnosis.urgency() == Urgency.ACT_NOW).findFirst().ifPresent(event -> {
+            .filter(event -> diagnosis.urgency() == Urgency.ACT_NOW && !Collections.disjoint(event.holders(), diagnosis.nodes()))
+            .filter(event -> event.isUnfinished() || event.kind() == Break.Kind.SPLIT).findFirst().ifPresent(event -> {
+                boolean undid = event.kind().isSuccession();
                 fields.add(field("Before that", BreakWords.label(event) + ": " + BreakWords.change(event)));
-                Interval undone = event.undoneTime();
-                if (Times.isTime(undone.first()) && Times.isTime(undone.last())) {
-                    fields.add(field("Time undone", Times.lasted(undone.last() - undone.first())));
-                }
+                length(undid ? event.undoneTime() : event.during(), Accounts.of(analysis).filesEnd())
+                    .filter(_ -> !undid || Times.isTime(event.undoneTime().last()))
+                    .ifPresent(length -> fields.add(field(undid ? "Time undone" : "Lasted", length)));
             });
         return fields;
     }
