@@ -46,7 +46,9 @@ class LessEvidenceLawTest {
         "firewall, 91237, 12", "last-voter-stalls, 91237, 12", "lagging-voter, 104729, 12",
         "lagging-voter, 130363, 12", "broker-given-own-id, 130363, 12", "last-voter-stalls, 130363, 12",
         "dead-addresses, 104729, 12", "static-series, 104729, 12", "retry-at-same-offset, 104729, 12",
-        "outage-blamed-on-later-kill, 130003, 12", "short-cut, 150001, 12", "voters-do-not-resolve, 160001, 12"})
+        "outage-blamed-on-later-kill, 130003, 12", "short-cut, 150001, 12", "voters-do-not-resolve, 160001, 12",
+        "restore-then-wipe, 160001, 12", "static-voter-left-behind, 160001, 12", "slow-voter-ends-every-term, 170003, 12",
+        "leader-never-registered, 170003, 12", "static-grown-on-3.6.2, 170003, 12"})
     void inACaptureThatMisleads(String name, long seed, int reductions) throws Exception {
         ReducedCaptures reduced = new ReducedCaptures(work);
         for (String archive : Captures.archives().filter(path -> path.contains("/" + name + ".")).toList()) {

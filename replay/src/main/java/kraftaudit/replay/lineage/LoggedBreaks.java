@@ -66,7 +66,17 @@ final class LoggedBreaks {
                 }
             });
         boolean wasWiped = distinct.stream().anyMatch(one -> one.kind() == Break.Kind.WIPE && one.isCertain());
-        return distinct.stream().filter(one -> !wasWiped || !isTooQuick(one)).toList();
+        return distinct.stream().filter(one -> !wasWiped || !isTooQuick(one))
+            .map(one -> isTooQuick(one) ? finder.withOpenKind(one) : one).toList();
+    }
+
+    /** The lines that would show a wipe at the start of this log can be missing. */
+    private Break withOpenKind(Break restore) {
+        boolean isYoung = main.held().epochAt(0).isPresent() && restore.time() - places.start() < ONE_RESTORE_MS;
+        return !isYoung || restore.fork().orElseThrow().byRecovery() ? restore
+            : new Break(Break.Kind.RESTORE_OR_WIPE, restore.doubt(), restore.basis(),
+                Interval.at(places.start()).with(restore.during()), Optional.empty(), restore.reached(), restore.nodes(),
+                restore.holders(), restore.sources());
     }
 
     /** No backup is restored in so short a pause. The node that logged the commit was still following the log before a wipe. */

@@ -346,7 +346,9 @@ public final class Absences {
         long from = Math.max(calls.first().millis(), missed.elected());
         long until = Math.min(calls.last().millis(), terms.electionOf(node, from));
         boolean fetchedSince = sightings.containsKey(node) && sightings.get(node).time() > until;
-        boolean served = Ends.lastServing(log, from).filter(process -> process.last().millis() > until).isPresent();
+        // After a signal or a fatal error, later lines can be those of the next process, whose start is missing.
+        boolean served = Ends.lastServing(log, from).map(process -> process.ending().flatMap(Ending::stated).map(LogEvent::first)
+            .orElse(process.last())).filter(end -> end.millis() > until).isPresent();
         // Failed calls also seem to stop where a part of the log is missing.
         boolean showsEnd = log.coverage().covers(Lines.CALLS, until,
             Math.min(until + Contacts.REPEATED_WITHIN_MS, log.last().millis()));

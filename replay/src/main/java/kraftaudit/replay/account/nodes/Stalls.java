@@ -154,7 +154,14 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
                 .map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls)))
             .or(() -> terms.at(term.elected() - 1).flatMap(former -> stranded(open, former, leader, time)))
             .or(() -> contacts.isolation(open.node(), term, time).filter(calls -> keptRunning(open, calls, time))
-                .map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
+                .map(calls -> open.shownAs(mayBeSlow(open.node(), calls) ? CauseKind.NOT_SHOWN : CauseKind.CUT_OFF, calls)));
+    }
+
+    /** Only the lines of its Raft client show whether a voter's small requests were still answered. */
+    private boolean mayBeSlow(int node, FailedCalls calls) {
+        long first = calls.first().millis();
+        return calls.timedOut() && voters.contains(node)
+            && logs.ofNode(node).stream().noneMatch(log -> log.coverage().covers(Lines.QUORUM, first, first));
     }
 
     /** The calls of a node that is starting fail too, and it can have been restarted since it was missed. */
