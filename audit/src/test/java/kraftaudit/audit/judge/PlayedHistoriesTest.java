@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.audit.judge.Truth.Logs;
@@ -22,6 +23,7 @@ class PlayedHistoriesTest {
     private static final Path HISTORIES = Path.of("src/test/resources/played-histories.tar.xz");
     private static final Path OVERLAPPING = HISTORIES.resolveSibling("overlapping-histories.tar.xz");
     private static final Path MISLEADING = HISTORIES.resolveSibling("misleading-histories.tar.xz");
+    private static final Path AT_THE_BOUNDS = HISTORIES.resolveSibling("histories-at-the-bounds.tar.xz");
 
     /** In these, a leader fails while its partitions already take no writes, or a link fails with a node. */
     @Test
@@ -61,6 +63,18 @@ class PlayedHistoriesTest {
     void theFirstScreenDatesAnOutageLikeItsPageIfTwoNodesWereKilled() throws Exception {
         assertHas(Ran.run("audit", Captures.unpacked(MISLEADING).resolve("4.4.0-9307/short").toString()).flat(),
             "00:35:19Z, broker 11 was killed", "the worst of them for 49 s");
+    }
+
+    /**
+     * In the first, a leader accepted writes for a moment after it had woken up. In the second, a link became slow 13 s before
+     * the fencing. In the third, two of three voters were stopped half a minute before the copy, while the other nodes ran.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"3.9.1-9411", "4.4.0-9429", "4.4.0-9420"})
+    void theBoundsOfAFaultHoldAndItsCauseIsNamed(String name) throws Exception {
+        Scoreboard board = Scorer.score(List.of(Captures.unpacked(AT_THE_BOUNDS).resolve(name)), Logs.SHORT);
+        assertTrue(Collections.disjoint(board.missed(), List.of(Scoreboard.Claim.NO_FALSE_FACT, Scoreboard.Claim.CAUSES_NAMED)),
+            () -> String.join("\n", board.misses()));
     }
 
     /** The only two brokers were cut off from each other at 00:22:23, and the writes to six partitions waited from then on. */

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.replay.account.facts.Evidence;
 import kraftaudit.replay.account.facts.Factor;
 import kraftaudit.replay.account.facts.Fault;
@@ -28,6 +29,7 @@ import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.faults.Leadership;
 import kraftaudit.replay.account.nodes.Absences;
 import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.Sighting;
 import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.TextLogs;
@@ -51,6 +53,7 @@ final class Grouping {
     private final Leadership leadership;
     private final Recorded recorded;
     private final TextLogs logs;
+    private final Map<Integer, Sighting> sightings;
     private final long filesEnd;
     private final Set<Integer> brokers = new HashSet<>();
     private final NavigableMap<Long, List<Milestone>> milestones = new TreeMap<>();
@@ -76,6 +79,7 @@ final class Grouping {
         this.leadership = leadership;
         this.recorded = recorded;
         logs = quorum.textLogs();
+        sightings = Sighting.of(quorum.cluster());
         this.filesEnd = filesEnd;
         for (Health.BrokerPhase phase : health.brokers()) {
             brokers.add(phase.broker());
@@ -175,7 +179,12 @@ final class Grouping {
         return recorded.incidents().stream().anyMatch(
             incident -> incident.type() == Incident.Type.FULL_SHUTDOWN && new Interval(incident.from().timestamp() - TOGETHER_MS,
                 incident.lasts() ? When.NEVER : incident.until().timestamp()).overlaps(span.core()))
-            || span.lasts() && filesEnd - span.from().latest() < Absences.SLACK_MS;
+            || span.lasts() && filesEnd - span.from().latest() < Absences.SLACK_MS && !hasRunningVoter(span);
+    }
+
+    private boolean hasRunningVoter(Span span) {
+        return leadership.votersAt(span.from().latest()).stream().flatMap(node -> Stream.ofNullable(sightings.get(node)))
+            .anyMatch(seen -> seen.process() == CopyNotes.Kafka.RUNNING && seen.noted() > span.from().latest());
     }
 
     /** A healthy leader is only fenced if it has not reached the quorum for a session. */

@@ -49,6 +49,8 @@ final class Losses {
     private static final long MOMENT_MS = 1_000;
     /** A leader that is stopped in order truncates its last writes when it starts again, and that can be long after. */
     private static final long SAME_FAULT_MS = 60_000;
+    /** A former leader that is back learns of its successor within this time. */
+    private static final long LEARNS_MS = 5_000;
     /** Kafka's own topics are always written with acks=all. */
     private static final Pattern OF_KAFKA = Pattern.compile("__(consumer_offsets|transaction_state|share_group_state)-[0-9]+");
 
@@ -134,7 +136,7 @@ final class Losses {
             .filter(other -> led.stream().anyMatch(partition -> other.nodes().stream().allMatch(partition::isInSync)))
             .mapToLong(other -> other.span().from().earliest()).reduce(from.earliest(), Math::min);
         return new When(unreplicated - MOMENT_MS,
-            Math.min(discarded, fault.hasEnded() ? from.latest() : fault.span().end().latest()));
+            Math.min(discarded, fault.hasEnded() ? from.latest() : fault.span().end().latest() + LEARNS_MS));
     }
 
     private List<Loss> possible(List<Dependencies.Share> replaced, List<Loss> certain) {

@@ -119,7 +119,9 @@ final class RecordedTraces {
         // A new process cannot register before the session of the old one has expired either.
         long latest = mayBeStop || down.began().type() == Cause.Type.RESTARTED ? fenced
             : fenced - Math.max(0, timeouts.session().least() - timeouts.heartbeat().most() - LATE_MS / 3);
-        When from = new When(leadership.before(fenced, session + session / CHECKS_PER_SESSION + LATE_MS), latest);
+        // Over a link that has become slow, one more heartbeat can arrive.
+        long slow = down.isStall() ? timeouts.heartbeat().most() : 0;
+        When from = new When(leadership.before(fenced, session + session / CHECKS_PER_SESSION + LATE_MS) - slow, latest);
         Silence.Sign sign =
             down.isStall() ? Silence.Sign.FENCED : mayBeStop ? Silence.Sign.FENCED_OR_STOPPED : Silence.Sign.FENCED_FOR_GOOD;
         Span span = new Span(from, until(down));
