@@ -77,6 +77,13 @@ class PlayedHistoriesTest {
             () -> String.join("\n", board.misses()));
     }
 
+    /** Controller 2 was stopped, controller 3 froze, and broker 11 was killed. None of them came back. */
+    @Test
+    void anOutageThatLastsUntilTheCopyNeedsNoTextLog() throws Exception {
+        Scoreboard board = Scorer.score(List.of(Captures.unpacked(AT_THE_BOUNDS).resolve("4.4.0-9427")), Logs.NONE);
+        assertEquals(List.of(), board.misses());
+    }
+
     /** The only two brokers were cut off from each other at 00:22:23, and the writes to six partitions waited from then on. */
     @Test
     void theFirstScreenDatesACutLinkFromItsStart() throws Exception {

@@ -87,10 +87,12 @@ public record Account(List<Fault> faults, List<QuorumSpell> quorum, List<Partiti
                 replayed.ends())
             .stream().filter(fault -> isOfThisLog(fault, replayed.coverage())).map(fault -> withSkew(fault, quorum)).toList();
         FaultIndex index = new FaultIndex(faults);
-        List<QuorumSpell> spells = new QuorumSpells(quorum, leadership, index, times, filesEnd).all(waits, recorded).stream()
+        boolean endsLeaderless = LeaderlessEnd.isShown(leadership, replayed.ends(), Sighting.of(quorum.cluster()));
+        List<QuorumSpell> spells = new QuorumSpells(quorum, leadership, index, times, filesEnd, endsLeaderless)
+            .all(waits, recorded).stream()
             .flatMap(spell -> asFarAsShown(spell.span(), quorum, replayed.coverage()).map(spell::during).stream()).toList();
         List<PartitionSpell> partitions =
-            new PartitionSpells(quorum, replayed, leadership, timeouts, index, recorded, filesEnd).all().stream()
+            new PartitionSpells(quorum, replayed, leadership, timeouts, index, recorded, filesEnd, endsLeaderless).all().stream()
                 .flatMap(spell -> asFarAsShown(spell.span(), quorum, replayed.coverage()).map(spell::during).stream()).toList();
         List<Loss> losses = new Losses(quorum, replayed, index).all();
         Causes causes = new Causes(leadership, index, timeouts);

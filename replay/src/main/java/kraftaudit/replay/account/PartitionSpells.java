@@ -48,11 +48,13 @@ final class PartitionSpells {
     private final FaultIndex faults;
     private final Recorded recorded;
     private final long filesEnd;
+    private final boolean endsLeaderless;
     private final Shares shares;
     private final List<PartitionSpell> found = new ArrayList<>();
 
     PartitionSpells(QuorumEvidence quorum, Account.Replayed replayed, Leadership leadership, Timeouts timeouts, FaultIndex faults,
-                    Recorded recorded, long filesEnd) {
+                    Recorded recorded, long filesEnd, boolean endsLeaderless) {
+        this.endsLeaderless = endsLeaderless;
         this.quorum = quorum;
         this.replayed = replayed;
         this.leadership = leadership;
@@ -93,7 +95,7 @@ final class PartitionSpells {
         Map<Kind, List<Dependencies.Share>> byKind = new LinkedHashMap<>();
         Map<Role, List<List<Dependencies.Share>>> listsOf = new HashMap<>();
         Function<Role, List<List<Dependencies.Share>>> lists = role -> kind(fault, role).stream()
-            .flatMap(kind -> split(kind, role.tookOver())).filter(kind -> isFelt(kind.span()))
+            .flatMap(kind -> split(kind, role.tookOver())).filter(kind -> isFelt(kind.span()) || isStranded(fault))
             .map(kind -> byKind.computeIfAbsent(kind, _ -> new ArrayList<>())).toList();
         Map<Entity, Long> tookOver = shares.handedOverDuring(fault);
         for (Dependencies.Share share : shares.of(fault)) {
@@ -103,7 +105,8 @@ final class PartitionSpells {
                 own.add(share);
             }
         }
-        boolean isRoutine = fault.mayBeOrderly() && !byKind.isEmpty() && recorded.isCalm(fault.span().core());
+        boolean isRoutine = fault.mayBeOrderly() && !isStranded(fault) && !byKind.isEmpty()
+            && recorded.isCalm(fault.span().core());
         byKind.forEach((kind, own) -> found.add(spell(fault, kind, own, isRoutine)));
     }
 
@@ -140,6 +143,11 @@ final class PartitionSpells {
             .or(() -> back.filter(end -> When.isKnown(end.latest())));
     }
 
+    /** Whether its process is gone while nobody can move its partitions. */
+    private boolean isStranded(Fault fault) {
+        return endsLeaderless && fault.hasEnded() && fault.span().lasts() && fault.evidence().source() instanceof Evidence.Copy;
+    }
+
     private boolean isFelt(Span span) {
         return span.lasts() ? filesEnd - span.from().latest() > SLACK_MS
             : span.end().latest() - span.from().earliest() > 2 * EFFECT_MS;
@@ -158,7 +166,7 @@ final class PartitionSpells {
             return Optional.of(new Kind(state, true, new Span(span.from(), until)))
                 .filter(kind -> (relieved.isPresent() || !span.lasts()) && kind.span().atLeast(filesEnd) > EFFECT_MS);
         }
-        if (fault.isDown() && !fault.mayBeOrderly() || cameBackNew) {
+        if (fault.isDown() && !fault.mayBeOrderly() || cameBackNew || isStranded(fault)) {
             return Optional.of(new Kind(state, true, new Span(span.from(), until)));
         }
         return whileRunning(fault, role, state, until);

@@ -40,9 +40,12 @@ final class QuorumSpells {
     private final FaultIndex faults;
     private final RecordClock times;
     private final long filesEnd;
+    private final boolean endsLeaderless;
     private final LoggedTerms logged;
 
-    QuorumSpells(QuorumEvidence quorum, Leadership leadership, FaultIndex faults, RecordClock times, long filesEnd) {
+    QuorumSpells(QuorumEvidence quorum, Leadership leadership, FaultIndex faults, RecordClock times, long filesEnd,
+                 boolean endsLeaderless) {
+        this.endsLeaderless = endsLeaderless;
         this.times = times;
         this.quorum = quorum;
         this.leadership = leadership;
@@ -112,7 +115,9 @@ final class QuorumSpells {
         long next = term.successor().orElse(filesEnd);
         Evidence evidence =
             logged.lineOfEnd(term).map(Evidence::logged).orElseGet(() -> lastRecord(term).by(Inference.NO_RECORDS));
-        long over = Math.min(next, Math.min(leaderGone(term, next), followersGone(term, next)));
+        long gone = Math.min(next, Math.min(leaderGone(term, next), followersGone(term, next)));
+        // No voter has a later record, although they were copied long after this one.
+        long over = endsLeaderless && gone == filesEnd ? term.last() + Leadership.PATIENCE_MS : gone;
         // Its last kept record only dates the end of its commits if its followers had kept up.
         boolean hadBacklog = over < next && over - term.last() > BACKLOG_MS && isShownToLeadUntil(term, over);
         When from = isIdle ? When.at(term.elected())
@@ -138,8 +143,8 @@ final class QuorumSpells {
     /** Whether it is the last term, and the files go on well beyond it. */
     private boolean endsLog(Term term) {
         return leadership.at(When.NEVER).orElseThrow() == term
-            && (SilentEnd.shownUntil(quorum) - term.last() > Leadership.PATIENCE_MS || logged.isLastLeader(term)
-                && filesEnd - logged.left(term.leader(), term.epoch()) > Leadership.PATIENCE_MS);
+            && (endsLeaderless || SilentEnd.shownUntil(quorum) - term.last() > Leadership.PATIENCE_MS
+                || logged.isLastLeader(term) && filesEnd - logged.left(term.leader(), term.epoch()) > Leadership.PATIENCE_MS);
     }
 
     /** After a leader that committed nothing, the mere election of the last one does not show that the quorum works again. */

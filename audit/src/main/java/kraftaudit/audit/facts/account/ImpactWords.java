@@ -32,9 +32,8 @@ public record ImpactWords(long filesEnd) {
             : English.and(all.stream().map(topic -> Names.topic(topic.topic())).toList());
         String subject = partitions == 1 ? "partition " + worst.partitions().getFirst().name()
             : Names.count(partitions, "partition") + " of " + names;
-        String length = SpanWords.length(worst.longest(), filesEnd);
         return subject + what(worst.isCertain(), all.stream().allMatch(TopicImpact::stoppedAllClients))
-            + (partitions == 1 ? " " : ", the worst of them ") + length;
+            + SpanWords.ofWorst(worst.longest(), partitions, "the worst of them", filesEnd);
     }
 
     private static String what(boolean isCertain, boolean lackedLeader) {
@@ -49,8 +48,8 @@ public record ImpactWords(long filesEnd) {
         int count = topic.partitions().size();
         return Names.topic(topic.topic()) + ": " + Names.number(count)
             + (of >= count ? " of " + Names.count(of, "partition") : count == 1 ? " partition" : " partitions")
-            + what(topic.isCertain(), topic.stoppedAllClients()) + (count == 1 ? " " : ", the worst ")
-            + SpanWords.length(topic.longest(), filesEnd);
+            + what(topic.isCertain(), topic.stoppedAllClients())
+            + SpanWords.ofWorst(topic.longest(), count, "the worst", filesEnd);
     }
 
     String clause(QuorumSpell spell) {

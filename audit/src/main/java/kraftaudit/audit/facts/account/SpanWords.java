@@ -60,7 +60,13 @@ public final class SpanWords {
         return least < 1000 ? "when the files end" : "for at least " + Times.lasted(least) + ", until the files end";
     }
 
-    /** The same as the value of a field, such as {@code about 41 s} or {@code at least 41 s, ongoing}. */
+    /** The {@link #length} of the longest of some spans, to follow a clause about all of them. */
+    public static String ofWorst(Span longest, long count, String worst, long filesEnd) {
+        boolean hasLength = !longest.lasts() || longest.atLeast(filesEnd) >= 1000;
+        return (count == 1 || !hasLength ? " " : ", " + worst + " ") + length(longest, filesEnd);
+    }
+
+    /** The length as the value of a field, such as {@code about 41 s} or {@code at least 41 s, ongoing}. */
     public static String duration(Span span, long filesEnd) {
         long least = span.atLeast(filesEnd);
         long most = span.atMost(filesEnd);

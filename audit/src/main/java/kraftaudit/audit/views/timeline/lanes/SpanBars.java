@@ -68,6 +68,10 @@ record SpanBars(Clock clock, long filesEnd) {
         return SpanWords.length(span, filesEnd);
     }
 
+    String ofWorst(Span longest, long partitions) {
+        return SpanWords.ofWorst(longest, partitions, "the worst", filesEnd);
+    }
+
     /** A grey bar for a time without trouble. */
     static SpanFigure usual(Kind kind, Interval time, List<String> captions, String title) {
         return new SpanFigure(kind, Symbol.PLAIN, Span.of(When.at(time.first()), When.at(time.last())), true, captions, title,

@@ -109,7 +109,7 @@ public final class TopicLanes {
         String acks = parts.stream().allMatch(part -> part.spell().state().stopsAllClients()) ? "" : " with acks=all";
         String length = longest.stream().filter(its -> !worst.isRoutine() && its.from().earliest() >= span.from().earliest()
             && its.end().latest() <= span.end().latest()).findFirst()
-            .map(its -> (partitions == 1 ? " " : ", the worst ") + bars.length(its)).orElse("");
+            .map(its -> bars.ofWorst(its, partitions)).orElse("");
         return new SpanFigure(Kind.NO_WRITES, symbol(worst), span, worst.isCertain(),
             List.of(count + ": " + what + acks + length, what + acks + length, what + acks, what),
             subject + ": " + what + acks + " to " + count, bars.fields(span, worst.evidence()), Optional.of(worst.evidence()));
