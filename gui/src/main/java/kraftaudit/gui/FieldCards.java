@@ -1,6 +1,8 @@
 package kraftaudit.gui;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -47,9 +49,13 @@ final class FieldCards extends GridPane {
 
     private static Node card(Glance.Field field) {
         Label value = new Label(CanvasPen.printable(FactGrid.unmarked(field.value()))) {
+            /** Every layout of the window asks again, for the same few widths. */
+            private final Map<List<Object>, Double> heights = new HashMap<>();
+
             @Override
             protected double computePrefHeight(double width) {
-                return Math.min(super.computePrefHeight(width), getFont().getSize() * 1.25 * MOST_LINES);
+                return heights.computeIfAbsent(List.of(width, getFont(), getSkin() == null),
+                    _ -> Math.min(super.computePrefHeight(width), getFont().getSize() * 1.25 * MOST_LINES));
             }
         };
         value.setWrapText(true);

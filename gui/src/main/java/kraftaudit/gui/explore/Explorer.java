@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,9 +48,11 @@ import kraftaudit.audit.views.partitions.PartitionsText;
 import kraftaudit.audit.views.timeline.IncidentFigure;
 import kraftaudit.audit.views.timeline.Item;
 import kraftaudit.audit.views.timeline.Kind;
+import kraftaudit.audit.views.timeline.Lane;
 import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
 import kraftaudit.audit.views.timeline.lanes.EarlierLogs;
+import kraftaudit.audit.views.timeline.lanes.TopicLanes;
 import kraftaudit.audit.views.timeline.lanes.WindowLanes;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.account.facts.IncidentAccount;
@@ -69,6 +72,7 @@ public final class Explorer {
     private static final Style WIDE = new Style(false, Integer.MAX_VALUE);
     /** So many topics, losses and factors are on the page of an incident. */
     private static final int LISTED = 8;
+    private static final int KEPT_LANES = 32;
 
     private final CaptureInput capture;
     private final AuditReport whole;
@@ -92,6 +96,7 @@ public final class Explorer {
     private final IncidentSheets sheets;
     private final Stories stories;
     private final Map<IncidentAccount, PostMortem> pages = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final Map<List<String>, Optional<Lane>> otherTopics = new ConcurrentHashMap<>();
     private final List<Emergencies.Mark> emergencies;
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage, ComplianceRequest request) {
@@ -170,6 +175,14 @@ public final class Explorer {
     /** The page of an incident. It is kept, because a large incident takes too long to work out after a click. */
     public PostMortem postMortem(IncidentAccount incident) {
         return pages.computeIfAbsent(incident, _ -> PostMortem.of(incident, analysis(), LISTED));
+    }
+
+    /** The lane for the topics that have none of their own. It is kept too, because there can be thousands of them. */
+    public Optional<Lane> otherTopics(List<String> topics) {
+        if (otherTopics.size() > KEPT_LANES) {
+            otherTopics.clear();
+        }
+        return otherTopics.computeIfAbsent(List.copyOf(topics), new TopicLanes(analysis(), timeline.clock())::others);
     }
 
     public Stories stories() {

@@ -84,8 +84,9 @@ public final class QuorumMarks {
 
     /** The bar of the restore or wipe that a diagnosis reports. */
     public Optional<Item> breakOf(Story story) {
-        return figures.keySet().stream().filter(item -> figures.get(item) instanceof BreakFigure mark
-            && mark.event().cause().isSuccession() && isPartOf(story, item)).min(Comparator.comparingLong(Item::timestampFrom));
+        return figures.entrySet().stream()
+            .filter(entry -> entry.getValue() instanceof BreakFigure mark && mark.event().cause().isSuccession())
+            .map(Map.Entry::getKey).filter(item -> isPartOf(story, item)).min(Comparator.comparingLong(Item::timestampFrom));
     }
 
     /** The figure of the split that a diagnosis reports. */
@@ -103,8 +104,9 @@ public final class QuorumMarks {
 
     /** The last bar of the leader's lane, if the quorum ends without a leader and the diagnosis reports that. */
     public Optional<Item> lostQuorumOf(Diagnosis diagnosis) {
-        return figures.keySet().stream().filter(item -> figures.get(item) instanceof LeaderFigure bar && reports(diagnosis, bar))
-            .min(Comparator.comparingLong(Item::timestampFrom));
+        return figures.entrySet().stream()
+            .filter(entry -> entry.getValue() instanceof LeaderFigure bar && reports(diagnosis, bar))
+            .map(Map.Entry::getKey).min(Comparator.comparingLong(Item::timestampFrom));
     }
 
     public boolean isPartOf(Story story, Item item) {

@@ -69,6 +69,8 @@ public final class Exploration {
         MomentReader reader = reader();
         model.moment().addListener((of, old, now) -> reader.ask(now, this::answered));
         reader.ask(model.moment().get(), this::answered);
+        // The explorer keeps the slowest of these lanes for the first click on "everything".
+        queries.execute(() -> new TopicRows(explorer, Scope.ALL, Story.NONE, Optional.empty()).lanes(Unfolded.NONE));
     }
 
     /** The answer for the selected moment. */

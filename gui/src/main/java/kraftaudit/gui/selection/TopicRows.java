@@ -68,7 +68,7 @@ record TopicRows(Explorer explorer, Scope scope, Story story, Optional<ChangeInd
             lanes.add(of.topic(topic));
             lanes.addAll(unfolded.of(topic) > 0 ? partitions(of, topic, unfolded.of(topic)) : List.of());
         }
-        of.others(topics.subList(shown, topics.size())).ifPresent(lanes::add);
+        explorer.otherTopics(topics.subList(shown, topics.size())).ifPresent(lanes::add);
         return lanes;
     }
 
