@@ -48,7 +48,9 @@ class LessEvidenceLawTest {
         "dead-addresses, 104729, 12", "static-series, 104729, 12", "retry-at-same-offset, 104729, 12",
         "outage-blamed-on-later-kill, 130003, 12", "short-cut, 150001, 12", "voters-do-not-resolve, 160001, 12",
         "restore-then-wipe, 160001, 12", "static-voter-left-behind, 160001, 12", "slow-voter-ends-every-term, 170003, 12",
-        "leader-never-registered, 170003, 12", "static-grown-on-3.6.2, 170003, 12"})
+        "leader-never-registered, 170003, 12", "static-grown-on-3.6.2, 170003, 12", "controller-tls-on-one, 170003, 12",
+        "restart-series, 170003, 12", "static-series, 170003, 12", "changes-before-restore, 170003, 12",
+        "summer-time, 170003, 12", "voter-changes, 170003, 12"})
     void inACaptureThatMisleads(String name, long seed, int reductions) throws Exception {
         ReducedCaptures reduced = new ReducedCaptures(work);
         for (String archive : Captures.archives().filter(path -> path.contains("/" + name + ".")).toList()) {

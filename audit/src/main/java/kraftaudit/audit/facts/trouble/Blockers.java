@@ -33,7 +33,8 @@ final class Blockers {
         List<LogEvent> own = node.events().stream().filter(event -> event.last().millis() >= since).toList();
         boolean hasRegistered = process.startup().filter(start -> start.phase() != Startup.Phase.JOINING).isPresent();
         List<LogEvent> recent = own.stream().filter(event -> process.last().millis() - event.last().millis() <= RECENT)
-            .filter(event -> !hasRegistered || !event.is("DUPLICATE_BROKER")).toList();
+            .filter(event -> !hasRegistered || !event.is("DUPLICATE_BROKER"))
+            .filter(event -> !hasFetchedSince(event, node, process)).toList();
         RecentErrors errors = RecentErrors.of(node);
         // A filter can have removed the start with which the node recovered, and went on to fetch records.
         long last = process.last().millis();
@@ -59,6 +60,12 @@ final class Blockers {
         List<LogEvent> reasons = recent.stream().filter(event -> Trait.WAITS.isIn(event) && Trait.WAITS.rank(event) == best)
             .toList();
         return (startHangs || noLeader) && !reasons.isEmpty() ? reasons : withoutLeader(process, recent);
+    }
+
+    /** A node that no longer complains, and has fetched records since, has found the quorum. That line can be missing. */
+    private static boolean hasFetchedSince(LogEvent wait, NodeLog node, KafkaProcess process) {
+        return (wait.is("NO_VOTERS") || wait.is("NO_HIGH_WATERMARK")) && node.coverage().wentOnAfter(wait.last())
+            && process.last().millis() - wait.last().millis() > MOMENT;
     }
 
     /** A wait for the quorum only lasts if the line that ends it cannot be missing. */

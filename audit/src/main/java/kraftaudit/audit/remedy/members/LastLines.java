@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.account.nodes.Sighting;
 import kraftaudit.replay.textlog.Ending;
 import kraftaudit.replay.textlog.FailedCalls;
 import kraftaudit.replay.textlog.KafkaProcess;
@@ -109,7 +111,15 @@ public final class LastLines {
     /** Whether a node has asked for votes since the last record. With pre-vote, its quorum-state does not show that. */
     boolean seeksLeader(int node) {
         long asked = Math.max(last(node, "PRE_VOTE_FAILED"), last(node, "ELECTION"));
-        return asked > analysis.last().timestamp() && asked >= end - RECENT_MS;
+        return asked > analysis.last().timestamp() && asked >= end - RECENT_MS && !endsInEarlierEpoch(node);
+    }
+
+    /** Then the node has found a leader after its last line, whatever the time of that line says. */
+    private boolean endsInEarlierEpoch(int node) {
+        int logged = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.raftLines().stream())
+            .mapToInt(line -> line.state().epoch()).max().orElse(-1);
+        return logged >= 0 && Stream.ofNullable(Sighting.of(analysis.cluster()).get(node))
+            .anyMatch(seen -> seen.last().epoch() > logged);
     }
 
     private long last(int node, String kind) {

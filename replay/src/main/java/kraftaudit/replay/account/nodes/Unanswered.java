@@ -31,7 +31,7 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
     private record Failures(LogTime first, LogTime last, LogLine line) {
     }
 
-    /** Silence alone is no evidence, because idle nodes are silent. */
+    /** Silence alone is no evidence, because idle nodes are silent. Neither are calls before its last record. */
     static Optional<Unanswered> of(int node, TextLogs logs) {
         Optional<NodeLog> own = logs.ofNode(node).stream().max(Comparator.comparing(NodeLog::last))
             .filter(log -> log.last().utc().isPresent() && log.current().filter(last -> last.ending().isEmpty()).isPresent())
@@ -47,6 +47,7 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
                 Stream.concat(refusals(node, other), spells(node, other, end))
                     .filter(failures -> !wentToFormerController(failures.last(), other, own.get()))
                     .filter(failures -> failures.last().millis() - since.millis() > RETRY_MS).findFirst()
+                    .filter(failures -> own.get().coverage().ranOnAfter(failures.last()) == 0)
                     .filter(failures -> !hasUntriedAddress(other, node, logs))
                     .ifPresent(failures -> calls.put(other.nodeId().getAsInt(), failures));
             }
