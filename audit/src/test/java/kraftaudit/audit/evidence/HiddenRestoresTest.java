@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -62,6 +65,16 @@ class HiddenRestoresTest {
         JsonNode first = Inputs.json(archives, "audit").at("/diagnoses/0");
         assertEquals("ACT_NOW", first.path("urgency").asString());
         assertTrue(first.path("evidence").toString().contains("controller.log"), first::toString);
+    }
+
+    /** All three controllers went back from offset 116 to 34. Broker 9 has the lost records, and controller 3 was the leader. */
+    @ParameterizedTest
+    @CsvSource({"2, 3", "1, 3", "1, 2"})
+    void aBrokerDoesNotStandInForTheMissingController(int one, int other) throws Exception {
+        Path copies = Captures.unpacked(Path.of("src/test/histories/restore-in-quiet-epoch.tar.xz")).resolve("restored");
+        Ran check = Ran.run(Stream.concat(Stream.of("check", "--format", "json"),
+            Stream.of(one, other, 9).map(node -> copies.resolve("node" + node).toString())).toArray(String[]::new));
+        assertEquals("INCOMPLETE", check.json().path("verdict").asString());
     }
 
     /** Without a date, the disks can as well have been copied before the text logs. */

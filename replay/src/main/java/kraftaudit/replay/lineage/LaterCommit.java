@@ -6,13 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.textlog.LogLine;
 import kraftaudit.replay.textlog.NodeLog;
 import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
- * A line which shows that the quorum committed a record after the last one of all copies.
+ * A line which shows that the quorum committed a record after the last one of a log.
  *
  * @param highWatermark at least
  */
@@ -21,10 +22,10 @@ record LaterCommit(long time, long highWatermark, LogLine line) {
     /** The active controller logs a record at most this long after the time that it gives it. */
     private static final long WRITING_MS = 2_000;
 
-    /** @param lastRecord the time at which the branch ends */
-    static Optional<LaterCommit> first(Branch main, long lastRecord, TextLogs logs) {
-        long end = main.held().endOffset();
-        int epoch = main.held().lastEpoch().orElse(Integer.MAX_VALUE);
+    /** @param lastRecord the time at which that log ends */
+    static Optional<LaterCommit> first(Branch main, HeldOffsets held, long lastRecord, TextLogs logs) {
+        long end = held.endOffset();
+        int epoch = held.lastEpoch().orElse(Integer.MAX_VALUE);
         Stream<LaterCommit> named = logs.nodes().stream().flatMap(log -> LoggedCommit.in(log).stream())
             .filter(commit -> commit.highWatermark() > end && commit.epoch() >= epoch)
             .map(commit -> new LaterCommit(commit.line().time().millis(), commit.highWatermark(), commit.line().line()))

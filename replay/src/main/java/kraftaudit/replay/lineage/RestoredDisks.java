@@ -14,6 +14,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.copy.order.CopyDates;
@@ -45,22 +46,36 @@ final class RestoredDisks {
         }
         return history.main().flatMap(Branch::lastVoters).flatMap(voters -> {
             RestoredDisks disks = new RestoredDisks(history);
-            return disks.among(voters).or(() -> LaterCommit.first(disks.main, disks.lastWritten, logs)
-                .flatMap(commit -> disks.without(commit, voters)));
+            return disks.among(voters).or(() -> disks.beforeCommit(voters, logs))
+                .or(() -> disks.behindOtherCopy(voters, logs));
         });
     }
 
-    /** A majority had the commit, so each majority that was seen afterwards should have it. */
-    private Optional<Break> without(LaterCommit commit, VoterSet voters) {
-        List<CopyHistory> restored = lastSeen(voters, (last, _) -> CopyDates.isDisk(last)
-            && (noted(last) < 0 || noted(last) > commit.time() + LaterCommit.CLOCKS_DIFFER_MS));
-        if (restored.size() < voters.majority()) {
-            return Optional.empty();
-        }
-        long seen = restored.stream().mapToLong(RestoredDisks::noted).reduce(commit.time(), Math::max);
-        return Optional.of(new Break(Break.Kind.RESTORE, Break.Doubt.NOT_STARTED, Break.Basis.TEXT_LOG, Interval.at(seen),
-            Optional.of(new Break.Fork(main.held().endOffset(), lastWritten, false)), commit.highWatermark(), nodesOf(restored),
-            List.of(), List.of(commit.line().toString())));
+    private Optional<Break> beforeCommit(VoterSet voters, TextLogs logs) {
+        return without(main.held(), lastWritten, lastSeen(voters, (last, _) -> CopyDates.isDisk(last)), voters, logs);
+    }
+
+    /** The copy of a broker can have the records that the voters have lost. It does not show that they were committed. */
+    private Optional<Break> behindOtherCopy(VoterSet voters, TextLogs logs) {
+        List<CopyHistory> behind = lastSeen(voters, (last, _) -> CopyDates.isDisk(last) && isFarBehind(last));
+        return behind.stream().max(BY_END).flatMap(longest -> without(longest.held(), written(longest), behind, voters, logs));
+    }
+
+    /**
+     * A majority had any commit after the end of a log, so each majority that was seen afterwards should have it.
+     *
+     * @param disks none of them goes beyond that log
+     */
+    private Optional<Break> without(HeldOffsets log, long ended, List<CopyHistory> disks, VoterSet voters, TextLogs logs) {
+        return LaterCommit.first(main, log, ended, logs).flatMap(commit -> {
+            List<CopyHistory> restored = disks.stream()
+                .filter(last -> noted(last) < 0 || noted(last) > commit.time() + LaterCommit.CLOCKS_DIFFER_MS).toList();
+            long seen = restored.stream().mapToLong(RestoredDisks::noted).reduce(commit.time(), Math::max);
+            return restored.size() < voters.majority() ? Optional.empty()
+                : Optional.of(new Break(Break.Kind.RESTORE, Break.Doubt.NOT_STARTED, Break.Basis.TEXT_LOG, Interval.at(seen),
+                    Optional.of(new Break.Fork(log.endOffset(), ended, false)), commit.highWatermark(), nodesOf(restored),
+                    List.of(), List.of(commit.line().toString())));
+        });
     }
 
     private static List<Integer> nodesOf(List<CopyHistory> copies) {

@@ -18,6 +18,8 @@ import kraftaudit.audit.verdict.table.QuorumRow;
 import kraftaudit.audit.verdict.table.QuorumTable;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
+import kraftaudit.replay.copy.order.CopyDates;
+import kraftaudit.replay.copy.order.CopyOrder;
 import kraftaudit.replay.copy.traces.Silences;
 import kraftaudit.replay.quorum.changes.QuorumChange;
 import kraftaudit.replay.quorum.watermark.VoterAnswer;
@@ -81,7 +83,7 @@ record OneHistory(QuorumTable whole, Majorities majorities, Extents log) impleme
     private long recent(Majority majority, VoterAnswer answer, long last) throws IOException {
         long first = Math.max(majority.reach() + 1, answer.span().from());
         long time = log.timeOf(last - 1);
-        return time < 0 ? last : Math.min(last, Math.max(first, log.at(time - TOLERANCE.toMillis()).last()));
+        return time < 0 ? last : Math.min(last, Math.max(first, log.at(time - tolerance(majority).toMillis()).last()));
     }
 
     /** The tolerance never covers a voter change, so the majority must have the record that set these voters. */
@@ -90,8 +92,20 @@ record OneHistory(QuorumTable whole, Majorities majorities, Extents log) impleme
         if (time < 0 || majority.reach() < answer.span().from()) {
             return majority.reach();
         }
-        long end = Math.max(majority.reach(), log.at(time + TOLERANCE.toMillis()).first());
+        long end = Math.max(majority.reach(), log.at(time + tolerance(majority).toMillis()).first());
         return Math.min(end, firstSilence(majority.reach(), end));
+    }
+
+    /** The order of the copies explains nothing if a majority was copied after the last record, and yet lacks much. */
+    private Duration tolerance(Majority majority) throws IOException {
+        CaptureHistory cluster = whole.cluster().cluster();
+        long last = log.timeOf(cluster.main().orElseThrow().held().endOffset() - 1);
+        long later = majority.voters().voters().stream().map(cluster.series()::copiesOf)
+            .filter(copies -> copies.stream().allMatch(copy -> copy.held().endOffset() <= majority.reach()))
+            .filter(copies -> copies.stream().filter(CopyDates::isDisk).flatMap(copy -> CopyDates.of(copy).noted().stream())
+                .anyMatch(noted -> last >= 0 && noted.toEpochMilli() > last))
+            .count();
+        return later >= majority.voters().majority() ? CopyOrder.UNSYNCED_ON_BROKER : TOLERANCE;
     }
 
     /** Nor does it reach across a silence, where a node can have gone on with a log that was wiped or restored. */
