@@ -29,6 +29,8 @@ final class LoggedBreaks {
     /** The nodes of one restore start within this time of each other. */
     private static final long ONE_RESTORE_MS = 600_000;
     private static final long SHORTEST_RESTORE_MS = 10_000;
+    /** A node that has kept the log from before a wipe meets a leader of the new one within this time. */
+    private static final long FINDS_LEADER_MS = 60_000;
 
     private final CaptureHistory history;
     private final Branch main;
@@ -72,7 +74,7 @@ final class LoggedBreaks {
 
     /** The lines that would show a wipe at the start of this log can be missing. */
     private Break withOpenKind(Break restore) {
-        boolean isYoung = main.held().epochAt(0).isPresent() && restore.time() - places.start() < ONE_RESTORE_MS;
+        boolean isYoung = main.held().epochAt(0).isPresent() && restore.time() - places.start() < FINDS_LEADER_MS;
         return !isYoung || restore.fork().orElseThrow().byRecovery() ? restore
             : new Break(Break.Kind.RESTORE_OR_WIPE, restore.doubt(), restore.basis(),
                 Interval.at(places.start()).with(restore.during()), Optional.empty(), restore.reached(), restore.nodes(),

@@ -45,8 +45,10 @@ final class Contacts {
             return failed.purpose() != Purpose.REPLICATION;
         }
 
-        boolean showsStart() {
-            return log.coverage().covers(Lines.CALLS, failed.first().millis() - REPEATED_WITHIN_MS, failed.first().millis());
+        boolean followsGap() {
+            long first = failed.first().millis();
+            return log.coverage().covers(Lines.LIFE, first, first)
+                && !log.coverage().covers(Lines.LIFE, first - REPEATED_WITHIN_MS, first);
         }
 
         boolean goesOnAt(long time) {
@@ -323,10 +325,19 @@ final class Contacts {
             .filter(failed -> failed.peer() == node && !failed.timedOut());
     }
 
-    /** Connections to a node that began to fail right after its last sign of life, and not just after a gap in the caller's log. */
+    /** Connections to a node that began to fail right after its last sign of life. */
     Optional<FailedCalls> refusals(int node, long lastSign) {
-        return refusals(node, all.stream().filter(Call::showsStart)).filter(failed -> failed.last().millis() > lastSign + WAKING_MS)
+        return refusals(node, lastSign, all.stream());
+    }
+
+    private static Optional<FailedCalls> refusals(int node, long lastSign, Stream<Call> calls) {
+        return refusals(node, calls).filter(failed -> failed.last().millis() > lastSign + WAKING_MS)
             .filter(failed -> Math.abs(failed.first().millis() - lastSign) <= REPEATED_WITHIN_MS).findFirst();
+    }
+
+    /** The same without those that only seem to begin then, because the caller's earlier lines are missing. */
+    Optional<FailedCalls> newRefusals(int node, long lastSign) {
+        return refusals(node, lastSign, all.stream().filter(call -> !call.followsGap()));
     }
 
     /** A node's timeouts with the other controllers, in rows without a pause. Each row is in the order of sending. */

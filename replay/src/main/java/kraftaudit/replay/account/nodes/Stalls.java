@@ -122,7 +122,8 @@ record Stalls(Terms terms, TextLogs logs, Contacts contacts, List<Integer> voter
             // A frozen process keeps its ports open.
             case RUNNING -> Optional.of(open.as(CauseKind.FROZEN))
                 .filter(any -> (leftBehind || unanswered) && refusals.isEmpty() && reaches(log, seen, Lines.CALLS));
-            case UNKNOWN -> refusals.filter(any -> silentSince).map(calls -> open.shownAs(CauseKind.KILLED, calls));
+            case UNKNOWN -> contacts.newRefusals(open.node(), seen.time()).filter(any -> silentSince)
+                .map(calls -> open.shownAs(CauseKind.KILLED, calls));
         };
     }
 
