@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
@@ -80,17 +81,22 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
             Stream.concat(byName.keySet().stream(), spells.keySet().stream()).forEach(name -> entries.computeIfAbsent(name,
                 _ -> entry(name, Optional.empty(), byName.getOrDefault(name, List.of()), spells, truncated)));
         }
-        return worstFirst(entries.values());
+        return worstFirst(entries.values(), story);
     }
 
-    /** A diagnosis that is not over keeps the order of its partitions, which is by lost messages for a loss. */
-    private List<PartitionEntry> worstFirst(Collection<PartitionEntry> entries) {
+    /**
+     * A diagnosis about messages ranks its partitions by those, and a selected one that is not over keeps the order of
+     * the command line. All others are ranked by their outages.
+     */
+    private List<PartitionEntry> worstFirst(Collection<PartitionEntry> entries, Story story) {
         record Ranked(PartitionEntry entry, int urgency, long harm) {
         }
         long filesEnd = Accounts.of(explorer.analysis()).filesEnd();
+        Predicate<Urgency> keepsOrder = urgency -> urgency == Urgency.ACT_NOW || urgency == Urgency.LOST
+            || urgency != Urgency.OVER && story.diagnosis().isPresent();
         return entries.stream()
             .map(entry -> new Ranked(entry, entry.rank(),
-                entry.urgency().orElse(Urgency.OVER) == Urgency.OVER ? entry.harm(filesEnd) : 0))
+                entry.urgency().filter(keepsOrder).isPresent() ? 0 : entry.harm(filesEnd)))
             .sorted(Comparator.comparingInt(Ranked::urgency).thenComparingLong(ranked -> -ranked.harm())).map(Ranked::entry)
             .toList();
     }

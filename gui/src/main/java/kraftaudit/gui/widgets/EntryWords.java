@@ -56,7 +56,7 @@ public record EntryWords(String what, String when) {
 
     private static EntryWords of(Entry.Happened entry) {
         Incident incident = entry.incident();
-        return new EntryWords(English.sentences(List.of(entry.summary().replaceFirst("\\.$", ""))), Times.second(entry.began())
+        return new EntryWords(English.sentences(List.of(entry.summary())), Times.second(entry.began())
             + (incident.lasts() ? ", ongoing" : ", over after " + IncidentWords.duration(incident))
             + (incident.status() != Status.UNPROVEN ? "" : ", " + Names.status(incident.status())));
     }
