@@ -84,6 +84,13 @@ class PlayedHistoriesTest {
         assertEquals(List.of(), board.misses());
     }
 
+    /** Broker 11 was dead for 49 s. It led some partitions of each topic, and the others only waited for it. */
+    @Test
+    void aPageSaysWhichPartOfAnOutageStoppedAllClients() throws Exception {
+        assertTrue(Ran.run("incidents", Captures.unpacked(MISLEADING).resolve("4.4.0-9307/short").toString()).flat()
+            .matches(".*in all, [0-9] partitions of .* had no working leader, the worst of them for 4[89] s.*"));
+    }
+
     /** The only two brokers were cut off from each other at 00:22:23, and the writes to six partitions waited from then on. */
     @Test
     void theFirstScreenDatesACutLinkFromItsStart() throws Exception {

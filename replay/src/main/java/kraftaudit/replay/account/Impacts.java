@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.Span;
 import kraftaudit.replay.account.facts.TopicImpact;
@@ -15,7 +16,7 @@ import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.state.Entity;
 
 /** Sums up the spells of an incident for each topic. */
-final class Impacts {
+public final class Impacts {
     /** One spell follows another this soon if the same record ends the one and begins the other. */
     private static final long NO_BREAK_MS = 1_000;
 
@@ -61,6 +62,12 @@ final class Impacts {
 
     private Impacts(long filesEnd) {
         this.filesEnd = filesEnd;
+    }
+
+    /** Only the times in which partitions certainly had no working leader. The worst topic comes first. */
+    public static List<TopicImpact> withoutLeader(IncidentAccount incident, long filesEnd) {
+        return of(incident.partitions().stream().filter(spell -> spell.isCertain() && spell.state().stopsAllClients()).toList(),
+            filesEnd);
     }
 
     /** @param spells in the order of time */

@@ -97,7 +97,7 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
         return switch (factor) {
             case Factor.NoVoterToSpare(Fault away, When _) -> words().clause(away) + ", so no voter was spare";
             case Factor.WorkingVoterRemoved(VoterStep change) -> "the removal of working " + nodes.brief(change.removed());
-            case Factor.FewerVoters(VoterStep change) -> "the removal of " + nodes.brief(change.removed()) + " before";
+            case Factor.FewerVoters(VoterStep change) -> "the earlier removal of " + nodes.brief(change.removed());
             case Factor.NoReplicaToSpare(Fault away) -> words().clause(away) + " before";
             case Factor.RolledTooEarly(Fault stopped, Fault _) -> nodes.brief(stopped.nodes()) + " was stopped too early";
             case Factor.NobodyCouldFence(QuorumSpell spell, List<Trigger> _) -> new ImpactWords(filesEnd()).clause(spell);
@@ -113,7 +113,9 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
     }
 
     private Field lasted() {
-        return field("Lasted", "", SpanWords.duration(worst(), filesEnd()));
+        int affected =
+            incident.impact().stream().filter(TopicImpact::isCertain).mapToInt(topic -> topic.partitions().size()).sum();
+        return field("Lasted", affected > 1 ? "the worst" : "", SpanWords.duration(worst(), filesEnd()));
     }
 
     private Field affected() {

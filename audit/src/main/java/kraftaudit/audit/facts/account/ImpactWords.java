@@ -3,12 +3,16 @@ package kraftaudit.audit.facts.account;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
+import kraftaudit.replay.account.Impacts;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.QuorumSpell;
 import kraftaudit.replay.account.facts.TopicImpact;
+import kraftaudit.replay.state.Entity;
 
 /** What an incident meant for clients. Clauses have no full stop. */
 public record ImpactWords(long filesEnd) {
@@ -50,6 +54,15 @@ public record ImpactWords(long filesEnd) {
             + (of >= count ? " of " + Names.count(of, "partition") : count == 1 ? " partition" : " partitions")
             + what(topic.isCertain(), topic.stoppedAllClients())
             + SpanWords.ofWorst(topic.longest(), count, "the worst", filesEnd);
+    }
+
+    /** The part of an outage that stopped all clients, unless the lines of the topics say that already. */
+    Optional<String> withoutLeader(IncidentAccount incident) {
+        List<TopicImpact> all = Impacts.withoutLeader(incident, filesEnd);
+        Set<Entity> said = incident.impact().stream().filter(TopicImpact::stoppedAllClients).map(TopicImpact::topic)
+            .collect(Collectors.toSet());
+        return all.stream().allMatch(topic -> said.contains(topic.topic())) ? Optional.empty()
+            : Optional.of("in all, " + topics(all));
     }
 
     String clause(QuorumSpell spell) {

@@ -119,6 +119,7 @@ public record PostMortem(String headline, String period, String cause, List<Stri
         if (incident.impact().size() > most) {
             lines.add("and " + Names.count(incident.impact().size() - most, "more topic"));
         }
+        words.withoutLeader(incident).ifPresent(lines::add);
         lines.addAll(limited(incident.heldUp().stream().map(words::clause).toList(), most, "time"));
         incident.quorum().stream().filter(spell -> !spell.holdsUpWrites())
             .max(Comparator.comparingLong(spell -> spell.span().atLeast(words.filesEnd())))

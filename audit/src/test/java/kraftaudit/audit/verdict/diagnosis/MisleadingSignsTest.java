@@ -173,7 +173,7 @@ class MisleadingSignsTest {
     @Test
     void aFencingSecondsAfterALongSilenceBelongsToIt() {
         assertHas(audit(ALONE + "broker 1 epoch 4; unfence 1 epoch 4; noop 50; fence 1 epoch 4; unfence 1 epoch 4; noop 3",
-            offset -> offset > 50 ? 7_200_000 : 0), "node 1 froze. The quorum committed nothing for 1 h 59 min");
+            offset -> offset > 50 ? 7_200_000 : 0), "node 1 froze. The quorum committed nothing for 2 h");
     }
 
     /** Both brokers are shut down and started again. The follower stays out of sync until the next shutdown. */

@@ -72,8 +72,10 @@ public final class TopicLanes {
     /** Empty if there are none. */
     public Optional<Lane> others(List<String> topics) {
         List<TopicOutages.Part> parts = topics.stream().flatMap(topic -> outages.of(topic).stream()).toList();
+        List<Span> longest = topics.stream().flatMap(topic -> outages.longestOf(topic).stream())
+            .sorted(Comparator.comparingLong(span -> -span.atLeast(bars.filesEnd()))).toList();
         return topics.stream().findAny().map(_ -> bars.lane(Subject.of(Subject.Type.TOPIC), OTHER_TOPICS, OTHER_TOPICS,
-            Names.number(topics.size()), figures(Names.count(topics.size(), "other topic"), parts, List.of())));
+            Names.number(topics.size()), figures(Names.count(topics.size(), "other topic"), parts, longest)));
     }
 
     /** Spells that follow each other without a break share a bar. */
