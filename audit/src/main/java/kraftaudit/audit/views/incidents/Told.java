@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.IncidentFactSheet;
 import kraftaudit.audit.facts.account.PostMortem;
 import kraftaudit.audit.facts.account.SpanWords;
@@ -30,6 +31,8 @@ import kraftaudit.replay.state.Kind;
 public record Told(IncidentAccount account) {
     /** Changes are no proof of a cause, so a page has room only for the most closely related. */
     private static final int CHANGES = 3;
+    /** In partitions. */
+    private static final int LARGE_TOPIC = 100;
     /** The rows of an {@link IncidentFactSheet} that the account has no fact for. */
     private static final Set<String> FURTHER = Set.of("Unclean leader", "Messages", "Out of sync", "Moving", "Re-elected",
         "Discarded", "Clocks");
@@ -61,10 +64,12 @@ public record Told(IncidentAccount account) {
             .anyMatch(loss -> loss.partitions().isEmpty() && loss.first().equals(OptionalLong.of(lost.offset())));
     }
 
-    /** A new topic can use up a disk or the memory, but it does not kill a process or cut a link. */
-    private boolean mayMatter(Change change) {
-        return change.entity().kind() != Kind.TOPIC || change.action() != Action.CREATED || account.triggers().isEmpty()
-            || new Tells(account).hasStatedReason();
+    /** A new topic can use up a disk or the memory, and a large one can overload a node. A small one explains no other fault. */
+    private boolean mayMatter(Change change, Analysis analysis) {
+        boolean isSmallTopic = change.entity().kind() == Kind.TOPIC && change.action() == Action.CREATED
+            && analysis.end().flatMap(end -> end.topic(change.entity().name()))
+                .filter(topic -> topic.partitionCount() < LARGE_TOPIC).isPresent();
+        return !isSmallTopic || account.triggers().isEmpty() || new Tells(account).hasStatedReason();
     }
 
     /** The errors that its nodes logged, what people had changed, and the details of elections and voter changes. */
@@ -87,7 +92,8 @@ public record Told(IncidentAccount account) {
         // The changes before a later entry are those of the first one again.
         long began = SpanWords.listed(account.span().from());
         incidents(chosen).stream()
-            .map(incident -> IncidentFactSheet.changedBefore(incident, this::mayMatter, began, chosen.analysis(), CHANGES))
+            .map(incident -> IncidentFactSheet.changedBefore(incident, change -> mayMatter(change, chosen.analysis()), began,
+                chosen.analysis(), CHANGES))
             .filter(changes -> !changes.isEmpty()).findFirst().ifPresent(changes -> fields.put("Changed before", changes));
         chosen.stallsByThemselves().stream().filter(this::tells).forEach(stall -> {
             add.accept("The quorum", StallWords.why(stall));
