@@ -73,7 +73,7 @@ class MisleadingSignsTest {
     @Slow
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        new-disk | audit | controller 1 was killed, or lost power. The quorum committed nothing for about 1 | froze
+        new-disk | audit | controller 1 was killed, or lost power. The quorum committed nothing for 12 s to 17 s | froze
         new-disk | audit | Unknown leader endpoints (Endpoints | check server.log
         new-disk | incidents | Controller 1 halted | (hidden)
         old-timestamps | incidents | retention deleted new messages of events-0 | No incident
