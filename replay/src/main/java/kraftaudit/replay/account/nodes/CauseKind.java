@@ -1,6 +1,7 @@
 package kraftaudit.replay.account.nodes;
 
 import kraftaudit.replay.textlog.Ending;
+import kraftaudit.replay.textlog.Field;
 import kraftaudit.replay.textlog.LogEvent;
 
 /** The kinds of cause. Programs get them as strings, so more can follow. */
@@ -32,7 +33,15 @@ public enum CauseKind {
     /** The cause that an entry of a text log states. */
     public static CauseKind of(LogEvent event) {
         CauseKind stated = Meaning.of(event).cause();
+        if (stated == CREDENTIAL && isOnlyHandshake(event)) {
+            return NOT_SHOWN;
+        }
         return !stated.isShown() && isAboutSettings(event) ? SETTING : stated;
+    }
+
+    /** Kafka calls it a failed login too if only one side speaks TLS. Only an exception tells that from a wrong certificate. */
+    private static boolean isOnlyHandshake(LogEvent event) {
+        return event.reason().isEmpty() && event.field(Field.TEXT).filter("SSL handshake failed"::equals).isPresent();
     }
 
     /** Kafka checks many settings, and each check has words of its own. */
