@@ -90,9 +90,9 @@ class SameAsCommandsTest {
                 .anyMatch(lane -> lane.items().stream().anyMatch(mark -> Long.toString(mark.offsetFrom()).equals(row[6])
                     && ((ChangeFigure) lane.figure(mark).orElseThrow()).stall().isPresent())), String.join(",", row)));
             if (all.stream().noneMatch(cluster -> cluster.timeline().clock().isEmpty())) {
-                // An entry of the metadata log's own list has a heading too, but no chronology and no band.
-                assertEquals(Stream.of(run("incidents", "--format", "markdown", path).split("\n## [0-9]+\\. ")).skip(1)
-                    .filter(section -> section.contains("\n### Chronology\n"))
+                // A restore and an entry of the metadata log's own list have a heading too, but no chronology and no band.
+                assertEquals(Stream.of(run("incidents", "--format", "markdown", path).split("\n## ([0-9]+\\.|With it:) "))
+                    .skip(1).filter(section -> section.contains("\n### Chronology\n"))
                     .map(page -> page.lines().findFirst().orElseThrow()).collect(Collectors.toSet()),
                     lanes(all, "incidents").flatMap(lane -> lane.figures().stream())
                         .map(band -> Quote.markdown(((IncidentFigure) band).headline())).collect(Collectors.toSet()));
