@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
@@ -75,6 +77,29 @@ class HiddenRestoresTest {
         Ran check = Ran.run(Stream.concat(Stream.of("check", "--format", "json"),
             Stream.of(one, other, 9).map(node -> copies.resolve("node" + node).toString())).toArray(String[]::new));
         assertEquals("INCOMPLETE", check.json().path("verdict").asString());
+    }
+
+    /** Both followers have logged the new topic "undone", and their disks do not have its record. */
+    @ParameterizedTest
+    @ValueSource(strings = {"node1 node2", "node1 node2 node9"})
+    void theFollowersShowARestoreWithoutTheLastLeader(String nodes) throws Exception {
+        Path copies = Captures.unpacked(Path.of("src/test/histories/restore-in-quiet-epoch.tar.xz")).resolve("restored");
+        List<String> paths = Stream.of(nodes.split(" ")).map(node -> copies.resolve(node).toString()).toList();
+        assertNotEquals(0, Ran.run(Stream.concat(Stream.of("check"), paths.stream()).toArray(String[]::new)).code());
+        Ran audit = Ran.run(Stream.concat(Stream.of("audit"), paths.stream()).toArray(String[]::new));
+        assertTrue(audit.out().startsWith("ACT NOW") && !audit.flat().contains("Start controllers 1 and 2"), audit.out());
+    }
+
+    /** The disks have the topic "keep". A follower whose clock is ahead logs it after the time of their last record. */
+    @Test
+    void aLateLineAboutARecordOnTheDisksShowsNoRestore() throws Exception {
+        Path copies = Captures.unpacked(Path.of("src/test/histories/restore-in-quiet-epoch.tar.xz")).resolve("restored");
+        for (String node : List.of("node1", "node2")) {
+            PackedCaptures.copy(copies.resolve(node), folder.resolve(node));
+            Path log = folder.resolve(node + "/logs/server.log");
+            Files.writeString(log, Files.readString(log).replace("topic undone ", "topic keep "));
+        }
+        assertFalse(Ran.run("audit", folder.toString()).out().startsWith("ACT NOW"));
     }
 
     /** Without a date, the disks can as well have been copied before the text logs. */

@@ -67,7 +67,10 @@ final class RestoredDisks {
      * @param disks none of them goes beyond that log
      */
     private Optional<Break> without(HeldOffsets log, long ended, List<CopyHistory> disks, VoterSet voters, TextLogs logs) {
-        return LaterCommit.first(main, log, ended, logs).flatMap(commit -> {
+        if (disks.size() < voters.majority()) {
+            return Optional.empty();
+        }
+        return LaterCommit.first(history, log, ended, disks, logs).flatMap(commit -> {
             List<CopyHistory> restored = disks.stream()
                 .filter(last -> noted(last) < 0 || noted(last) > commit.time() + LaterCommit.CLOCKS_DIFFER_MS).toList();
             long seen = restored.stream().mapToLong(RestoredDisks::noted).reduce(commit.time(), Math::max);
