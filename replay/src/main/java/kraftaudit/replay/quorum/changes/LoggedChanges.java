@@ -52,8 +52,6 @@ final class LoggedChanges {
     private static final long SKEW_MS = 5000;
     /** How exact the time of a change has to be. */
     private static final long EXACT_MS = 5000;
-    /** A node logs a change as it gets it. No leader loses a change that another one repeats within this time. */
-    private static final long SAME_WRITE_MS = 200;
     private static final int UNKNOWN_EPOCH = -1;
     private final QuorumEvidence quorum;
     private final CaptureHistory cluster;
@@ -132,10 +130,8 @@ final class LoggedChanges {
     /** A record that a copy holds is only included if the text logs show its epoch and its loss. */
     List<QuorumChange> all() {
         List<QuorumChange> attempts = new ArrayList<>();
-        sightings.forEach((record, logged) -> {
+        sightings.forEach((record, same) -> {
             Set<Integer> recorded = recordedIn(record);
-            List<Sighting> same =
-                logged.stream().filter(one -> recorded.contains(one.epoch()) || !isOfCopiedRecord(one)).toList();
             byWritingEpoch(same, recorded).forEach((epoch, ofOneWrite) -> {
                 if (!recorded.contains(epoch)) {
                     attempt(ofOneWrite).ifPresent(attempts::add);
@@ -162,13 +158,6 @@ final class LoggedChanges {
         }
         return same.stream().collect(Collectors.groupingBy(one -> writes.floor(Math.max(one.latestEpoch(), writes.first())),
             TreeMap::new, Collectors.toList()));
-    }
-
-    /** Whether a node read the record of the main branch as it was written. It can seem to lead if lines are missing. */
-    private boolean isOfCopiedRecord(Sighting one) {
-        Step<VoterSet> step = main.state().voters().at(one.record().offset());
-        return one.arrival() == Sighting.Arrival.WRITTEN && one.truncated().isEmpty() && step.offset() == one.record().offset()
-            && has(step, one.record()) && Math.abs(one.line().time().millis() - step.cause().timestamp()) <= SAME_WRITE_MS;
     }
 
     /** The epochs in which copies hold a record. */

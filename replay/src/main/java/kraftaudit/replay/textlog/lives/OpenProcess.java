@@ -1,10 +1,8 @@
 package kraftaudit.replay.textlog.lives;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -41,7 +39,6 @@ final class OpenProcess {
     private final List<LogEvent> unknownComplaints = new ArrayList<>();
     private final Set<String> seen = new LinkedHashSet<>();
     private final Set<String> incarnations = new LinkedHashSet<>();
-    private final Map<String, LogTime> firstInFile = new HashMap<>();
     private final LogLoading loading = new LogLoading();
     private LogTime last;
     private LogLine lastLine;
@@ -76,7 +73,6 @@ final class OpenProcess {
         }
         last = mark.time();
         lastLine = mark.line();
-        firstInFile.putIfAbsent(lastLine.file(), last);
     }
 
     boolean has(String id) {
@@ -142,8 +138,7 @@ final class OpenProcess {
     /** @param next the later process that has replaced it */
     KafkaProcess closeBefore(OpenProcess next) {
         // If the first line of the next start is missing, so can be the shutdown before it.
-        boolean beginsFile = next.line.number() <= LINES_UNTIL_FIRST_PART || !line.file().equals(next.line.file())
-            && Stream.ofNullable(firstInFile.get(next.line.file())).anyMatch(began -> began.millis() >= next.startedFrom());
+        boolean beginsFile = next.line.number() <= LINES_UNTIL_FIRST_PART;
         boolean lacksLines = !next.has(Life.START) && (has(Life.START) || beginsFile);
         return close(Optional.of(next.first),
             lacksLines ? OptionalLong.empty() : OptionalLong.of(Math.min(last.millis(), next.startedFrom())));

@@ -44,6 +44,9 @@ final class RaftTrail {
      * @param hasInfo      whether its process is shown to log at INFO
      */
     record Part(Run run, Stretch time, boolean followsOn, boolean mayLackEnd, boolean isRepetition, boolean hasInfo) {
+        Part afterGap() {
+            return new Part(run, time, false, mayLackEnd, isRepetition, hasInfo);
+        }
     }
 
     RaftTrail(List<Run> runs, NodeClock clock) {
@@ -74,6 +77,8 @@ final class RaftTrail {
 
     /** The state in one family of files. */
     private final class Follower {
+        /** The places in {@link #parts} of the files since the last transition. Only the next one shows that they are whole. */
+        private final List<Integer> unconfirmed = new ArrayList<>();
         private RaftState state = RaftState.UNKNOWN;
         /** What the last transition has entered; empty if lines can be missing since. */
         private Optional<Transition.State> entered = Optional.empty();
@@ -86,13 +91,16 @@ final class RaftTrail {
         private boolean hasInfo;
         private boolean hasRun;
         private boolean isStarting;
+        /** Whether the last run ended in the middle of a start. */
+        private boolean awaitsReady;
 
         void follow(Run run) {
             begin = new Mark.Edge(clock.time(run, run.first), run.line);
             confirmed = begin;
             boolean beginsFile = files.add(run.line.file());
-            followsOn = !beginsFile || end.filter(known -> !rotation.mayHideFile(known.last().file(), run.line.file(),
-                known.until(), begin.time())).isPresent();
+            followsOn = !beginsFile || !lacksFirstLines(run) && end.filter(known ->
+                !rotation.mayHideFile(known.last().file(), run.line.file(), known.until(), begin.time())).isPresent();
+            awaitsReady = (awaitsReady || run.hasStart || run.raft.hasStart()) && !run.has(Life.READY);
             mayLackEnd = beginsFile && run.hasStart && end.filter(known -> !Rotation.wasRotated(known.last().file())).isPresent();
             hasInfo = run.serverEntries > 0 || hasInfo && followsOn && !run.hasStart;
             if (run.hasStart) {
@@ -109,6 +117,11 @@ final class RaftTrail {
             lines.put(run, own);
             lastLine = clock.time(run, run.latest);
             close(run, new Mark.Edge(lastLine, new LogLine(run.line.file(), run.latestLine)));
+        }
+
+        /** The later lines of a start, without its first one, can only follow a file that ends during that start. */
+        private boolean lacksFirstLines(Run run) {
+            return !run.hasStart && !awaitsReady && (run.raft.hasStart() || run.has(Life.READY));
         }
 
         private void accept(Run run, RaftLines.Step step, Mark at) {
@@ -131,6 +144,7 @@ final class RaftTrail {
         }
 
         private void cut(Run run, Mark at) {
+            unconfirmed.forEach(place -> parts.set(place, parts.get(place).afterGap()));
             if (confirmed != begin) {
                 close(run, confirmed);
             }
@@ -152,6 +166,7 @@ final class RaftTrail {
                 .orElse(before.ledEpoch());
             state = new RaftState(state.process(), next.to().role(), next.to().epoch(), next.to().voters(), known, led);
             entered = Optional.of(next.to());
+            unconfirmed.clear();
             confirmed = at;
             isStarting = false;
             hasRun = true;
@@ -173,6 +188,9 @@ final class RaftTrail {
         private void close(Run run, Mark last) {
             Stretch time = new Stretch(begin.time(), begin.line(), last.time(), last.line());
             boolean isRepetition = end.filter(known -> known.until().compareTo(time.until()) > 0).isPresent();
+            if (confirmed == begin) {
+                unconfirmed.add(parts.size());
+            }
             parts.add(new Part(run, time, followsOn, mayLackEnd, isRepetition, hasInfo));
             end = isRepetition ? end : Optional.of(time);
         }
