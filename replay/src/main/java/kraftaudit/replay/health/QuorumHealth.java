@@ -111,9 +111,10 @@ public final class QuorumHealth {
                 pause += log.get(term + 1).run().stepAfter(run);
                 run = log.get(term + 1).run();
             }
-            if (noOps ? pause >= least : pause >= Thresholds.NO_LEADER && beginsWithNewProcesses(run)) {
+            boolean isPaced = noOps && !Silences.lacksNoOps(before);
+            if (isPaced ? pause >= least : pause >= Thresholds.NO_LEADER && beginsWithNewProcesses(run)) {
                 Cause began = new Cause(Cause.Type.LAST_RECORD, leaderOf(before.epoch()), last(before));
-                add(Episode.Type.NO_QUORUM_LEADER, noOps ? 0 : 1, began, cause(Cause.Type.QUORUM_LEADER, run.firstBatch()));
+                add(Episode.Type.NO_QUORUM_LEADER, isPaced ? 0 : 1, began, cause(Cause.Type.QUORUM_LEADER, run.firstBatch()));
             }
         }
         forced.values().forEach(this::aroundForced);

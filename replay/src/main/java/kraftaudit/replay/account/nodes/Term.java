@@ -11,6 +11,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.copy.traces.ForcedVoters;
+import kraftaudit.replay.copy.traces.Silences;
 
 /**
  * The time for which one controller led the quorum. Times are in milliseconds since 1970.
@@ -18,7 +19,7 @@ import kraftaudit.replay.copy.traces.ForcedVoters;
  * @param elected   the time of its LeaderChange record
  * @param last      the time of its last record
  * @param successor the time of the next leader's first record; empty if the log ends or has a gap there
- * @param paced     whether leaders write to this log even when idle, so that a pause means something
+ * @param paced     whether it wrote even when idle, so that a pause means something
  */
 public record Term(int leader, int epoch, long elected, long last, OptionalLong successor, boolean paced) {
     /** A leader that is stopped hands over at once. */
@@ -26,7 +27,6 @@ public record Term(int leader, int epoch, long elected, long last, OptionalLong 
     /** Followers wait this long for a leader that has fallen silent. */
     private static final long FETCH_TIMEOUT_MS = 2000;
     private static final long SHORT_MS = 10_000;
-    private static final int NO_OP = 20;
 
     /** The terms whose LeaderChange record is on a branch, in order. */
     public static List<Term> of(CaptureHistory history, Branch branch) {
@@ -37,7 +37,7 @@ public record Term(int leader, int epoch, long elected, long last, OptionalLong 
             if (lastRuns.put(piece.run().epoch(), piece.run()) == null) {
                 byBaseOffset.put(piece.run().baseOffset(), piece.run());
             }
-            paced |= piece.scan().recordCounts().containsKey(NO_OP);
+            paced |= Silences.hasNoOps(piece.scan());
         }
         // No leader wrote forced voters, so its term ended before them.
         Map<Long, Long> leaderEnds = new HashMap<>();
@@ -50,7 +50,8 @@ public record Term(int leader, int epoch, long elected, long last, OptionalLong 
                 Run next = byBaseOffset.get(last.endOffset());
                 terms.add(new Term(change.leaderId(), change.at().epoch(), change.at().timestamp(),
                     leaderEnds.getOrDefault(last.endOffset(), last.lastTimestamp()),
-                    next == null ? OptionalLong.empty() : OptionalLong.of(last.lastTimestamp() + next.stepAfter(last)), paced));
+                    next == null ? OptionalLong.empty() : OptionalLong.of(last.lastTimestamp() + next.stepAfter(last)),
+                    paced && !Silences.lacksNoOps(last)));
             }
         }
         return terms;

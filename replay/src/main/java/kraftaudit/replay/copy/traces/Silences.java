@@ -18,6 +18,12 @@ public final class Silences {
         return segment.recordCounts().containsKey(NO_OP);
     }
 
+    /** The interval is a setting of each controller. One that changed the voters for seconds without a NoOp record has none. */
+    public static boolean lacksNoOps(Run ofLeader) {
+        return ofLeader.firstIsControl() && ofLeader.firstData().isEmpty()
+            && ofLeader.lastTimestamp() - ofLeader.firstBatch().timestamp() > USUAL_MS / 2;
+    }
+
     /** The shortest pause that means something in a log, in milliseconds. The interval of the NoOp records is a setting. */
     public static long shortest(List<Run> log) {
         long batches = log.stream().mapToLong(Run::batches).sum();
