@@ -1,12 +1,9 @@
 package kraftaudit.replay.account.faults;
 
-import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -14,6 +11,7 @@ import kraftaudit.replay.account.facts.VoterStep;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.account.nodes.Term;
+import kraftaudit.replay.account.nodes.Terms;
 
 /** Who led the quorum when, among which voters, and in which times it may have committed nothing. */
 public final class Leadership {
@@ -22,7 +20,7 @@ public final class Leadership {
     /** A new leader starts its timeouts when it has loaded the log, which is a little after its election. */
     private static final long ACTIVATION_MS = 2_000;
 
-    private final NavigableMap<Long, Term> terms = new TreeMap<>();
+    private final Terms terms;
     private final NavigableMap<Long, VoterStep> voters = new TreeMap<>();
     /** From when until when, without overlap. */
     private final NavigableMap<Long, Long> unsteady = new TreeMap<>();
@@ -30,8 +28,8 @@ public final class Leadership {
     /** @param heldUp the times in which a leader's writes waited */
     public Leadership(List<Term> terms, List<VoterStep> steps, List<Interval> heldUp) {
         // A record can have any number as its timestamp.
-        terms.stream().filter(term -> When.isKnown(term.elected()) && When.isKnown(term.last()))
-            .forEach(term -> this.terms.put(term.elected(), term));
+        this.terms = new Terms(terms.stream().filter(term -> When.isKnown(term.elected()) && When.isKnown(term.last()))
+            .sorted(Comparator.comparingLong(Term::elected)).toList());
         steps.forEach(step -> voters.put(step.time(), step));
         Stream<Interval> gaps = terms().stream().filter(term -> term.successor().isPresent() && !term.wasHandedOver())
             .map(term -> new Interval(term.last() - PATIENCE_MS, term.successor().getAsLong()));
@@ -43,23 +41,23 @@ public final class Leadership {
         unsteady.merge(goesOn ? unsteady.lastKey() : time.first(), time.last(), Math::max);
     }
 
-    public Collection<Term> terms() {
-        return Collections.unmodifiableCollection(terms.values());
+    public List<Term> terms() {
+        return terms.all();
     }
 
-    /** The last one that had begun by a time. It may have ended since. */
+    /** See {@link Terms#at}. */
     public Optional<Term> at(long time) {
-        return Optional.ofNullable(terms.floorEntry(time)).map(Map.Entry::getValue);
+        return terms.at(time);
     }
 
-    /** Those that had begun by the end of a period, from the last that had by its start. */
-    Collection<Term> during(long from, long until) {
-        return terms.subMap(Objects.requireNonNullElse(terms.floorKey(from), from), true, Math.max(from, until), true).values();
+    /** See {@link Terms#during}. */
+    List<Term> during(long from, long until) {
+        return terms.during(from, Math.max(from, until));
     }
 
     /** {@link When#NEVER} if there is none. */
     public long nextElection(long from) {
-        return Objects.requireNonNullElse(terms.ceilingKey(from), When.NEVER);
+        return terms.next(from).map(Term::elected).orElse(When.NEVER);
     }
 
     /** Empty if they are unknown. */

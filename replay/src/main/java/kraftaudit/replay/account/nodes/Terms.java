@@ -5,8 +5,8 @@ import java.util.Optional;
 import kraftaudit.reader.batch.Sorted;
 
 /** The terms of the main branch, in order. They say when somebody could have missed a node. */
-record Terms(List<Term> all) {
-    Terms {
+public record Terms(List<Term> all) {
+    public Terms {
         all = List.copyOf(all);
     }
 
@@ -16,14 +16,19 @@ record Terms(List<Term> all) {
     }
 
     /** The last one that had begun by a time. It may have ended since. */
-    Optional<Term> at(long time) {
+    public Optional<Term> at(long time) {
         int begun = begunBy(time);
         return begun == 0 ? Optional.empty() : Optional.of(all.get(begun - 1));
     }
 
     /** Those that had begun by the end of a period, from the last that had by its start. */
-    List<Term> during(long from, long until) {
+    public List<Term> during(long from, long until) {
         return all.subList(Math.max(0, begunBy(Math.min(from, until)) - 1), begunBy(until));
+    }
+
+    /** The first one that began at a time or later. */
+    public Optional<Term> next(long time) {
+        return all.stream().skip(Sorted.first(all.size(), i -> all.get(i).elected() >= time)).findFirst();
     }
 
     /** When a node next became the leader after a time; the largest value if it never did. */
