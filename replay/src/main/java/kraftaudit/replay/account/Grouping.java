@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.replay.account.facts.Evidence;
 import kraftaudit.replay.account.facts.Factor;
 import kraftaudit.replay.account.facts.Fault;
@@ -27,6 +26,7 @@ import kraftaudit.replay.account.facts.TopicImpact;
 import kraftaudit.replay.account.facts.VoterStep;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.faults.Leadership;
+import kraftaudit.replay.account.faults.Timeouts;
 import kraftaudit.replay.account.nodes.Absences;
 import kraftaudit.replay.account.nodes.Interval;
 import kraftaudit.replay.account.nodes.Sighting;
@@ -46,14 +46,15 @@ final class Grouping {
     private static final long NO_BREAK_MS = 2_000;
     /** A node that fails again this soon had not recovered. */
     private static final long RELAPSE_MS = 15_000;
-    /** That of a broker by default, with the time until the controller notices its end. */
-    private static final long SESSION_MS = 12_000;
+    /** The controller notices the end of a broker's session within this time. */
+    private static final long NOTICED_MS = 3_000;
 
     private final Causes causes;
     private final Leadership leadership;
     private final Recorded recorded;
     private final TextLogs logs;
     private final Map<Integer, Sighting> sightings;
+    private final long session;
     private final long filesEnd;
     private final Set<Integer> brokers = new HashSet<>();
     private final NavigableMap<Long, List<Milestone>> milestones = new TreeMap<>();
@@ -80,6 +81,7 @@ final class Grouping {
         this.recorded = recorded;
         logs = quorum.textLogs();
         sightings = Sighting.of(quorum.cluster());
+        session = Timeouts.of(quorum.settings().values()).session().most() + NOTICED_MS;
         this.filesEnd = filesEnd;
         for (Health.BrokerPhase phase : health.brokers()) {
             brokers.add(phase.broker());
@@ -101,13 +103,14 @@ final class Grouping {
     List<IncidentAccount> of(List<Fault> faults, List<QuorumSpell> quorum, List<PartitionSpell> partitions, List<Loss> losses) {
         List<Part> parts = new ArrayList<>();
         Map<List<Integer>, Long> lastEnds = new HashMap<>();
+        List<Fault> unneeded = new ArrayList<>();
         for (Fault fault : faults.stream().filter(one -> !one.mayBeOrderly()).toList()) {
-            whileNeeded(fault).ifPresent(time -> {
+            whileNeeded(fault).ifPresentOrElse(time -> {
                 long back = lastEnds.getOrDefault(fault.nodes(), When.LONG_AGO);
                 parts.add(new Part(time.first() - back <= RELAPSE_MS ? time.with(Interval.at(Math.min(back, time.first())))
                     : time, group -> group.faults.add(fault)));
                 lastEnds.put(fault.nodes(), time.last());
-            });
+            }, () -> unneeded.add(fault));
         }
         quorum.stream().filter(this::isTrouble)
             .forEach(spell -> parts.add(new Part(spell.span().core(), group -> group.quorum.add(spell))));
@@ -122,8 +125,7 @@ final class Grouping {
         // What would be no incident by itself is told with the one in which it happened.
         quorum.stream().filter(spell -> spell.holdsUpWrites() && !isTrouble(spell))
             .forEach(spell -> at(byStart, spell.span().from().latest()).ifPresent(group -> group.quorum.add(spell)));
-        faults.stream().filter(fault -> !fault.mayBeOrderly() && whileNeeded(fault).isEmpty())
-            .forEach(fault -> at(byStart, fault.span().from().latest()).ifPresent(group -> group.unneeded.add(fault)));
+        unneeded.forEach(fault -> at(byStart, fault.span().from().latest()).ifPresent(group -> group.unneeded.add(fault)));
         losses.stream().filter(loss -> !isTrouble(loss) && loss.kind() != Loss.Kind.COMMITTED_METADATA)
             .forEach(loss -> at(byStart, loss.time()).ifPresent(group -> group.losses.add(loss)));
         TimeIndex<QuorumSpell> margins = new TimeIndex<>();
@@ -184,12 +186,12 @@ final class Grouping {
 
     private boolean hasRunningVoter(Span span) {
         return leadership.votersAt(span.from().latest()).stream().flatMap(node -> Stream.ofNullable(sightings.get(node)))
-            .anyMatch(seen -> seen.process() == CopyNotes.Kafka.RUNNING && seen.noted() > span.from().latest());
+            .anyMatch(seen -> seen.ranAfter(span.from().latest()));
     }
 
     /** A healthy leader is only fenced if it has not reached the quorum for a session. */
-    private static Interval withCause(Loss loss) {
-        return loss.fault().isEmpty() && loss.leader().isPresent() ? new Interval(loss.time() - SESSION_MS, loss.time())
+    private Interval withCause(Loss loss) {
+        return loss.fault().isEmpty() && loss.leader().isPresent() ? new Interval(loss.time() - session, loss.time())
             : withCause(Interval.at(loss.time()), loss.fault());
     }
 

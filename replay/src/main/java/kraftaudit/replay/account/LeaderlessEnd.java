@@ -3,7 +3,6 @@ package kraftaudit.replay.account;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.faults.Leadership;
 import kraftaudit.replay.account.nodes.NodeEnd;
@@ -23,10 +22,10 @@ final class LeaderlessEnd {
             .orElse(When.NEVER);
         List<Integer> voters = leadership.votersAt(When.NEVER);
         List<Integer> copiedLater = voters.stream()
-            .filter(node -> Stream.ofNullable(sightings.get(node)).anyMatch(seen -> seen.noted() > due)).toList();
+            .filter(node -> Stream.ofNullable(sightings.get(node)).anyMatch(seen -> seen.wasCopiedAfter(due))).toList();
         return 2 * copiedLater.size() > voters.size()
             && ends.stream().noneMatch(end -> end.vote() == NodeEnd.Vote.LEADS || end.vote() == NodeEnd.Vote.FOLLOWS)
             && ends.stream().anyMatch(end -> end.vote() == NodeEnd.Vote.NO_LEADER && copiedLater.contains(end.id())
-                && sightings.get(end.id()).process() == CopyNotes.Kafka.RUNNING);
+                && sightings.get(end.id()).ranAfter(due));
     }
 }

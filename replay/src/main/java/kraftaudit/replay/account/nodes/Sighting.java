@@ -46,6 +46,15 @@ public record Sighting(Origin last, CopyNotes.Kafka process, long noted, boolean
             notes.map(note -> note.from().toEpochMilli()).orElse(-1L), copy.wasClosedAtEnd(), isObserver);
     }
 
+    public boolean wasCopiedAfter(long time) {
+        return noted > time;
+    }
+
+    /** Whether {@code collect} saw its process running after a time. */
+    public boolean ranAfter(long time) {
+        return process == CopyNotes.Kafka.RUNNING && wasCopiedAfter(time);
+    }
+
     long time() {
         return last.timestamp();
     }
