@@ -72,8 +72,7 @@ public final class StallWords {
         }
         return English.sentences(List.of(subject(stall) + " at " + Times.second(stall.record().timestamp())
             + " is part of the cause: without " + Names.nodes("controller", stall.waitsFor()) + ", the new voters "
-            + English.and(List.copyOf(stall.after().ids())) + " had no majority, and nothing was committed for at least "
-            + Times.lasted(stall.lasted()))) + ".";
+            + English.and(List.copyOf(stall.after().ids())) + " had no majority")) + ".";
     }
 
     /** A sentence on the stall as an outage. */
