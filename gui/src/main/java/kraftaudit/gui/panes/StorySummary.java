@@ -147,7 +147,7 @@ public record StorySummary(Exploration exploration, Triage triage, List<NodeFact
     private void incident(Paragraphs out, Incident incident) {
         EntryWords words = EntryWords.of(Entry.Happened.of(incident, exploration.explorer().analysis()));
         out.text((incident.planned() ? "Routine, " : "Incident, ") + words.when(), "small");
-        out.text(IncidentWords.sentence(words.what()), "strong");
+        out.text(words.what(), "strong");
         partitionsLink(out, partitions(Story.of(incident)).size(), "");
         if (!incident.planned()) {
             plan(out);
