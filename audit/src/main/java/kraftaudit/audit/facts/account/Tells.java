@@ -43,17 +43,21 @@ public record Tells(IncidentAccount account) {
         if (incident.type() == Incident.Type.LOST_CHANGES) {
             return delay(during(incident));
         }
-        return together(List.of(account), incident).isPresent();
+        return account.time().overlaps(during(incident)) && tell(List.of(this), incident);
     }
 
     /** The first of those that overlap an incident of the records, if they tell all of it between them. */
     public static Optional<IncidentAccount> together(List<IncidentAccount> accounts, Incident incident) {
         List<Tells> parts =
             accounts.stream().filter(account -> account.time().overlaps(during(incident))).map(Tells::new).toList();
-        boolean isTold = OF_FAULTS.contains(incident.type()) && (!incident.lasts() || parts.stream().anyMatch(Tells::lasts))
+        return parts.stream().map(Tells::account).min(Comparator.comparingLong(one -> one.time().first()))
+            .filter(_ -> tell(parts, incident));
+    }
+
+    private static boolean tell(List<Tells> parts, Incident incident) {
+        return OF_FAULTS.contains(incident.type()) && (!incident.lasts() || parts.stream().anyMatch(Tells::lasts))
             && incident.absences().stream().filter(Absence::isFault)
                 .allMatch(absence -> parts.stream().anyMatch(part -> part.hasFaultOf(absence.culprit())));
-        return parts.stream().map(Tells::account).filter(_ -> isTold).min(Comparator.comparingLong(one -> one.time().first()));
     }
 
     /** A fault of some nodes. */
