@@ -130,6 +130,11 @@ public record PostMortem(String headline, String period, String cause, List<Stri
     private static List<String> questions(IncidentAccount incident, FaultWords faults, int most) {
         List<String> questions = new ArrayList<>(
             limited(faults.questions(incident.faults()).stream().map(IncidentWords::sentence).toList(), most, "fault"));
+        List<Integer> unaware = incident.fencedUnawares();
+        if (!unaware.isEmpty()) {
+            questions.add("Whether clients went on using " + faults.nodes().brief(unaware) + ". A broker without contact to the "
+                + "quorum does not learn that it has been fenced, and keeps serving the clients that still reach it.");
+        }
         if (!incident.unseen().isEmpty()) {
             questions.add("No text log of " + faults.nodes().brief(incident.unseen()) + " covers this time.");
         }

@@ -49,6 +49,15 @@ public record IncidentAccount(Span span, Interval time, List<Trigger> triggers, 
             .flatMap(spell -> spell.faults().stream()).anyMatch(fault -> fault.states().contains(NodeState.DEAD));
     }
 
+    /** The brokers that ran out of touch with the quorum, while the metadata named no leader for partitions that they had. */
+    public List<Integer> fencedUnawares() {
+        return partitions.stream().filter(spell -> spell.state() == PartitionSpell.State.NO_LEADER)
+            .flatMap(spell -> spell.faults().stream().filter(fault -> fault.span().holdsAt(spell.span().from().latest())))
+            .filter(fault -> !fault.isOfLink() && !fault.reach().controllers().isEmpty()
+                && fault.states().stream().noneMatch(NodeState::isDown))
+            .map(fault -> fault.nodes().getFirst()).distinct().sorted().toList();
+    }
+
     /** The times in which commits were late or absent. */
     public List<QuorumSpell> heldUp() {
         return quorum.stream().filter(QuorumSpell::holdsUpWrites).toList();
