@@ -53,15 +53,7 @@ final class Causes {
         static final Explanation NONE = new Explanation(List.of(), List.of());
 
         Stream<Fault> faults() {
-            Stream<Fault> ofFactors = factors.stream().flatMap(factor -> switch (factor) {
-                case Factor.NoVoterToSpare(Fault away, _) -> Stream.of(away);
-                case Factor.NoReplicaToSpare(Fault away) -> Stream.of(away);
-                case Factor.RolledTooEarly(Fault stopped, Fault earlier) -> Stream.of(stopped, earlier);
-                case Factor.NobodyCouldFence(_, List<Trigger> own) -> Trigger.faults(own).stream();
-                case Factor.OtherFault(Fault fault) -> Stream.of(fault);
-                case Factor.WorkingVoterRemoved _, Factor.FewerVoters _ -> Stream.empty();
-            });
-            return Stream.concat(Trigger.faults(triggers).stream(), ofFactors);
+            return Stream.concat(Trigger.faults(triggers).stream(), factors.stream().flatMap(Factor::faults));
         }
 
         Explanation with(List<Factor> more) {
@@ -121,7 +113,7 @@ final class Causes {
             case Factor.NoVoterToSpare(Fault away, _) -> faults.contains(away);
             case Factor.OtherFault(Fault fault) -> faults.contains(fault);
             case Factor.NoReplicaToSpare _, Factor.RolledTooEarly _ -> false;
-            case Factor.NobodyCouldFence _, Factor.WorkingVoterRemoved _, Factor.FewerVoters _ -> false;
+            case Factor.NobodyCouldFence _, Factor.OtherVoterRemoved _, Factor.FewerVoters _ -> false;
         };
     }
 
@@ -232,7 +224,7 @@ final class Causes {
             for (VoterStep change : leadership.changes(new Interval(since.latest(), until.earliest()))) {
                 boolean tookMargin = Margins.spare(change.after(), isAway) < Margins.spare(change.before(), isAway);
                 if (change.removed().stream().anyMatch(isAway.negate())) {
-                    factors.add(new Factor.WorkingVoterRemoved(change));
+                    factors.add(new Factor.OtherVoterRemoved(change));
                 }
                 since = tookMargin ? When.at(change.time()) : since;
             }

@@ -19,11 +19,13 @@ import kraftaudit.audit.facts.replicas.MessageLoss;
 import kraftaudit.audit.facts.replicas.Replica;
 import kraftaudit.replay.account.Account;
 import kraftaudit.replay.account.facts.Evidence;
+import kraftaudit.replay.account.facts.Factor;
 import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.Inference;
 import kraftaudit.replay.account.facts.Loss;
 import kraftaudit.replay.account.facts.TopicImpact;
+import kraftaudit.replay.account.facts.Trigger;
 import kraftaudit.replay.account.facts.When;
 import kraftaudit.replay.account.nodes.Absence;
 import kraftaudit.replay.account.nodes.Chronicle;
@@ -123,10 +125,12 @@ public final class Accounts {
         return incident.losses().stream().anyMatch(loss -> loss.kind() == Loss.Kind.COMMITTED);
     }
 
-    /** The cause of an incident, if that is the replication between brokers, and nothing else went wrong. */
+    /** The cause of an incident, if that is the replication between brokers, and no other fault had a part in it. */
     public static Optional<Fault> ofReplication(IncidentAccount incident) {
-        boolean isOnlyCause = incident.faults().size() == 1 && !incident.triggers().isEmpty() && !incident.impact().isEmpty();
-        return incident.faults().stream().filter(fault -> isOnlyCause && fault.isOfReplication()).findFirst();
+        List<Fault> causes = Trigger.faults(incident.triggers());
+        boolean isOnlyCause = causes.size() == 1 && !incident.impact().isEmpty()
+            && incident.factors().stream().flatMap(Factor::faults).allMatch(causes::contains);
+        return causes.stream().filter(fault -> isOnlyCause && fault.isOfReplication()).findFirst();
     }
 
     /** Whether the records alone name a follower for what the account knows to be a fault of replication. */

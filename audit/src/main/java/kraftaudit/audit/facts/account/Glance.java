@@ -84,19 +84,20 @@ public record Glance(IncidentAccount incident, Analysis analysis) {
 
     /** A removal that is the cause itself has its own field. */
     private boolean isCause(Factor factor) {
-        return factor instanceof Factor.WorkingVoterRemoved(VoterStep change)
+        return factor instanceof Factor.OtherVoterRemoved(VoterStep change)
             && incident.triggers().contains(new Trigger.OfVoterChange(change));
     }
 
     private static boolean comesFirst(Factor factor) {
-        return factor instanceof Factor.NobodyCouldFence || factor instanceof Factor.WorkingVoterRemoved;
+        return factor instanceof Factor.NobodyCouldFence || factor instanceof Factor.OtherVoterRemoved;
     }
 
     private String clause(Factor factor) {
         Nodes nodes = words().nodes();
         return switch (factor) {
             case Factor.NoVoterToSpare(Fault away, When _) -> words().clause(away) + ", so no voter was spare";
-            case Factor.WorkingVoterRemoved(VoterStep change) -> "the removal of working " + nodes.brief(change.removed());
+            case Factor.OtherVoterRemoved(VoterStep change) -> nodes.brief(change.removed())
+                + " was removed while a voter was away";
             case Factor.FewerVoters(VoterStep change) -> "the earlier removal of " + nodes.brief(change.removed());
             case Factor.NoReplicaToSpare(Fault away) -> words().clause(away) + " before";
             case Factor.RolledTooEarly(Fault stopped, Fault _) -> nodes.brief(stopped.nodes()) + " was stopped too early";

@@ -47,9 +47,9 @@ public record WhyWords(FaultWords faults, long named, long filesEnd) {
     public String factor(Factor factor) {
         return IncidentWords.sentence(switch (factor) {
             case Factor.NoVoterToSpare(Fault away, When since) -> noneToSpare(away, since);
-            case Factor.WorkingVoterRemoved(VoterStep change) -> at(When.at(change.time())) + ", "
+            case Factor.OtherVoterRemoved(VoterStep change) -> at(When.at(change.time())) + ", "
                 + faults.nodes().brief(change.removed())
-                + " was removed from the voters, although it worked and another voter did not";
+                + " was removed from the voters while another voter was away";
             case Factor.FewerVoters(VoterStep change) -> at(When.at(change.time())) + ", "
                 + faults.nodes().brief(change.removed()) + " was removed from the voters, which left too few to spare";
             case Factor.NoReplicaToSpare(Fault away) -> dated(List.of(away)) + ", so the partitions had no replica to spare";

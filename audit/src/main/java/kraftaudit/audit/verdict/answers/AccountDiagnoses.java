@@ -38,7 +38,7 @@ final class AccountDiagnoses {
         possibleLoss(all, analysis).ifPresent(found::add);
         List<IncidentAccount> brief = new ArrayList<>();
         for (IncidentAccount incident : all.stream().filter(one -> Accounts.ofReplication(one).isPresent()).toList()) {
-            if (recorded(incident, analysis).isEmpty() && !incident.faults().getFirst().span().lasts()) {
+            if (recorded(incident, analysis).isEmpty() && !cause(incident).span().lasts()) {
                 brief.add(incident);
             } else {
                 found.add(replication(incident, analysis));
@@ -53,9 +53,13 @@ final class AccountDiagnoses {
     /** A follower can fall behind every day, so the past ones that left every partition enough replicas share a diagnosis. */
     private static Assessment withOthers(Assessment worst, List<IncidentAccount> all, Analysis analysis) {
         List<Integer> brokers =
-            all.stream().skip(1).flatMap(incident -> incident.faults().getFirst().nodes().stream()).distinct().sorted().toList();
+            all.stream().skip(1).flatMap(incident -> cause(incident).nodes().stream()).distinct().sorted().toList();
         return all.size() == 1 ? worst : worst.saying(worst.summary() + " That happened "
             + Names.count(all.size() - 1L, "more time") + ", to " + Nodes.of(analysis).brief(brokers) + ".");
+    }
+
+    private static Fault cause(IncidentAccount ofReplication) {
+        return Accounts.ofReplication(ofReplication).orElseThrow();
     }
 
     private static List<RootCause> recorded(IncidentAccount incident, Analysis analysis) {
@@ -104,7 +108,7 @@ final class AccountDiagnoses {
     }
 
     private static Assessment replication(IncidentAccount incident, Analysis analysis) {
-        Fault fault = incident.faults().getFirst();
+        Fault fault = cause(incident);
         boolean isOutage = incident.partitions().stream().anyMatch(spell -> spell.isCertain() && spell.span().lasts());
         Urgency urgency = isOutage ? Urgency.DOWN : fault.span().lasts() ? Urgency.AT_RISK : Urgency.OVER;
         List<RootCause> roots = new ArrayList<>(recorded(incident, analysis));

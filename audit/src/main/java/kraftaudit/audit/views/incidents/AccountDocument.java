@@ -117,7 +117,7 @@ public record AccountDocument(List<NodeFact> nodes, List<LinkFact> links, List<Q
     }
 
     /**
-     * @param kind   FAULT or VOTER_CHANGE for a cause. For a factor: NO_VOTER_TO_SPARE, WORKING_VOTER_REMOVED,
+     * @param kind   FAULT or VOTER_CHANGE for a cause. For a factor: NO_VOTER_TO_SPARE, OTHER_VOTER_REMOVED,
      *               FEWER_VOTERS, NO_REPLICA_TO_SPARE, ROLLED_TOO_EARLY, NOBODY_COULD_FENCE or OTHER_FAULT
      * @param nodes  those at which it lies
      * @param link   two nodes, if it lies with one of them or between them
@@ -138,7 +138,7 @@ public record AccountDocument(List<NodeFact> nodes, List<LinkFact> links, List<Q
         static Reason of(Factor factor) {
             return switch (factor) {
                 case Factor.NoVoterToSpare(Fault away, _) -> of("NO_VOTER_TO_SPARE", away);
-                case Factor.WorkingVoterRemoved(VoterStep change) -> new Reason("WORKING_VOTER_REMOVED", change.removed(),
+                case Factor.OtherVoterRemoved(VoterStep change) -> new Reason("OTHER_VOTER_REMOVED", change.removed(),
                     List.of(), List.of());
                 case Factor.FewerVoters(VoterStep change) -> new Reason("FEWER_VOTERS", change.removed(), List.of(), List.of());
                 case Factor.NoReplicaToSpare(Fault away) -> of("NO_REPLICA_TO_SPARE", away);

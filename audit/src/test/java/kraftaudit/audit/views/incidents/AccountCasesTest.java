@@ -7,9 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.facts.CaptureLoader;
+import kraftaudit.audit.facts.account.Accounts;
+import kraftaudit.reader.archive.ArchiveLimits;
+import kraftaudit.reader.archive.Archives;
+import kraftaudit.reader.capture.Capture;
+import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.replay.account.facts.Evidence;
+import kraftaudit.replay.account.facts.Fault;
+import kraftaudit.replay.account.facts.IncidentAccount;
+import kraftaudit.replay.account.facts.NodeState;
 import kraftaudit.written.Captures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +66,7 @@ class AccountCasesTest {
     @CsvSource(delimiter = '|', textBlock = """
         replication-cut-blames-victim   | [1]  | []
         broker-dies-without-quorum      | [11] | [NOBODY_COULD_FENCE [3], NO_VOTER_TO_SPARE [2]]
-        wrong-voter-removed             | [4]  | [WORKING_VOTER_REMOVED [3], NO_VOTER_TO_SPARE [2]]
+        wrong-voter-removed             | [4]  | [OTHER_VOTER_REMOVED [3], NO_VOTER_TO_SPARE [2]]
         dead-quorum-called-at-risk      | [3]  | [ROLLED_TOO_EARLY [2]]
         acknowledged-messages-lost-2    | [3]  | [NOBODY_COULD_FENCE []]
         """)
@@ -62,6 +75,30 @@ class AccountCasesTest {
         assertEquals(cause, incident.path("cause").path("nodes").toString());
         assertEquals(factors, incident.path("factors").valueStream()
             .map(factor -> factor.path("kind").asString() + " " + factor.path("nodes")).toList().toString());
+    }
+
+    /** Nobody needs a controller that is no voter, so its fault is only listed with the incident. */
+    @Test
+    void aFaultThatDidNoHarmLeavesReplicationAsTheCause() throws Exception {
+        IncidentAccount cut;
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            Capture found = CaptureFinder.findGiven(archives.given(List.of(Path.of(folder("replication-cut-blames-victim")))));
+            cut = Accounts.incidents(CaptureLoader.load(found, Pipe.Settings.defaults(), CaptureLoader.Progress.NONE)
+                .analyses().getFirst()).getFirst();
+        }
+        Fault other = Fault.of(7, Set.of(NodeState.DEAD), cut.span(), Evidence.proven(0), Optional.empty());
+        IncidentAccount both = new IncidentAccount(cut.span(), cut.time(), cut.triggers(), cut.factors(), cut.impact(),
+            cut.losses(), List.of(other, cut.faults().getFirst()), cut.quorum(), cut.partitions(), cut.voterChanges(),
+            cut.lostChanges(), cut.milestones(), cut.unseen());
+        assertEquals(List.of(1), Accounts.ofReplication(both).orElseThrow().nodes());
+    }
+
+    /** Broker 12 was cut off from the other nodes, but not from the clients. */
+    @Test
+    void itIsOpenWhetherClientsUsedABrokerThatWasFencedUnawares() {
+        Path histories = Captures.unpacked(Path.of("src/test/resources/played-histories.tar.xz"));
+        Ran pages = Ran.run("incidents", "--details", histories.resolve("3.9.1-16/short").toString());
+        assertTrue(pages.flat().contains("Whether clients went on using broker 12."), pages.out());
     }
 
     @Test
