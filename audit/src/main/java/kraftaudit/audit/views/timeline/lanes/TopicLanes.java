@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
@@ -66,27 +67,26 @@ public final class TopicLanes {
 
     public Lane topic(String name) {
         return bars.lane(Subject.of(Subject.Type.TOPIC), TOPIC + name, TOPIC + name, "",
-            figures("Topic " + name, outages.of(name), outages.longestOf(name)));
+            outagesOf("Topic " + name, List.of(name)));
     }
 
     /** Empty if there are none. */
     public Optional<Lane> others(List<String> topics) {
-        List<TopicOutages.Part> parts = topics.stream().flatMap(topic -> outages.of(topic).stream()).toList();
-        List<Span> longest = topics.stream().flatMap(topic -> outages.longestOf(topic).stream())
-            .sorted(Comparator.comparingLong(span -> -span.atLeast(bars.filesEnd()))).toList();
         return topics.stream().findAny().map(_ -> bars.lane(Subject.of(Subject.Type.TOPIC), OTHER_TOPICS, OTHER_TOPICS,
-            Names.number(topics.size()), figures(Names.count(topics.size(), "other topic"), parts, longest)));
+            Names.number(topics.size()), outagesOf(Names.count(topics.size(), "other topic"), topics)));
     }
 
     /** Spells that follow each other without a break share a bar. */
-    private List<SpanFigure> figures(String subject, List<TopicOutages.Part> parts, List<Span> longest) {
+    private List<SpanFigure> outagesOf(String subject, List<String> topics) {
         record Sort(boolean isRoutine, boolean isCertain) {
         }
-        Map<Sort, List<TopicOutages.Part>> open = new HashMap<>();
+        NavigableMap<Long, List<Span>> longest = topics.stream().flatMap(topic -> outages.longestOf(topic).stream())
+            .collect(Collectors.groupingBy(span -> span.from().earliest(), TreeMap::new, Collectors.toList()));
+        Map<Sort, List<TopicOutages.Share>> open = new HashMap<>();
         Map<Sort, Span> spans = new HashMap<>();
         List<SpanFigure> figures = new ArrayList<>();
-        for (TopicOutages.Part part : parts.stream()
-            .sorted(Comparator.comparingLong((TopicOutages.Part its) -> its.spell().span().from().earliest())
+        for (TopicOutages.Share part : outages.sharesOf(topics).stream()
+            .sorted(Comparator.comparingLong((TopicOutages.Share its) -> its.spell().span().from().earliest())
                 .thenComparing(its -> its.spell().state())).toList()) {
             Sort sort = new Sort(part.spell().isRoutine(), part.spell().isCertain());
             Span span = part.spell().span();
@@ -101,16 +101,22 @@ public final class TopicLanes {
         return figures;
     }
 
-    /** The caption gives the longest outage of a partition. The bar is longer if they failed one after another. */
-    private SpanFigure figure(String subject, List<TopicOutages.Part> parts, Span span, List<Span> longest) {
-        PartitionSpell worst = parts.stream().map(TopicOutages.Part::spell).min(Comparator.comparing(PartitionSpell::state))
+    /**
+     * The caption gives the longest outage of a partition. The bar is longer if they failed one after another.
+     *
+     * @param longest those outages, by their earliest start
+     */
+    private SpanFigure figure(String subject, List<TopicOutages.Share> parts, Span span, NavigableMap<Long, List<Span>> longest) {
+        PartitionSpell worst = parts.stream().map(TopicOutages.Share::spell).min(Comparator.comparing(PartitionSpell::state))
             .orElseThrow();
-        long partitions = TopicOutages.Part.count(parts);
+        long partitions = TopicOutages.Share.count(parts);
         String count = Names.count(partitions, "partition");
         String what = worst.isCertain() ? "no writes" : "perhaps no writes";
         String acks = parts.stream().allMatch(part -> part.spell().state().stopsAllClients()) ? "" : " with acks=all";
-        String length = longest.stream().filter(its -> !worst.isRoutine() && its.from().earliest() >= span.from().earliest()
-            && its.end().latest() <= span.end().latest()).findFirst()
+        String length = longest.tailMap(span.from().earliest(), true).entrySet().stream()
+            .takeWhile(starts -> !worst.isRoutine() && starts.getKey() <= span.end().latest())
+            .flatMap(starts -> starts.getValue().stream()).filter(its -> its.end().latest() <= span.end().latest())
+            .max(Comparator.comparingLong(its -> its.atLeast(bars.filesEnd())))
             .map(its -> bars.ofWorst(its, partitions)).orElse("");
         return new SpanFigure(Kind.NO_WRITES, symbol(worst), span, worst.isCertain(),
             List.of(count + ": " + what + acks + length, what + acks + length, what + acks, what),

@@ -2,7 +2,9 @@ package kraftaudit.audit.views.timeline.lanes;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +26,18 @@ public final class TopicOutages {
         /** Counting and ranking need only these, and reading each of many partitions from memory takes long. */
         private final int[] numbers;
 
-        private Part(PartitionSpell spell, List<Entity> partitions) {
+        /** The same partitions, numbered through all topics. */
+        private final int[] ids;
+
+        private Part(PartitionSpell spell, List<Entity> partitions, Map<Entity, Integer> known) {
             this.spell = spell;
             this.partitions = partitions;
-            numbers = partitions.stream().mapToInt(Entity::partition).toArray();
+            numbers = new int[partitions.size()];
+            ids = new int[partitions.size()];
+            for (int i = 0; i < ids.length; i++) {
+                numbers[i] = partitions.get(i).partition();
+                ids[i] = known.computeIfAbsent(partitions.get(i), _ -> known.size());
+            }
         }
 
         public PartitionSpell spell() {
@@ -41,12 +51,21 @@ public final class TopicOutages {
         IntStream numbers() {
             return Arrays.stream(numbers);
         }
+    }
 
-        /** How many different partitions some parts have. */
-        static long count(List<Part> parts) {
-            return parts.stream().collect(Collectors.groupingBy(part -> part.partitions.getFirst().topic())).values().stream()
-                .map(ofTopic -> ofTopic.stream().flatMapToInt(Part::numbers).sorted().toArray())
-                .mapToLong(all -> IntStream.range(0, all.length).filter(i -> i == 0 || all[i] != all[i - 1]).count()).sum();
+    /** The parts that some topics have in one spell. */
+    record Share(PartitionSpell spell, List<Part> parts) {
+        /** How many different partitions some shares have. */
+        static int count(List<Share> shares) {
+            BitSet seen = new BitSet();
+            for (Share share : shares) {
+                for (Part part : share.parts) {
+                    for (int id : part.ids) {
+                        seen.set(id);
+                    }
+                }
+            }
+            return seen.cardinality();
         }
     }
 
@@ -55,9 +74,10 @@ public final class TopicOutages {
 
     private TopicOutages(Analysis analysis) {
         Account account = Accounts.of(analysis);
+        Map<Entity, Integer> ids = new HashMap<>();
         for (PartitionSpell spell : account.partitions()) {
             spell.partitions().stream().collect(Collectors.groupingBy(partition -> partition.topic().name())).forEach(
-                (topic, own) -> byTopic.computeIfAbsent(topic, _ -> new ArrayList<>(2)).add(new Part(spell, own)));
+                (topic, own) -> byTopic.computeIfAbsent(topic, _ -> new ArrayList<>(2)).add(new Part(spell, own, ids)));
         }
         account.incidents().forEach(incident -> incident.impact()
             .forEach(topic -> longest.computeIfAbsent(topic.topic().name(), _ -> new ArrayList<>(2)).add(topic.longest())));
@@ -75,6 +95,24 @@ public final class TopicOutages {
     /** In the order of time. */
     public List<Part> of(String topic) {
         return byTopic.getOrDefault(topic, List.of());
+    }
+
+    /** One for each spell of these topics. Thousands of topics can have the same few. */
+    List<Share> sharesOf(List<String> topics) {
+        Map<PartitionSpell, Share> bySpell = new IdentityHashMap<>();
+        List<Share> shares = new ArrayList<>();
+        for (String topic : topics) {
+            for (Part part : of(topic)) {
+                Share share = bySpell.get(part.spell);
+                if (share == null) {
+                    share = new Share(part.spell, new ArrayList<>());
+                    bySpell.put(part.spell, share);
+                    shares.add(share);
+                }
+                share.parts.add(part);
+            }
+        }
+        return shares;
     }
 
     /** For each incident, the longest time without a break for which one of its partitions took no writes. */
