@@ -106,13 +106,16 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
         Map<String, List<PartitionSpell>> byName = new LinkedHashMap<>();
         List<PartitionSpell> all = story.account().map(IncidentAccount::partitions)
             .orElse(story.isNone() ? Accounts.of(explorer.analysis()).partitions() : List.of());
+        Map<PartitionSpell, List<Entity>> ofTopic = new IdentityHashMap<>();
+        scope.topic().ifPresent(topic -> TopicOutages.of(explorer.analysis()).of(topic)
+            .forEach(part -> ofTopic.put(part.spell(), part.partitions())));
         for (PartitionSpell spell : all) {
             Interval time = spell.span().possible();
-            boolean isOfBroker = scope.broker().stream()
-                .anyMatch(broker -> spell.faults().stream().anyMatch(fault -> fault.nodes().contains(broker)));
-            if (!spell.isRoutine() && span.overlapsTimes(time.first(), time.last())) {
-                spell.partitions().stream().filter(partition -> scope.topic().stream().allMatch(partition.topic().name()::equals))
-                    .map(Entity::name).filter(name -> scope.includes(name, _ -> isOfBroker))
+            boolean isOfOthers = scope.broker().stream()
+                .anyMatch(broker -> spell.faults().stream().noneMatch(fault -> fault.nodes().contains(broker)));
+            if (!spell.isRoutine() && !isOfOthers && span.overlapsTimes(time.first(), time.last())) {
+                (scope.topic().isPresent() ? ofTopic.getOrDefault(spell, List.of()) : spell.partitions()).stream()
+                    .map(Entity::name).filter(name -> scope.includes(name, _ -> true))
                     .forEach(name -> byName.computeIfAbsent(name, _ -> new ArrayList<>(2)).add(spell));
             }
         }
