@@ -180,6 +180,8 @@ final class CaptureView extends BorderPane implements Links, SheetHost.View, Exp
         setTop(new VerdictBanner(answers, ofCluster, exploration, cluster.cluster().branches().size() > 1
             || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0),
             new VerdictButtons(exploration.verdicts(), run)));
+        // Otherwise each parent would measure the text of the banner again, in every layout.
+        setMinSize(0, 0);
         setCenter(new ProportionalSplit(Orientation.HORIZONTAL, DIAGNOSES, left, right));
         exploration.readChanges();
     }
