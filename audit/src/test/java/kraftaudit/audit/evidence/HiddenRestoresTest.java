@@ -90,6 +90,42 @@ class HiddenRestoresTest {
         assertTrue(audit.out().startsWith("ACT NOW") && !audit.flat().contains("Start controllers 1 and 2"), audit.out());
     }
 
+    /** Broker 9 has a folder of the topic "undone", and it only acts on committed records. */
+    @Test
+    void aPartitionFolderShowsARestoreWithoutAnyTextLog() throws Exception {
+        Path copies = withoutTextLogs("restore-in-quiet-epoch", "restored", "node1", "node2", "node9");
+        Ran audit = Ran.run("audit", copies.toString());
+        assertTrue(audit.out().startsWith("ACT NOW") && audit.flat().contains("node9/data/undone-0"), audit.out());
+    }
+
+    /** Controllers 1 and 2 were restored. Controller 3 still has 8 s of the records that controller 1 wrote as the leader. */
+    @Test
+    void aLeaderThatVotedWithoutItsOwnRecordsShowsARestore() throws Exception {
+        Ran audit = Ran.run("audit", withoutTextLogs("restore-undoes-topic", "", "host1", "host2", "host3").toString());
+        assertTrue(audit.flat().contains("the log went back to offset 124"), audit.out());
+        assertFalse(audit.flat().contains("never committed") || audit.flat().contains("Start broker 4"), audit.out());
+    }
+
+    /** The first log had commits in epoch 2, and the second one begins in epoch 4, so no epoch occurs twice. */
+    @Test
+    void aCommitBeforeTheFirstEpochOfTheLogShowsAWipe() throws Exception {
+        Path copies = Captures.unpacked(Path.of("src/test/histories/wipe-broker-halts.tar.xz")).resolve("after");
+        Ran audit = Ran.run("audit", copies.resolve("node1").toString(), copies.resolve("node2").toString(),
+            copies.resolve("node3").toString());
+        assertTrue(audit.flat().contains("the log was wiped"), audit.out());
+    }
+
+    private Path withoutTextLogs(String history, String set, String... nodes) throws Exception {
+        Path copies = Captures.unpacked(Path.of("src/test/histories", history + ".tar.xz")).resolve(set);
+        for (String node : nodes) {
+            PackedCaptures.copy(copies.resolve(node), folder.resolve(node));
+        }
+        for (Path log : Reduction.logsOf(List.of(folder))) {
+            Files.delete(log);
+        }
+        return folder;
+    }
+
     /** The disks have the topic "keep". A follower whose clock is ahead logs it after the time of their last record. */
     @Test
     void aLateLineAboutARecordOnTheDisksShowsNoRestore() throws Exception {

@@ -67,7 +67,7 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
         CURRENT_COPIES,
         /** Nodes were copied on both sides, and nothing shows which side is in use. They are replayed together. */
         UNORDERED_COPIES,
-        /** Only a text log, or the folder of a lost topic, shows that the other side was committed. */
+        /** Only a text log, the folder of a lost topic or a {@link MajorityTail} shows that the other side was committed. */
         TEXT_LOG
     }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.directory.DirectoryScan;
 import kraftaudit.reader.event.RecordAt;
@@ -16,18 +17,31 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.CopyHistory;
 
 /**
- * A topic of a lost tail that has a partition folder. A broker only acts on committed records, so the tail was committed up to
- * the record of that topic.
+ * A topic that has a partition folder. A broker only acts on committed records, so the log was committed up to the record of that
+ * topic.
  */
 record CreatedTopic(RecordAt at, String folder) {
     /** The last one on a branch beside the main one. */
     static Optional<CreatedTopic> lastOn(Branch tail, CaptureHistory history) {
+        return last(tail, tail.forkOffset().orElseThrow(), at -> history.status(at.offset(), at.epoch()) == Status.LOST, history);
+    }
+
+    /** The last one on the main branch, from an offset on. */
+    static Optional<CreatedTopic> lastFrom(long offset, CaptureHistory history) {
+        return history.main().flatMap(main -> last(main, offset, at -> at.offset() >= offset, history));
+    }
+
+    String source() {
+        return "the partition folder " + folder;
+    }
+
+    private static Optional<CreatedTopic> last(Branch branch, long from, Predicate<RecordAt> isWanted, CaptureHistory history) {
         Map<DirectoryId, RecordAt> topics = new HashMap<>();
-        tail.copies().stream().limit(1).flatMap(name -> history.copy(name).stream())
+        history.named(branch.copies()).max(Comparator.comparingLong(copy -> copy.held().endOffset())).stream()
             .flatMap(longest -> longest.scan().segments().stream())
-            .flatMap(segment -> TopicWrites.in(segment, tail.forkOffset().orElseThrow()).orElse(List.of()).stream())
+            .flatMap(segment -> TopicWrites.in(segment, from).orElse(List.of()).stream())
+            .filter(write -> isWanted.test(write.at()))
             .forEach(write -> write.created().ifPresent(id -> topics.put(id, write.at())));
-        topics.values().removeIf(at -> history.status(at.offset(), at.epoch()) != Status.LOST);
         if (topics.isEmpty()) {
             return Optional.empty();
         }

@@ -14,16 +14,15 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.traces.RaftMessage;
 import kraftaudit.replay.copy.traces.RaftMessage.Applied;
-import kraftaudit.replay.textlog.LogLine;
 import kraftaudit.replay.textlog.NodeLog;
 import kraftaudit.replay.textlog.NodeLog.RaftLine;
 
 /**
- * A line which shows that the quorum committed a record after the last one of a log.
+ * A line or a partition folder which shows that the quorum committed a record after the last one of a log.
  *
  * @param highWatermark at least
  */
-record LaterCommit(long time, long highWatermark, LogLine line) {
+record LaterCommit(long time, long highWatermark, String source) {
     static final long CLOCKS_DIFFER_MS = 2_000;
     /** The active controller logs a record at most this long after the time that it gives it. */
     private static final long WRITING_MS = 2_000;
@@ -38,14 +37,17 @@ record LaterCommit(long time, long highWatermark, LogLine line) {
         int epoch = held.lastEpoch().orElse(Integer.MAX_VALUE);
         Stream<LaterCommit> named = logs.nodes().stream().flatMap(log -> LoggedCommit.in(log).stream())
             .filter(commit -> commit.highWatermark() > end && commit.epoch() >= epoch)
-            .map(commit -> new LaterCommit(commit.line().time().millis(), commit.highWatermark(), commit.line().line()))
+            .map(commit -> new LaterCommit(commit.line().time().millis(), commit.highWatermark(),
+                commit.line().line().toString()))
             .filter(commit -> commit.time() > lastRecord);
         Stream<LaterCommit> applied = history.main().stream().flatMap(main -> main.state().elections())
             .filter(election -> election.at().epoch() == epoch).map(Event.LeaderChange::leaderId)
             .flatMap(leader -> Stream.concat(appliedByFollowers(leader, lastRecord + WRITING_MS, logs),
                 inNoFile(appliedByOwners(disks, leader, lastRecord, logs), end, history)))
-            .map(line -> new LaterCommit(line.time().millis(), end + 1, line.line()));
-        return Stream.concat(named, applied).min(Comparator.comparingLong(LaterCommit::time));
+            .map(line -> new LaterCommit(line.time().millis(), end + 1, line.line().toString()));
+        return Stream.concat(named, applied).min(Comparator.comparingLong(LaterCommit::time))
+            .or(() -> CreatedTopic.lastFrom(end, history)
+                .map(topic -> new LaterCommit(topic.at().timestamp(), topic.at().offset() + 1, topic.source())));
     }
 
     /** The leader applies a record when it writes it, and a follower only when it is committed. */

@@ -52,14 +52,14 @@ final class LoggedBreaks {
         }
         LoggedBreaks finder = new LoggedBreaks(history);
         Stream<Break> ofCommits = logs.nodes().stream().flatMap(node -> LoggedCommit.in(node).stream()
-            .filter(commit -> commit.line().time().millis() >= finder.places.start())
+            .filter(commit -> commit.line().time().millis() >= finder.places.start() || finder.precedesLog(commit))
             .flatMap(commit -> finder.lostCommit(node, commit).stream()));
         Stream<Break> ofLeaders = logs.nodes().stream().flatMap(finder.splits::in);
         Stream<Break> ofRegressions = finder.regressions(logs).stream();
         Stream<Break> ofChanges = logs.nodes().stream().flatMap(node -> finder.forgottenChanges(node).stream());
-        Stream<Break> ofTopics = history.branches().stream().skip(1).flatMap(tail -> finder.lostTopic(tail).stream());
+        Stream<Break> ofTails = history.branches().stream().skip(1).flatMap(tail -> finder.lostTail(tail).stream());
         List<Break> distinct = new ArrayList<>();
-        Stream.of(ofCommits, ofLeaders, ofRegressions, ofChanges, ofTopics).flatMap(found -> found)
+        Stream.of(ofCommits, ofLeaders, ofRegressions, ofChanges, ofTails).flatMap(found -> found)
             .sorted(Comparator.comparing(Break::doubt).thenComparing(LoggedBreaks::isRoughlyDated)
                 .thenComparingLong(one -> -one.reached()))
             .forEachOrdered(one -> {
@@ -112,6 +112,11 @@ final class LoggedBreaks {
             && places.offsetAt(known.time()) == places.offsetAt(other.time());
     }
 
+    /** A commit in an epoch before that of offset 0 is one of a log that was wiped, whatever the clocks say. */
+    private boolean precedesLog(LoggedCommit commit) {
+        return main.held().epochAt(0).stream().anyMatch(first -> commit.epoch() < first);
+    }
+
     /** The leader of the next epoch must have had everything that was committed. */
     private Optional<Break> lostCommit(NodeLog node, LoggedCommit commit) {
         return Optional.ofNullable(elections.higherEntry(commit.epoch())).map(Map.Entry::getValue)
@@ -120,11 +125,14 @@ final class LoggedBreaks {
             .flatMap(next -> restoreSince(commit.time(), next, commit.highWatermark(), commit.line()));
     }
 
-    private Optional<Break> lostTopic(Branch tail) {
+    private Optional<Break> lostTail(Branch tail) {
         return elections.values().stream().filter(next -> tail.forkOffset().equals(OptionalLong.of(next.at().offset())))
             .findFirst().flatMap(next -> CreatedTopic.lastOn(tail, history)
                 .filter(topic -> topic.at().timestamp() < next.at().timestamp())
-                .flatMap(topic -> restore(next, topic.at().offset() + 1, "the partition folder " + topic.folder())));
+                .flatMap(topic -> restore(next, topic.at().offset() + 1, topic.source()))
+                .or(() -> Optional.ofNullable(elections.lowerEntry(next.at().epoch()))
+                    .flatMap(before -> MajorityTail.of(tail, before.getValue(), next, history))
+                    .flatMap(held -> restore(next, held.end(), "the copy " + held.copy()))));
     }
 
     /**

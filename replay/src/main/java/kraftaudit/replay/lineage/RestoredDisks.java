@@ -77,7 +77,7 @@ final class RestoredDisks {
             return restored.size() < voters.majority() ? Optional.empty()
                 : Optional.of(new Break(Break.Kind.RESTORE, Break.Doubt.NOT_STARTED, Break.Basis.TEXT_LOG, Interval.at(seen),
                     Optional.of(new Break.Fork(log.endOffset(), ended, false)), commit.highWatermark(), nodesOf(restored),
-                    List.of(), List.of(commit.line().toString())));
+                    List.of(), List.of(commit.source())));
         });
     }
 
