@@ -454,7 +454,8 @@ record IncidentAssessments(Analysis analysis, Incident incident) {
         }
         stated.addAll(Members.of(analysis).explainedOutages());
         Predicate<Integer> mayHaveLoggedWhy = node -> analysis.textLogs().whole().ofNode(node).isEmpty()
-            && analysis.replicas().liveness(node) != Liveness.RUNNING;
+            && analysis.replicas().liveness(node) != Liveness.RUNNING && away.stream().noneMatch(
+                absence -> absence.node() == node && absence.cause() == CauseKind.KILLED && absence.ending().isPresent());
         add(actions, Type.CHECK, failed.stream().filter(mayHaveLoggedWhy).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(mayHaveLoggedWhy.or(stated::contains).negate()).toList(),
