@@ -235,8 +235,11 @@ final class PartitionSpells {
         long time = first.began().time();
         Optional<When> until =
             first.ended().map(end -> end.type() == Cause.Type.GAP ? When.after(end.time()) : effect(end.time()));
+        boolean isOffline = first.type() == Episode.Type.OFFLINE;
+        boolean mayLeadOn = isOffline && lacking.reversed().stream().limit(1)
+            .anyMatch(fault -> fault.ranOutOfTouch() && fault.span().holdsAt(time));
         return new PartitionSpell(episodes.stream().map(episode -> episode.partition().orElseThrow()).toList(),
-            first.type() == Episode.Type.OFFLINE ? PartitionSpell.State.NO_LEADER : PartitionSpell.State.REFUSES, true,
+            isOffline ? PartitionSpell.State.NO_LEADER : PartitionSpell.State.REFUSES, !mayLeadOn,
             new Span(first.from().checkpoint() ? When.by(time) : effect(time), until), Evidence.proven(first.from().offset()),
             lacking, first.ended().filter(end -> end.type() != Cause.Type.GAP).map(Cause::at),
             isPlanned && lacking.stream().allMatch(Fault::mayBeOrderly));

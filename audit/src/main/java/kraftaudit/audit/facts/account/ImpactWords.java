@@ -81,11 +81,11 @@ public record ImpactWords(long filesEnd) {
     /** What some partitions were like from the start of a spell on. */
     static String begins(PartitionSpell.State state, boolean isCertain, String partitions) {
         String condition = isCertain ? "" : "unless clients and followers still reached the broker, ";
-        return condition + switch (state) {
-            case NO_LEADER -> partitions + " had no leader";
-            case LEADER_DOWN -> partitions + " had no working leader";
+        return switch (state) {
+            case NO_LEADER -> partitions + " had no leader" + (isCertain ? "" : " in the metadata");
+            case LEADER_DOWN -> condition + partitions + " had no working leader";
             case REFUSES -> partitions + " had too few replicas in sync for acks=all";
-            case WAITS -> "writes with acks=all to " + partitions + " waited for a replica";
+            case WAITS -> condition + "writes with acks=all to " + partitions + " waited for a replica";
         };
     }
 }

@@ -98,6 +98,7 @@ class AccountCasesTest {
     void itIsOpenWhetherClientsUsedABrokerThatWasFencedUnawares() {
         Path histories = Captures.unpacked(Path.of("src/test/resources/played-histories.tar.xz"));
         Ran pages = Ran.run("incidents", "--details", histories.resolve("3.9.1-16/short").toString());
+        assertTrue(pages.flat().contains("may have had no working leader"), pages.out());
         assertTrue(pages.flat().contains("Whether clients went on using broker 12."), pages.out());
     }
 

@@ -70,6 +70,11 @@ public record Fault(List<Integer> nodes, Set<NodeState> states, Optional<CauseKi
         return isDown() || !reach.controllers().isEmpty() || states.contains(NodeState.SLOW_DISK);
     }
 
+    /** Whether it certainly ran, but without contact to the quorum. Such a broker does not learn that it has been fenced. */
+    public boolean ranOutOfTouch() {
+        return !isOfLink() && !reach.controllers().isEmpty() && states.stream().noneMatch(NodeState::isDown);
+    }
+
     /** Whether a broker that kept in touch with the quorum could not replicate with several others, or two with each other. */
     public boolean isOfReplication() {
         boolean failed = isOfLink() ? reach.replication().isPresent() : reach.brokers().size() > 1;
