@@ -10,7 +10,9 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.copy.traces.EmptiedVoters;
+import kraftaudit.replay.copy.traces.VoterDisks;
 
 /**
  * A lost tail that a majority had: its leader, and the followers whose copies still have it. That leader has then voted for a
@@ -32,9 +34,12 @@ record MajorityTail(long end, String copy) {
         int epoch = before.at().epoch();
         boolean leaderVoted = next.grantingVoters().stream().anyMatch(voter -> voter.id() == before.leaderId());
         boolean keptVoters = tail.state().voters().steps().stream().noneMatch(step -> step.offset() >= fork);
+        Optional<VoterSet> voters = tail.state().voters().at(fork).value();
         List<CopyHistory> holders = history.series().current().stream().filter(copy -> copy.held().has(fork, epoch))
             .filter(copy -> next.voters().stream().map(VoterKey::id).filter(id -> id != before.leaderId())
                 .anyMatch(id -> copy.id().nodeId().stream().anyMatch(own -> own == id)))
+            .filter(copy -> voters.stream()
+                .allMatch(set -> set.voters().stream().anyMatch(voter -> VoterDisks.isOf(voter, copy.id()))))
             .sorted(Comparator.comparingLong(copy -> -endOf(epoch, copy))).toList();
         int needed = next.voters().size() / 2;
         if (!leaderVoted || !keptVoters || needed == 0

@@ -32,6 +32,8 @@ class CopiedBreaksTest {
         14 a state=-1:2 in=day1; 123 b in=day2 | breaks=0
         1 a state=-1:2 in=day1; 2 a 0-15 state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=15
         1 a state=-1:2; 2 a disk=2:2 state=-1:2; 3 b | breaks=0
+        2 a state=-1:2; 13 b                 | RESTORE fork=10 reached=17 holders=2
+        2 a 0-14 state=-1:2; 13 b            | breaks=0
         3 a cp=15:1 disk=3:2 in=old; 123 b   | RESTORE EARLIER_COPIES holders=
         123 a in=day1; 123 b 0-8 12-16 cp=12:2 in=day2 | RESTORE_OR_WIPE
         123 a in=day1; 123 b 12-16 cp=12:2 state=-1:3 in=day2 | RESTORE_OR_WIPE EARLIER_COPIES
