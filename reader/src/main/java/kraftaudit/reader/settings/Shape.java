@@ -46,11 +46,13 @@ public record Shape(String separators, List<String> entries) {
     private static final Shape WORDS = list(WORD.entries.getFirst());
     /** A space is only taken for a part of a path if the path goes on after it. */
     private static final Shape PATHS = list("[^ =#;]+", "[^=#;]*[^ =#;/]/[^ =#;]*");
+    /** Some tools take the password of a key store after a colon, so only a drive or a scheme may have one. */
+    private static final Shape FILE = list("(file:)?([a-z]:)?[^ =#;:]+", "([a-z]:)?[^=#;:]*[^ =#;:/]/[^ =#;:]*");
     private static final Shape LISTENERS = list(NAME + "://" + ADDRESS);
     /** The user, the query and the fragment of a URL can be credentials. */
     private static final Shape URL = single("file:/[a-z0-9_./-]*", "https?://" + NAME + "(:[0-9]+)?(/[a-z0-9_./-]*)?");
     /** By the ending of the key. */
-    private static final Map<String, Shape> BY_ENDING = Map.of(".location", PATHS, ".file", PATHS, ".url", URL, ".issuer", URL,
+    private static final Map<String, Shape> BY_ENDING = Map.of(".location", FILE, ".file", FILE, ".url", URL, ".issuer", URL,
         ".throttled.replicas", list("[0-9]+:[0-9]+", "[*]"), "match", list("client_[a-z_]+=[^ =]*"),
         "metrics", list("[a-z0-9_.*-]+"), ".offset.reset", single("earliest", "latest", "by_duration:p[0-9dthms.]+"));
     private static final Map<String, Shape> SPECIAL = Map.of("listeners", LISTENERS, "advertised.listeners", LISTENERS,

@@ -75,7 +75,7 @@ class SettingValuesTest {
         "sasl.oauthbearer.token.endpoint.url=svc:admin@idp/token", "sasl.oauthbearer.token.endpoint.url=https://svc:admin/a",
         "sasl.oauthbearer.token.endpoint.url=ZqMadeUp01x", "cleanup.policy=deleteZqMadeUp01x",
         "ssl.keystore.location=Zq7madeUp", "ssl.keystore.location=zqmadeup", "ssl.keystore.location=Zq7m/adeUp",
-        "log.dirs=Zq7madeUp",
+        "log.dirs=Zq7madeUp", "ssl.truststore.location=/etc/kafka/ts.jks:Zq7madeUp", "ssl.keystore.location=C:\\a b\\k.p12:4711",
         "metric.reporters=Zq7.made.Up", "metric.reporters=com.acme.Reporter,zqmadeup", "metrics=Zq7madeUp", "metrics=zqmadeup",
         "authorizer.class.name=Zq7madeUp", "sasl.kerberos.service.name=zqmadeup", "ssl.principal.mapping.rules=zqmadeup",
         "config.providers=Zq7madeUp", "zookeeper.connect=Zq7madeUp", "sasl.oauthbearer.expected.audience=Zq7madeUp",
