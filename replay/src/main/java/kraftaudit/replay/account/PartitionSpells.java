@@ -236,8 +236,9 @@ final class PartitionSpells {
         Optional<When> until =
             first.ended().map(end -> end.type() == Cause.Type.GAP ? When.after(end.time()) : effect(end.time()));
         boolean isOffline = first.type() == Episode.Type.OFFLINE;
-        boolean mayLeadOn = isOffline && lacking.reversed().stream().limit(1)
-            .anyMatch(fault -> fault.ranOutOfTouch() && fault.span().holdsAt(time));
+        // The only replica needs no other broker to acknowledge a write.
+        boolean mayLeadOn = isOffline && first.state().replicas().stream().count() == 1
+            && lacking.stream().anyMatch(fault -> fault.ranOutOfTouch() && fault.span().holdsAt(time));
         return new PartitionSpell(episodes.stream().map(episode -> episode.partition().orElseThrow()).toList(),
             isOffline ? PartitionSpell.State.NO_LEADER : PartitionSpell.State.REFUSES, !mayLeadOn,
             new Span(first.from().checkpoint() ? When.by(time) : effect(time), until), Evidence.proven(first.from().offset()),
