@@ -90,6 +90,7 @@ public record Account(List<Fault> faults, List<QuorumSpell> quorum, List<Partiti
         boolean endsLeaderless = LeaderlessEnd.isShown(leadership, replayed.ends(), Sighting.of(quorum.cluster()));
         List<QuorumSpell> spells = new QuorumSpells(quorum, leadership, index, times, filesEnd, endsLeaderless)
             .all(waits, recorded).stream()
+            .map(spell -> spell.during(sinceFirstRecord(spell.span(), replayed.coverage())))
             .flatMap(spell -> asFarAsShown(spell.span(), quorum, replayed.coverage()).map(spell::during).stream()).toList();
         List<PartitionSpell> partitions =
             new PartitionSpells(quorum, replayed, leadership, timeouts, index, recorded, filesEnd, endsLeaderless).all().stream()
@@ -101,6 +102,13 @@ public record Account(List<Fault> faults, List<QuorumSpell> quorum, List<Partiti
                 spells, partitions, losses);
         return new Account(faults, spells, partitions, losses, incidents, ReleaseMove.in(Faults.dated(quorum.textLogs())),
             filesEnd);
+    }
+
+    /** A bound that allows for a timeout can lie before the first election, when there was no quorum yet. */
+    private static Span sinceFirstRecord(Span span, Coverage coverage) {
+        return coverage.from().filter(first -> first.offset() == 0 && first.timestamp() <= span.from().latest())
+            .filter(first -> span.from().earliest() >= first.timestamp() - Leadership.PATIENCE_MS)
+            .map(first -> span.beginning(span.from().notBefore(first.timestamp()))).orElse(span);
     }
 
     /** A log that a restore or a wipe has replaced shows nothing about the time after its last record. */

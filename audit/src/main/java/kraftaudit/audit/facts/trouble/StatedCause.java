@@ -2,7 +2,9 @@ package kraftaudit.audit.facts.trouble;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.print.English;
 import kraftaudit.replay.account.nodes.Absence;
@@ -69,9 +71,16 @@ public record StatedCause(int node, LogTime time, String summary, LogLine line) 
         return rows(of(incident), most);
     }
 
-    /** The same without the processes that just vanished, for a page whose chronology has those. */
-    public static List<List<String>> errors(Incident incident, int most) {
-        return rows(of(incident, false), most);
+    /**
+     * The same without the processes that just vanished, for a page whose chronology has those. Several incidents of the records
+     * can cite one line, and the last of them has counted the most failed starts.
+     */
+    public static List<List<String>> errors(List<Incident> incidents, int most) {
+        Map<LogLine, StatedCause> byLine = new HashMap<>();
+        incidents.stream().sorted(Comparator.comparingLong(incident -> incident.from().offset()))
+            .flatMap(incident -> of(incident, false).stream()).forEach(cause -> byLine.put(cause.line(), cause));
+        return rows(byLine.values().stream().sorted(Comparator.comparing(StatedCause::time).thenComparingInt(StatedCause::node)
+            .thenComparingLong(cause -> cause.line().number())).toList(), most);
     }
 
     private static List<List<String>> rows(List<StatedCause> causes, int most) {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import kraftaudit.audit.facts.Analysis;
 import kraftaudit.audit.facts.account.IncidentFactSheet;
 import kraftaudit.audit.facts.account.PostMortem;
@@ -80,12 +79,14 @@ public record Told(IncidentAccount account) {
             if (incident.type() == Incident.Type.LOST_CHANGES && account.lostChanges().isEmpty()) {
                 add.accept("Lost change", IncidentWords.sentence(IncidentWords.summary(incident)));
             }
-            Stream.concat(IncidentFactSheet.fields(IncidentFactSheet.of(incident, chosen.analysis(), most)).stream()
-                    .filter(field -> FURTHER.contains(field.name())),
-                IncidentFactSheet.fields(StatedCause.errors(incident, most)).stream())
+            IncidentFactSheet.fields(IncidentFactSheet.of(incident, chosen.analysis(), most)).stream()
+                .filter(field -> FURTHER.contains(field.name()))
                 .forEach(field -> field.lines().forEach(line -> add.accept(field.name(), line)));
-            chosen.lostMajorities().getOrDefault(incident, List.of()).forEach(sentence -> add.accept("The quorum", sentence));
         }
+        IncidentFactSheet.fields(StatedCause.errors(incidents(chosen), most))
+            .forEach(field -> field.lines().forEach(line -> add.accept(field.name(), line)));
+        incidents(chosen).stream().flatMap(incident -> chosen.lostMajorities().getOrDefault(incident, List.of()).stream())
+            .forEach(sentence -> add.accept("The quorum", sentence));
         chosen.unrecordedByTime().near(account.time()).filter(this::tells)
             .filter(fault -> fault.nodes().isEmpty() || !Tells.isOnlyState(fault.blame()) || new Tells(account).hasStatedReason())
             .forEach(fault -> add.accept(fault.nodes().isEmpty() ? "The quorum" : "Also", IncidentWords.sentence(fault.event())));

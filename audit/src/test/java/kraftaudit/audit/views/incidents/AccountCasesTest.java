@@ -102,6 +102,19 @@ class AccountCasesTest {
         assertTrue(pages.flat().contains("Whether clients went on using broker 12."), pages.out());
     }
 
+    /** The only node was elected at 09:03:23, and then its broker could not load a key store. Two more starts failed. */
+    @Test
+    void aFirstStartThatLedAndFailedIsTheCause() throws Exception {
+        JsonNode incident = account("first-starts-fail").path("incidents").get(0);
+        assertEquals("[\"DEAD\"]", incident.path("cause").path("states").toString());
+        assertTrue(incident.path("from").path("earliest").asString().compareTo("2027-01-10T09:03:23") > 0, incident::toString);
+        // The third start was elected too, and committed offsets 14 to 20 at 09:03:35.
+        assertTrue(account("first-starts-fail").path("quorum").get(0).path("until").path("earliest").asString()
+            .compareTo("2027-01-10T09:03:36") < 0);
+        Ran page = Ran.run("incidents", "--details", folder("first-starts-fail"));
+        assertEquals(1, page.lines().stream().filter(line -> line.contains("node 1 failed to start at")).count(), page.out());
+    }
+
     @Test
     void aLossHasItsOffsetsAndItsLeaderAndFailsTheAudit() throws Exception {
         JsonNode loss = account("acknowledged-messages-lost-2").path("losses").get(0);

@@ -2,9 +2,12 @@ package kraftaudit.replay.account.faults;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.Sorted;
@@ -41,12 +44,19 @@ final class LoggedFaults {
     private final int node;
     private final Signs signs;
     private final RecordClock times;
+    /** When it became the leader of the quorum before the first start that finished; empty if none did. */
+    private final NavigableSet<Long> earlyLeads;
 
     private LoggedFaults(NodeLog log, Signs signs, RecordClock times) {
         this.times = times;
         this.log = log;
         this.signs = signs;
         node = log.nodeId().getAsInt();
+        long served = log.processes().stream().filter(LoggedFaults::hasServed).mapToLong(process -> process.first().millis())
+            .findFirst().orElse(When.LONG_AGO);
+        earlyLeads = log.raftLines().stream().takeWhile(line -> line.time().millis() < served).filter(line -> !line.mayBeForged())
+            .filter(line -> line.message() instanceof RaftMessage.Entered entered && entered.leads())
+            .map(line -> line.time().millis()).collect(Collectors.toCollection(TreeSet::new));
     }
 
     static List<Fault> of(NodeLog log, Signs signs, RecordClock times) {
@@ -70,11 +80,21 @@ final class LoggedFaults {
         List<Fault> faults = new ArrayList<>();
         List<KafkaProcess> all = log.processes();
         for (int i = 0; i < all.size(); i++) {
-            if (hasServed(all.get(i)) && all.get(i).ending().isPresent()) {
+            if (hasWorked(all.get(i)) && all.get(i).ending().isPresent()) {
                 faults.add(ended(all.get(i), all.subList(i + 1, all.size())));
             }
         }
         return faults;
+    }
+
+    /**
+     * The controller of a combined node can lead the quorum before its broker fails to start. Once a process has served, later
+     * failed starts are a part of the fault with which that one ended.
+     */
+    private boolean hasWorked(KafkaProcess process) {
+        Long led = earlyLeads.ceiling(process.first().millis());
+        return hasServed(process) || led != null && led <= process.last().millis()
+            && process.ending().filter(ending -> ending.kind() == Ending.Kind.FAILED_START).isPresent();
     }
 
     private Fault ended(KafkaProcess process, List<KafkaProcess> later) {
@@ -84,7 +104,7 @@ final class LoggedFaults {
         long stated = ending.stated().map(LogEvent::first).orElse(ending.at()).millis();
         long nextStart =
             later.stream().mapToLong(next -> next.first().millis()).filter(start -> start >= last).findFirst().orElse(When.NEVER);
-        Optional<KafkaProcess> back = later.stream().filter(next -> hasServed(next) && next.first().millis() >= last).findFirst();
+        Optional<KafkaProcess> back = later.stream().filter(next -> hasWorked(next) && next.first().millis() >= last).findFirst();
         Optional<When> until = back.map(next -> new When(next.first().millis(), next.ready().orElse(next.last()).millis()));
         Optional<Evidence> started = back.map(next -> Evidence.logged(next.line()));
         if (back.isEmpty() && signs.nextHeard(node, log.last().millis() + Absences.SLACK_MS).isPresent()) {
