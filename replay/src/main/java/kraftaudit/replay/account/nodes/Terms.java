@@ -28,7 +28,7 @@ public record Terms(List<Term> all) {
 
     /** The first one that began at a time or later. */
     public Optional<Term> next(long time) {
-        return all.stream().skip(Sorted.first(all.size(), i -> all.get(i).elected() >= time)).findFirst();
+        return all.subList(Sorted.first(all.size(), i -> all.get(i).elected() >= time), all.size()).stream().findFirst();
     }
 
     /** When a node next became the leader after a time; the largest value if it never did. */
