@@ -32,8 +32,10 @@ class CopiedBreaksTest {
         14 a state=-1:2 in=day1; 123 b in=day2 | breaks=0
         1 a state=-1:2 in=day1; 2 a 0-15 state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=15
         1 a state=-1:2; 2 a disk=2:2 state=-1:2; 3 b | breaks=0
-        2 a state=-1:2; 13 b                 | RESTORE fork=10 reached=17 holders=2
-        2 a 0-14 state=-1:2; 13 b            | breaks=0
+        2 a state=-1:2; 13 b                 | RESTORE fork=10 reached=18 holders=2
+        2 a 0-13 state=-1:2; 13 b            | RESTORE fork=10 reached=11 holders=2
+        2 a 0-12 state=-1:2; 13 b            | breaks=0
+        2 a state=-1:2 in=one; 2 a state=-1:2 in=two; 13 b | RESTORE fork=10 reached=18 holders=2
         3 a cp=15:1 disk=3:2 in=old; 123 b   | RESTORE EARLIER_COPIES holders=
         123 a in=day1; 123 b 0-8 12-16 cp=12:2 in=day2 | RESTORE_OR_WIPE
         123 a in=day1; 123 b 12-16 cp=12:2 state=-1:3 in=day2 | RESTORE_OR_WIPE EARLIER_COPIES
@@ -131,6 +133,8 @@ class CopiedBreaksTest {
         D / noop 5 / wait 100; lead 2              | 12 a state=-1:3; 3 b            | breaks=0
         D / noop; voters 1 2 3 4; noop 3 / wait 99; lead 2; noop | 12 a state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=12
         D; controller 1 / noop 9 / wait 99; lead 2; controller 1 port 9 | 3 a cp=15:1; 12 b | CLONE CURRENT_COPIES
+        # With a long fetch timeout, a follower waits for a slow sync. The leader then loses the write after it with its power.
+        D / noop; wait 50; noop / wait 99; lead 3 by 1 3; noop | 2 a state=-1:2; 13 b | breaks=0
         # Controller 2 has only the common past, so it has not split off.
         D / noop 5 / lead 3; noop 9 | 1 a cp=15:1; 2; 3 b | SPLIT nodes=1
         # Controller 3 still wrote to its own log at second 13, so it rejoined after that.
