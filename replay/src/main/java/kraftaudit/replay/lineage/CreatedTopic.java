@@ -39,7 +39,7 @@ record CreatedTopic(RecordAt at, String folder) {
         Map<DirectoryId, RecordAt> topics = new HashMap<>();
         history.named(branch.copies()).max(Comparator.comparingLong(copy -> copy.held().endOffset())).stream()
             .flatMap(longest -> longest.scan().segments().stream())
-            .flatMap(segment -> TopicWrites.in(segment, from).orElse(List.of()).stream())
+            .flatMap(segment -> TopicWrites.in(segment, from).writes().stream())
             .filter(write -> isWanted.test(write.at()))
             .forEach(write -> write.created().ifPresent(id -> topics.put(id, write.at())));
         if (topics.isEmpty()) {

@@ -74,8 +74,12 @@ record LaterCommit(long time, long highWatermark, String source) {
         Set<RaftMessage> unknown = lines.stream().map(RaftLine::message).collect(Collectors.toCollection(HashSet::new));
         history.copies().stream().filter(copy -> copy.held().endOffset() <= end)
             .flatMap(copy -> copy.scan().scans().stream()).takeWhile(_ -> !unknown.isEmpty())
-            .forEach(file -> TopicWrites.in(file, 0)
-                .ifPresentOrElse(writes -> writes.forEach(write -> unknown.remove(write.logged())), unknown::clear));
+            .map(file -> TopicWrites.in(file, 0)).forEach(found -> {
+                found.writes().forEach(write -> unknown.remove(write.logged()));
+                if (!found.isWhole()) {
+                    unknown.clear();
+                }
+            });
         return lines.stream().filter(line -> unknown.contains(line.message()));
     }
 

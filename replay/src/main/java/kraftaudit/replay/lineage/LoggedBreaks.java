@@ -112,7 +112,7 @@ final class LoggedBreaks {
             && places.offsetAt(known.time()) == places.offsetAt(other.time());
     }
 
-    /** A commit in an epoch before that of offset 0 is one of a log that was wiped, whatever the clocks say. */
+    /** A commit in an epoch before that of offset 0 belongs to a log that was wiped, so it counts although it is older. */
     private boolean precedesLog(LoggedCommit commit) {
         return main.held().epochAt(0).stream().anyMatch(first -> commit.epoch() < first);
     }

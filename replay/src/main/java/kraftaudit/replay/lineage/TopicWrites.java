@@ -13,8 +13,12 @@ import kraftaudit.reader.record.Cursor;
 import kraftaudit.reader.record.Malformed;
 import kraftaudit.replay.copy.traces.RaftMessage.Applied;
 
-/** Reads the records that create a topic or change a setting, without a replay. They also leave traces outside the log. */
-final class TopicWrites {
+/**
+ * The records of a file that create a topic or change a setting, read without a replay. They also leave traces outside the log.
+ *
+ * @param isWhole false if the file or one of these records cannot be read. Other rules report that
+ */
+record TopicWrites(List<Write> writes, boolean isWhole) {
     private static final int TOPIC_RECORD = 2;
     private static final int CONFIG_RECORD = 4;
     private static final int TOPIC_RESOURCE = 2;
@@ -26,26 +30,33 @@ final class TopicWrites {
     record Write(RecordAt at, Applied logged, Optional<DirectoryId> created) {
     }
 
-    private TopicWrites() {
-    }
-
-    /** Empty if the file or one of these records cannot be read. Other rules report that. */
-    static Optional<List<Write>> in(Scan file, long from) {
+    static TopicWrites in(Scan file, long from) {
         List<Write> writes = new ArrayList<>();
+        boolean isWhole = true;
         try {
             Batches records = Batches.open(file, from, Long.MAX_VALUE).withoutNoOps();
             while (records.nextBatch()) {
                 while (records.nextRecord()) {
-                    switch (records.key()) {
-                        case TOPIC_RECORD -> writes.add(topic(records.at(), records.message()));
-                        case CONFIG_RECORD -> writes.add(setting(records.at(), records.message()));
-                        default -> { }
-                    }
+                    isWhole &= read(records, writes);
                 }
             }
-            return Optional.of(writes);
         } catch (IOException | Malformed unreadable) {
-            return Optional.empty();
+            isWhole = false;
+        }
+        return new TopicWrites(List.copyOf(writes), isWhole);
+    }
+
+    /** False if the record is malformed. */
+    private static boolean read(Batches record, List<Write> into) {
+        try {
+            switch (record.key()) {
+                case TOPIC_RECORD -> into.add(topic(record.at(), record.message()));
+                case CONFIG_RECORD -> into.add(setting(record.at(), record.message()));
+                default -> { }
+            }
+            return true;
+        } catch (Malformed malformed) {
+            return false;
         }
     }
 
