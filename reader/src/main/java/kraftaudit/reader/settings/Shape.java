@@ -47,7 +47,7 @@ public record Shape(String separators, List<String> entries) {
     /** A space is only taken for a part of a path if the path goes on after it. */
     private static final Shape PATHS = list("[^ =#;]+", "[^=#;]*[^ =#;/]/[^ =#;]*");
     /** Some tools take the password of a key store after a colon, so only a drive or a scheme may have one. */
-    private static final Shape FILE = list("(file:)?([a-z]:)?[^ =#;:]+", "([a-z]:)?[^=#;:]*[^ =#;:/]/[^ =#;:]*");
+    private static final Shape FILE = list("(file:)?([a-z]:)?[^ =#;:]+", "(file:)?([a-z]:)?[^=#;:]*[^ =#;:/]/[^ =#;:]*");
     private static final Shape LISTENERS = list(NAME + "://" + ADDRESS);
     /** The user, the query and the fragment of a URL can be credentials. */
     private static final Shape URL = single("file:/[a-z0-9_./-]*", "https?://" + NAME + "(:[0-9]+)?(/[a-z0-9_./-]*)?");

@@ -55,6 +55,7 @@ class SettingValuesTest {
     @ValueSource(strings = {"retention.ms=-1", "cleanup.policy=compact, delete", "min.cleanable.dirty.ratio=0.01",
         "sasl.oauthbearer.token.endpoint.url=https://idp.acme.example:8443/realms/acme/token", "compression.type=zstd",
         "ssl.keystore.location=/etc/acme/broker 1/k.p12", "listener.name.acme.ssl.keystore.type=PKCS12",
+        "ssl.keystore.location=file:/etc/acme/broker 1/k.p12",
         "leader.replication.throttled.replicas=0:1,1:2", "follower.replication.throttled.replicas=*",
         "message.format.version=2.8-IV1", "listener.name.x.plain.connections.max.reauth.ms=5", "match=client_id=acme.*",
         "ssl.cipher.suites=TLS_AES_256_GCM_SHA384", "ssl.enabled.protocols=TLSv1.2,TLSv1.3", "broker.rack=euw1-az2",
