@@ -61,6 +61,11 @@ public record LogCoverage(Map<Lines, List<Stretch>> stretches, long ranUntil) {
         return !of(lines).isEmpty() && of(lines).getLast().until().millis() >= time;
     }
 
+    /** Whether the lines break off and go on again between two times, for example because a rotated file is missing. */
+    public boolean hasGap(Lines lines, long from, long until) {
+        return of(lines).stream().anyMatch(next -> next.from().millis() > from && next.from().millis() <= until);
+    }
+
     /** Whether no such line is missing between two times, which are given as {@link LogTime#millis}. */
     public boolean covers(Lines lines, long from, long until) {
         List<Stretch> all = of(lines);

@@ -17,6 +17,7 @@ import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.textlog.Ending;
 import kraftaudit.replay.textlog.KafkaProcess;
+import kraftaudit.replay.textlog.LogCoverage;
 import kraftaudit.replay.textlog.NodeLog;
 
 /**
@@ -106,11 +107,17 @@ record NodeFiles(Analysis analysis, int id, Optional<NodeCopy> copy, Optional<No
 
     /** Its file, or else what it printed last. */
     Optional<Source> settings() {
-        return file().or(() -> process().flatMap(NodeFiles::printedBy));
+        return file().or(() -> lastStart().flatMap(NodeFiles::printedBy));
     }
 
     Optional<String> release() {
-        return process().flatMap(KafkaProcess::release);
+        return lastStart().flatMap(KafkaProcess::release);
+    }
+
+    /** Empty if a gap in its log can hide a later start, with another release or other settings. */
+    private Optional<KafkaProcess> lastStart() {
+        return process().filter(last -> last.ready().stream().noneMatch(ready ->
+            log.orElseThrow().coverage().hasGap(LogCoverage.Lines.LIFE, ready.millis(), last.last().millis())));
     }
 
     Optional<String> clusterId() {
