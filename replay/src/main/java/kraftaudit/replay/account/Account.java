@@ -98,8 +98,8 @@ public record Account(List<Fault> faults, List<QuorumSpell> quorum, List<Partiti
         List<Loss> losses = new Losses(quorum, replayed, index).all();
         Causes causes = new Causes(leadership, index, timeouts);
         List<IncidentAccount> incidents =
-            new Grouping(causes, leadership, replayed.health(), recorded, quorum, filesEnd).of(faults,
-                spells, partitions, losses);
+            new Grouping(causes, leadership, replayed.health(), recorded, quorum, timeouts, filesEnd)
+                .of(faults, spells, partitions, losses);
         return new Account(faults, spells, partitions, losses, incidents, ReleaseMove.in(Faults.dated(quorum.textLogs())),
             filesEnd);
     }

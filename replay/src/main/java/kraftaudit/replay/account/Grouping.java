@@ -75,13 +75,14 @@ final class Grouping {
         private long lastStart;
     }
 
-    Grouping(Causes causes, Leadership leadership, Health health, Recorded recorded, QuorumEvidence quorum, long filesEnd) {
+    Grouping(Causes causes, Leadership leadership, Health health, Recorded recorded, QuorumEvidence quorum,
+             Timeouts timeouts, long filesEnd) {
         this.causes = causes;
         this.leadership = leadership;
         this.recorded = recorded;
         logs = quorum.textLogs();
         sightings = Sighting.of(quorum.cluster());
-        session = Timeouts.of(quorum.settings().values()).session().most() + NOTICED_MS;
+        session = timeouts.session().most() + NOTICED_MS;
         this.filesEnd = filesEnd;
         for (Health.BrokerPhase phase : health.brokers()) {
             brokers.add(phase.broker());

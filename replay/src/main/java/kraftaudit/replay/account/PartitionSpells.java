@@ -238,7 +238,7 @@ final class PartitionSpells {
         boolean isOffline = first.type() == Episode.Type.OFFLINE;
         // The only replica needs no other broker to acknowledge a write.
         boolean mayLeadOn = isOffline && first.state().replicas().stream().count() == 1
-            && lacking.stream().anyMatch(fault -> fault.ranOutOfTouch() && fault.span().holdsAt(time));
+            && lacking.stream().anyMatch(fault -> fault.ranOutOfTouchAt(time));
         return new PartitionSpell(episodes.stream().map(episode -> episode.partition().orElseThrow()).toList(),
             isOffline ? PartitionSpell.State.NO_LEADER : PartitionSpell.State.REFUSES, !mayLeadOn,
             new Span(first.from().checkpoint() ? When.by(time) : effect(time), until), Evidence.proven(first.from().offset()),

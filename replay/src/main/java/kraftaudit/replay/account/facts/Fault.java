@@ -70,9 +70,10 @@ public record Fault(List<Integer> nodes, Set<NodeState> states, Optional<CauseKi
         return isDown() || !reach.controllers().isEmpty() || states.contains(NodeState.SLOW_DISK);
     }
 
-    /** Whether it certainly ran, but without contact to the quorum. Such a broker does not learn that it has been fenced. */
-    public boolean ranOutOfTouch() {
-        return !isOfLink() && !reach.controllers().isEmpty() && states.stream().noneMatch(NodeState::isDown);
+    /** Whether it certainly ran at a time, but without contact to the quorum. It would not learn that it was fenced then. */
+    public boolean ranOutOfTouchAt(long time) {
+        return span.holdsAt(time) && !isOfLink() && !reach.controllers().isEmpty()
+            && states.stream().noneMatch(NodeState::isDown);
     }
 
     /** Whether a broker that kept in touch with the quorum could not replicate with several others, or two with each other. */

@@ -52,8 +52,8 @@ public record IncidentAccount(Span span, Interval time, List<Trigger> triggers, 
     /** The brokers that ran out of touch with the quorum, while the metadata named no leader for partitions that they had. */
     public List<Integer> fencedUnawares() {
         return partitions.stream().filter(spell -> spell.state() == PartitionSpell.State.NO_LEADER)
-            .flatMap(spell -> spell.faults().stream().filter(fault -> fault.span().holdsAt(spell.span().from().earliest())))
-            .filter(Fault::ranOutOfTouch).map(fault -> fault.nodes().getFirst()).distinct().sorted().toList();
+            .flatMap(spell -> spell.faults().stream().filter(fault -> fault.ranOutOfTouchAt(spell.span().from().earliest())))
+            .map(fault -> fault.nodes().getFirst()).distinct().sorted().toList();
     }
 
     /** The times in which commits were late or absent. */
