@@ -128,6 +128,12 @@ final class Removals {
         return removeText(value, new Subject(kindOf(key, value), name), place, () -> SettingSecrets.of(key, value));
     }
 
+    /** What does not have the form of its setting can be a password, even if it is made of ordinary words. */
+    void removeMisshapen(String key, String value, String place) {
+        Kind kind = kindOf(key, value) == Kind.PASSWORD ? Kind.PASSWORD : Kind.POSSIBLE;
+        removeText(value, new Subject(kind, "the unusual value of " + key), place, () -> SettingSecrets.of(key, value));
+    }
+
     /** @param secrets what has to be hidden wherever else it occurs */
     String removeText(String value, Subject subject, String place, Supplier<List<Secret>> secrets) {
         return remove(value.getBytes(StandardCharsets.UTF_8), subject, place,

@@ -173,7 +173,7 @@ final class SettingsCopies {
     private void add(String file, String key, String value, Map<String, String> values) {
         String read = values.get(key);
         if (read != null && Shape.isWithheld(read) && !Shape.isWithheld(value)) {
-            removals.removeSetting(key, value, "the unusual value of " + key, file);
+            removals.removeMisshapen(key, value, file);
         } else if (read == null && (value.contains("${") || value.contains("{{"))) {
             removals.removeSetting(key, value, key, file);
             values.put(key, Shape.UNKNOWN);

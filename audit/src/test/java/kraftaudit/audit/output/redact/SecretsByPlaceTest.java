@@ -65,6 +65,12 @@ class SecretsByPlaceTest {
             .toString();
     }
 
+    @Test
+    void aPasswordOfWordsBehindAPrincipalIsListedAsAPossibleSecret() throws IOException {
+        String copy = copyOf(node("super.users=User:admin:correct-yellow-window", ""));
+        assertTrue(copy.contains("possible secret: the unusual value of super.users") && !copy.contains("yellow"), copy);
+    }
+
     /** One capture, with a node for each secret. */
     private Path nodes(List<String> secrets, Function<String, Path> node) throws IOException {
         Path capture = Files.createDirectory(folder.resolve("capture" + ++nodes));
