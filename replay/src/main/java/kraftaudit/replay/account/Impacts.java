@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.Span;
@@ -68,6 +69,11 @@ public final class Impacts {
     public static List<TopicImpact> withoutLeader(IncidentAccount incident, long filesEnd) {
         return of(incident.partitions().stream().filter(spell -> spell.isCertain() && spell.state().stopsAllClients()).toList(),
             filesEnd);
+    }
+
+    /** Only the times in which partitions lacked the node of one fault. */
+    public static List<TopicImpact> of(Fault fault, IncidentAccount incident, long filesEnd) {
+        return of(incident.partitions().stream().filter(spell -> spell.faults().contains(fault)).toList(), filesEnd);
     }
 
     /** @param spells in the order of time */

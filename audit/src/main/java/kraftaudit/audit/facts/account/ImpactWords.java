@@ -5,13 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.print.English;
 import kraftaudit.audit.print.Names;
 import kraftaudit.replay.account.Impacts;
+import kraftaudit.replay.account.facts.Factor;
+import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.PartitionSpell;
 import kraftaudit.replay.account.facts.QuorumSpell;
 import kraftaudit.replay.account.facts.TopicImpact;
+import kraftaudit.replay.account.facts.Trigger;
 import kraftaudit.replay.state.Entity;
 
 /** What an incident meant for clients. Clauses have no full stop. */
@@ -21,12 +25,23 @@ public record ImpactWords(long filesEnd) {
 
     /** The worst of it; empty if neither a partition nor the quorum was in trouble. */
     public Optional<String> worst(IncidentAccount incident) {
-        List<TopicImpact> certain = incident.impact().stream().filter(TopicImpact::isCertain).toList();
+        return worst(incident.impact(), incident.heldUp());
+    }
+
+    /** The same for a fault that is not the incident's cause. */
+    Optional<String> worst(Fault other, IncidentAccount incident) {
+        return worst(Impacts.of(other, incident, filesEnd), incident.factors().stream()
+            .flatMap(factor -> factor instanceof Factor.NobodyCouldFence(QuorumSpell spell, List<Trigger> own)
+                && Trigger.faults(own).contains(other) ? Stream.of(spell) : Stream.empty()).toList());
+    }
+
+    private Optional<String> worst(List<TopicImpact> impact, List<QuorumSpell> heldUp) {
+        List<TopicImpact> certain = impact.stream().filter(TopicImpact::isCertain).toList();
         if (!certain.isEmpty()) {
             return Optional.of(topics(certain));
         }
-        return incident.heldUp().stream().max(Comparator.comparingLong(spell -> spell.span().atLeast(filesEnd))).map(this::clause)
-            .or(() -> Optional.of(incident.impact()).filter(all -> !all.isEmpty()).map(this::topics));
+        return heldUp.stream().max(Comparator.comparingLong(spell -> spell.span().atLeast(filesEnd))).map(this::clause)
+            .or(() -> Optional.of(impact).filter(all -> !all.isEmpty()).map(this::topics));
     }
 
     private String topics(List<TopicImpact> all) {

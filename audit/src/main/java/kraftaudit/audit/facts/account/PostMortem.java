@@ -82,6 +82,14 @@ public record PostMortem(String headline, String period, String cause, List<Stri
             .orElseGet(() -> headline(incident, analysis));
     }
 
+    /** The same for another of its faults. */
+    public static String summary(Fault other, IncidentAccount incident, Analysis analysis) {
+        long filesEnd = Accounts.of(analysis).filesEnd();
+        return cause(List.of(new Trigger.OfFault(other)), analysis).orElseThrow() + " "
+            + IncidentWords.sentence(new ImpactWords(filesEnd).worst(other, incident)
+                .orElseGet(() -> "it was away " + SpanWords.length(other.span(), filesEnd)));
+    }
+
     /** The summary of an incident of the records. For a fault of replication, those name only the follower. */
     public static String summary(Incident recorded, Analysis analysis) {
         return Accounts.correcting(recorded, analysis).map(account -> summary(account, analysis))
@@ -102,8 +110,11 @@ public record PostMortem(String headline, String period, String cause, List<Stri
 
     /** A sentence; empty if the files do not show the cause. */
     public static Optional<String> cause(IncidentAccount incident, Analysis analysis) {
-        return new WhyWords(new FaultWords(Nodes.of(analysis.whole())), -1, Accounts.of(analysis).filesEnd())
-            .cause(incident.triggers());
+        return cause(incident.triggers(), analysis);
+    }
+
+    private static Optional<String> cause(List<Trigger> triggers, Analysis analysis) {
+        return new WhyWords(new FaultWords(Nodes.of(analysis.whole())), -1, Accounts.of(analysis).filesEnd()).cause(triggers);
     }
 
     private static List<String> limited(List<String> all, int most, String noun) {

@@ -125,7 +125,12 @@ final class Group {
 
     /** Whether it is over, and only about an incident or a time in which commits were held up. */
     boolean isPastOutage() {
-        return members.stream().allMatch(member -> member.assessment().urgency() == Urgency.OVER) && times().findAny().isPresent()
+        return isPastFault() && times().findAny().isPresent();
+    }
+
+    /** Whether it is over, and only about the health of the cluster. */
+    boolean isPastFault() {
+        return members.stream().allMatch(member -> member.assessment().urgency() == Urgency.OVER)
             && findings().stream().allMatch(finding -> finding.rule().family() == Family.H && !finding.is(RuleId.H14));
     }
 

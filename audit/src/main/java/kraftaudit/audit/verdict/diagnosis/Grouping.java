@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,8 @@ import kraftaudit.audit.rules.original.OriginalResult;
 import kraftaudit.audit.verdict.diagnosis.RuleDefaults.Headline;
 import kraftaudit.replay.account.nodes.Blame;
 import kraftaudit.replay.account.nodes.CauseKind;
+import kraftaudit.replay.account.nodes.Interval;
+import kraftaudit.replay.account.nodes.TimeIndex;
 import kraftaudit.replay.health.Incident;
 
 /** Groups the findings of a report by root cause, and ranks the groups. */
@@ -93,11 +96,17 @@ final class Grouping {
         } else if (urgencies.contains(Urgency.AT_RISK) && !urgencies.contains(Urgency.DOWN)) {
             OngoingHalt.despiteLeaders(cluster.analysis()).ifPresent(halt -> add(cluster, halt));
         }
+        Set<Group> others = own.stream().filter(Group::isPastFault).collect(Collectors.toCollection(LinkedHashSet::new));
+        TimeIndex<Retelling> byTime = new TimeIndex<>();
         for (Retelling retelling : Retelling.of(cluster.analysis(), own)) {
             Group first = retelling.groups().getFirst();
             retelling.groups().stream().skip(1).forEach(other -> join(first, other));
             retelling.applyTo(first, cluster.analysis());
+            retelling.groups().forEach(others::remove);
+            byTime.add(retelling, retelling.account().time());
         }
+        others.forEach(other -> other.time().ifPresent(time -> byTime.near(Interval.at(time))
+            .forEach(retelling -> retelling.applyToOtherFault(other, cluster.analysis()))));
     }
 
     /**

@@ -16,6 +16,7 @@ import kraftaudit.audit.facts.account.SpanWords;
 import kraftaudit.audit.facts.account.Tells;
 import kraftaudit.audit.remedy.Assessment;
 import kraftaudit.audit.remedy.RootCause;
+import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.NodeState;
 import kraftaudit.replay.account.facts.Trigger;
@@ -68,16 +69,14 @@ record Retelling(IncidentAccount account, List<Group> groups, Optional<Blame> ca
             && group.delays().allMatch(tells::delay);
     }
 
-    /**
-     * It takes a cause that the rules name too, or a delay of the commits, for which they name none. A second fault keeps its own
-     * diagnosis, because each diagnosis has one cause.
-     */
+    /** It takes a cause that the rules name too, or a delay of the commits, for which they name none. */
     private static Optional<Retelling> of(IncidentAccount account, List<Group> told) {
-        List<Integer> culprits =
-            Trigger.faults(account.triggers()).stream().flatMap(fault -> fault.nodes().stream()).distinct().sorted().toList();
+        List<Fault> causes = Trigger.faults(account.triggers());
+        List<Integer> culprits = causes.stream().flatMap(fault -> fault.nodes().stream()).distinct().sorted().toList();
         // The rules also blame a node that failed in the same way, where the account has that as a factor.
         List<Integer> failed = account.faults().stream().flatMap(fault -> fault.nodes().stream()).toList();
-        Optional<Blame> cause = told.stream().filter(group -> hasCause(group, account)).map(Group::blame)
+        Optional<Blame> cause = told.stream().filter(group -> causes.stream().anyMatch(fault -> isAbout(group, fault)))
+            .map(Group::blame)
             .filter(blame -> blame.nodes().containsAll(culprits) && failed.containsAll(blame.nodes())).findFirst();
         List<Group> taken = told.stream().filter(group -> !group.blame().kind().isShown()
                 || cause.filter(group.blame()::equals).isPresent())
@@ -89,20 +88,41 @@ record Retelling(IncidentAccount account, List<Group> groups, Optional<Blame> ca
     }
 
     /** A node can fail twice in one incident. */
-    private static boolean hasCause(Group group, IncidentAccount account) {
-        CauseKind kind = group.blame().kind();
-        return STATES.containsKey(kind) && group.time().stream().anyMatch(time -> Trigger.faults(account.triggers()).stream()
-            .anyMatch(fault -> fault.states().contains(STATES.get(kind))
-                && fault.span().from().widened(Absences.FENCED_WITHIN_MS).overlaps(When.at(time))));
+    private static boolean isAbout(Group group, Fault fault) {
+        NodeState state = STATES.get(group.blame().kind());
+        return state != null && fault.states().contains(state) && group.time().stream()
+            .anyMatch(time -> fault.span().from().widened(Absences.FENCED_WITHIN_MS).overlaps(When.at(time)));
     }
 
-    /** Gives the joined group its words. A vague start leaves it the time that its rules found. */
+    /** Gives the joined group its words. */
     void applyTo(Group joined, Analysis analysis) {
         When began = Trigger.faults(account.triggers()).stream().map(fault -> fault.span().from()).reduce(When::orSooner)
             .orElse(account.span().from());
-        Assessment lead = Assessment.of(Urgency.OVER, new RootCause.OfAccount(account.time()),
-                PostMortem.summary(account, analysis)).as(Assessment.Role.CAUSE).about(joined.lead().nodes())
-            .at(SpanWords.isExact(began) ? SpanWords.listed(began) : joined.time().orElse(-1)).because(joined.groundsOf(account));
+        Assessment lead = lead(joined, began, PostMortem.summary(account, analysis));
         joined.retell(cause.map(lead::blaming).orElse(lead), PostMortem.factors(account, analysis));
+    }
+
+    /**
+     * Each diagnosis has one cause, so another fault of the outage keeps its group, and gets the account's words there. A group
+     * that also tells of a stall, or of a node that failed several times, says more than those.
+     */
+    void applyToOtherFault(Group other, Analysis analysis) {
+        List<Fault> ofNode = Accounts.of(analysis).faults().stream()
+            .filter(fault -> !fault.mayBeOrderly() && fault.nodes().equals(other.blame().nodes())).limit(2).toList();
+        if (ofNode.size() != 1 || other.delays().findAny().isPresent()) {
+            return;
+        }
+        Fault fault = ofNode.getFirst();
+        if (isAbout(other, fault) && account.faults().contains(fault) && !Trigger.faults(account.triggers()).contains(fault)) {
+            other.retell(lead(other, fault.span().from(), PostMortem.summary(fault, account, analysis)).blaming(other.blame()),
+                List.of());
+        }
+    }
+
+    /** A vague start leaves a group the time that its rules found. */
+    private Assessment lead(Group group, When began, String summary) {
+        return Assessment.of(Urgency.OVER, new RootCause.OfAccount(account.time()), summary).as(Assessment.Role.CAUSE)
+            .about(group.lead().nodes()).at(SpanWords.isExact(began) ? SpanWords.listed(began) : group.time().orElse(-1))
+            .because(group.groundsOf(account));
     }
 }

@@ -188,6 +188,7 @@ class AccountCasesTest {
         wrong-voter-removed          | OVER .*controller 4 was killed.* And .*controller 3 was removed.*no voter to spare.*
         dead-quorum-called-at-risk   | DOWN The quorum has committed nothing for at least 1 min.*Start controller 3.*
         broker-dies-without-quorum   | OVER .*broker 11 was killed.*2 partitions of payments.*nobody could fence.*3 froze.*
+        broker-dies-without-quorum   | .*at 11:02:00Z, controller 3 froze.*OVER At \\S+ 11:02:00Z, controller 3 froze. The quo.*
         backlog-called-leaderless    | (?!.*no working leader).*The quorum committed late for.*
         outage-begins-when-fenced    | OVER At 2027-01-08 10:41:31Z, broker 13 was killed(?!.*10:41:46).*
         late-commits-blamed-on-burst | OVER The quorum committed late.*controller 3 was stopped. The quorum committed late.*
