@@ -173,17 +173,21 @@ public final class ChangeIndex {
      * @param start  the time of the first record
      */
     public void addStates(String topic, Map<Integer, List<TopicLanes.State>> states, long start) {
-        BitSet wanted = new BitSet();
-        states.keySet().forEach(wanted::set);
-        int at = 0;
-        for (int number : lists.of(Scope.topic(topic))) {
-            while (firsts[at + 1] <= number) {
-                at++;
+        boolean[] wanted = new boolean[states.keySet().stream().mapToInt(number -> number + 1).max().orElse(0)];
+        states.keySet().forEach(number -> wanted[number] = true);
+        int[] listed = lists.of(Scope.topic(topic));
+        int[] starts = starts(listed);
+        for (int at = 0; at < decisions.size(); at++) {
+            if (starts[at] == starts[at + 1] || decisions.get(at).aside()) {
+                continue;
             }
-            Decision decision = decisions.get(at);
-            int index = number - decision.first();
-            if (!decision.aside() && wanted.get(decision.partitions()[index])) {
-                addState(states.get(decision.partitions()[index]), decision, index, start);
+            int[] partitions = decisions.get(at).partitions();
+            int first = firsts[at];
+            for (int i = starts[at]; i < starts[at + 1]; i++) {
+                int partition = partitions[listed[i] - first];
+                if (partition >= 0 && partition < wanted.length && wanted[partition]) {
+                    addState(states.get(partition), decisions.get(at), listed[i] - first, start);
+                }
             }
         }
     }
@@ -272,8 +276,13 @@ public final class ChangeIndex {
 
     private Map<PartitionSentences.Event, Integer> counts(int[] itsEffects, int[] chosen) {
         Map<PartitionSentences.Event, Integer> counts = new EnumMap<>(PartitionSentences.Event.class);
-        for (int index : chosen) {
-            counts.merge(effects.get(itsEffects[index]).event(), 1, Integer::sum);
+        // Most changes have the same effect as the one before.
+        int first = 0;
+        for (int i = 1; i <= chosen.length; i++) {
+            if (i == chosen.length || itsEffects[chosen[i]] != itsEffects[chosen[first]]) {
+                counts.merge(effects.get(itsEffects[chosen[first]]).event(), i - first, Integer::sum);
+                first = i;
+            }
         }
         return counts;
     }

@@ -57,6 +57,11 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
      * in the log, so no span leaves them out. The most urgent come first, and then those with the longest outages.
      */
     public List<PartitionEntry> partitions(Story story, Span span) {
+        return scope.isAll() && story.isNone() && span.isAll() ? explorer.allPartitions(() -> findPartitions(story, span))
+            : findPartitions(story, span);
+    }
+
+    private List<PartitionEntry> findPartitions(Story story, Span span) {
         Map<String, List<Episode>> byName = new LinkedHashMap<>();
         for (Episode episode : episodes) {
             if (episode.partition().isPresent() && isOf(story, episode) && span.overlaps(episode.from(), until(episode))) {
@@ -187,7 +192,8 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
     /** The incidents of the account that reached this scope, worst first. Then what only the records show, and the routine. */
     public List<Impact> impacts() {
         Stories stories = explorer.stories();
-        List<IncidentAccount> own = stories.incidents().stream().filter(scope::isIn).toList();
+        TopicOutages outages = TopicOutages.of(explorer.analysis());
+        List<IncidentAccount> own = stories.incidents().stream().filter(incident -> scope.isIn(incident, outages)).toList();
         Map<Incident, List<Episode>> byIncident = new IdentityHashMap<>();
         episodes.forEach(episode -> explorer.incidentOf(episode)
             .ifPresent(incident -> byIncident.computeIfAbsent(incident, _ -> new ArrayList<>()).add(episode)));
@@ -204,7 +210,7 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
         long filesEnd = Accounts.of(analysis).filesEnd();
         String cause = PostMortem.cause(incident, analysis).orElse("The files do not show the cause.");
         Story story = explorer.stories().of(incident);
-        Optional<TopicImpact> topic = scope.impactOf(incident).findFirst();
+        Optional<TopicImpact> topic = scope.impactOf(incident, TopicOutages.of(analysis)).findFirst();
         List<PartitionSpell> spells = scope.type() != Scope.Type.PARTITION ? List.of() : incident.partitions().stream()
             .filter(spell -> spell.partitions().stream().anyMatch(partition -> partition.name().equals(scope.name()))).toList();
         String lost = scope.topic().isEmpty() ? "" : LostWords.worst(incident.losses().stream()
@@ -222,9 +228,8 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
 
     /** Whether the longest outage of a topic is over, but another one is not. */
     private boolean hasShorterOngoing(TopicImpact topic, IncidentAccount incident) {
-        return !topic.longest().lasts() && TopicOutages.of(explorer.analysis()).of(topic.topic().name()).stream()
-            .map(TopicOutages.Part::spell).filter(spell -> spell.span().lasts())
-            .anyMatch(spell -> incident.partitions().stream().anyMatch(own -> own == spell));
+        return !topic.longest().lasts() && incident.partitions().stream().filter(spell -> spell.span().lasts())
+            .anyMatch(spell -> spell.partitions().stream().anyMatch(partition -> partition.topic().equals(topic.topic())));
     }
 
     /** The diagnoses that are not over and name no partition, so that they leave open whether they affect this scope. */

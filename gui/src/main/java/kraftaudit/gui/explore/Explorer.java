@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.ComplianceRequest;
@@ -53,6 +55,7 @@ import kraftaudit.audit.views.timeline.Timeline;
 import kraftaudit.audit.views.timeline.lanes.ClusterLanes;
 import kraftaudit.audit.views.timeline.lanes.EarlierLogs;
 import kraftaudit.audit.views.timeline.lanes.TopicLanes;
+import kraftaudit.audit.views.timeline.lanes.TopicOutages;
 import kraftaudit.audit.views.timeline.lanes.WindowLanes;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.account.facts.IncidentAccount;
@@ -97,6 +100,8 @@ public final class Explorer {
     private final Stories stories;
     private final Map<IncidentAccount, PostMortem> pages = Collections.synchronizedMap(new IdentityHashMap<>());
     private final Map<List<String>, Optional<Lane>> otherTopics = new ConcurrentHashMap<>();
+    private final Map<String, Lane> topicLanes = new ConcurrentHashMap<>();
+    private final AtomicReference<List<PartitionEntry>> allPartitions = new AtomicReference<>();
     private final List<Emergencies.Mark> emergencies;
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage, ComplianceRequest request) {
@@ -183,6 +188,19 @@ public final class Explorer {
             otherTopics.clear();
         }
         return otherTopics.computeIfAbsent(List.copyOf(topics), new TopicLanes(analysis(), timeline.clock())::others);
+    }
+
+    /** The lane of one topic. It is kept too, because a topic can have thousands of outages. */
+    public Lane topicLane(String topic) {
+        if (topicLanes.size() > KEPT_LANES) {
+            topicLanes.clear();
+        }
+        return topicLanes.computeIfAbsent(topic, new TopicLanes(analysis(), timeline.clock())::topic);
+    }
+
+    /** The longest table of partitions. It is kept, because each filter that is dropped leads back to it. */
+    List<PartitionEntry> allPartitions(Supplier<List<PartitionEntry>> finder) {
+        return allPartitions.updateAndGet(known -> known == null ? finder.get() : known);
     }
 
     public Stories stories() {
@@ -370,6 +388,7 @@ public final class Explorer {
     public ChangeIndex readChanges(BooleanSupplier stop) throws IOException {
         ChangeIndex index = ChangeIndex.read(capture, report.cluster(), stop);
         stories.incidents().forEach(this::postMortem);
+        excerpt(Scope.ALL, Optional.of(index)).partitions(Story.NONE, Span.ALL);
         directory.find("").stream().collect(Collectors.toMap(Scope::type, scope -> scope, (first, later) -> first)).values()
             .forEach(scope -> excerpt(scope, Optional.of(index)).partitions(Story.NONE, Span.ALL));
         return index;
@@ -399,7 +418,8 @@ public final class Explorer {
         Timeline narrowed = WindowLanes.narrowed(timeline, analysis(), episodes, marks,
             row -> scope.broker().isEmpty() || rows.contains(row),
             mark -> logged.contains(mark) || aside.contains(mark.locator())
-                || quorumMarks.figure(mark).orElse(null) instanceof IncidentFigure band && scope.isIn(band.incident()));
+                || quorumMarks.figure(mark).orElse(null) instanceof IncidentFigure band
+                    && scope.isIn(band.incident(), TopicOutages.of(analysis())));
         return new Excerpt(this, scope, narrowed, episodes, changes, chosen);
     }
 }

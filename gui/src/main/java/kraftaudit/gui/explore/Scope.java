@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.views.changes.Wanted;
 import kraftaudit.audit.views.logs.ChosenLogs;
+import kraftaudit.audit.views.timeline.lanes.TopicOutages;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.Loss;
 import kraftaudit.replay.account.facts.TopicImpact;
@@ -102,12 +103,12 @@ public record Scope(Type type, String name) {
     }
 
     /** Whether an incident kept one of its partitions from taking writes or cost it messages, or has a fault of its broker. */
-    boolean isIn(IncidentAccount incident) {
+    boolean isIn(IncidentAccount incident, TopicOutages outages) {
         return switch (type) {
             case ALL -> true;
             case PRINCIPAL -> false;
             case BROKER -> incident.faults().stream().anyMatch(fault -> fault.nodes().contains(broker().getAsInt()));
-            case TOPIC, PARTITION -> impactOf(incident).anyMatch(impact -> type == Type.TOPIC
+            case TOPIC, PARTITION -> impactOf(incident, outages).anyMatch(impact -> type == Type.TOPIC
                 || impact.partitions().stream().anyMatch(partition -> partition.name().equals(name)))
                 || incident.losses().stream().filter(Loss::costsMessages).flatMap(loss -> loss.partitions().stream())
                     .anyMatch(partition -> includes(partition, _ -> false));
@@ -115,7 +116,7 @@ public record Scope(Type type, String name) {
     }
 
     /** What an incident did to its topic. */
-    Stream<TopicImpact> impactOf(IncidentAccount incident) {
-        return incident.impact().stream().filter(impact -> topic().equals(Optional.of(impact.topic().name())));
+    Stream<TopicImpact> impactOf(IncidentAccount incident, TopicOutages outages) {
+        return topic().stream().flatMap(topic -> outages.impactOn(topic, incident).stream());
     }
 }

@@ -49,8 +49,7 @@ record TopicRows(Explorer explorer, Scope scope, Story story, Optional<ChangeInd
         return switch (scope.type()) {
             case TOPIC, PARTITION -> List.of(scope.topic().orElseThrow());
             case PRINCIPAL -> List.of();
-            case BROKER -> outages.topics().stream().filter(topic -> outages.of(topic).stream().flatMap(part ->
-                part.spell().faults().stream()).anyMatch(fault -> fault.nodes().contains(scope.broker().getAsInt()))).toList();
+            case BROKER -> outages.topicsLacking(scope.broker().getAsInt());
             case ALL -> account().map(own -> own.impact().stream().map(topic -> topic.topic().name()).distinct().toList())
                 .orElseGet(outages::topics);
         };
@@ -65,7 +64,7 @@ record TopicRows(Explorer explorer, Scope scope, Story story, Optional<ChangeInd
         int shown = TopicLanes.shown(topics.size(), unfolded.topics());
         List<Lane> lanes = new ArrayList<>();
         for (String topic : topics.subList(0, shown)) {
-            lanes.add(of.topic(topic));
+            lanes.add(explorer.topicLane(topic));
             lanes.addAll(unfolded.of(topic) > 0 ? partitions(of, topic, unfolded.of(topic)) : List.of());
         }
         explorer.otherTopics(topics.subList(shown, topics.size())).ifPresent(lanes::add);

@@ -1,6 +1,7 @@
 package kraftaudit.audit.views.timeline.lanes;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -137,12 +138,12 @@ public final class TopicLanes {
      */
     public int[] worstFirst(String topic, int count, Interval time) {
         List<TopicOutages.Part> parts = outages.of(topic);
-        long[] lengths = new long[Math.max(count, parts.stream().flatMapToInt(TopicOutages.Part::numbers).max().orElse(-1) + 1)];
+        long[] lengths = new long[Math.max(count, parts.stream().mapToInt(TopicOutages.Part::highest).max().orElse(-1) + 1)];
         for (TopicOutages.Part part : parts) {
             Span span = part.spell().span();
             if (!part.spell().isRoutine() && span.possible().overlaps(time)) {
                 long harm = harm(part.spell(), bars.filesEnd());
-                part.numbers().forEach(number -> lengths[number] += harm);
+                part.addTo(lengths, harm);
             }
         }
         // Thousands of partitions share each length, so grouping them is much quicker than sorting them.
@@ -166,7 +167,9 @@ public final class TopicLanes {
      */
     public List<Lane> partitions(String topic, SequencedMap<Integer, List<State>> states) {
         Map<Integer, List<SpanFigure>> spells = new HashMap<>();
-        outages.of(topic).forEach(part -> part.partitions().stream().filter(its -> states.containsKey(its.partition()))
+        BitSet wanted = new BitSet();
+        states.keySet().forEach(wanted::set);
+        outages.of(topic).forEach(part -> part.among(wanted)
             .forEach(its -> spells.computeIfAbsent(its.partition(), _ -> new ArrayList<>()).add(figure(its, part.spell()))));
         Subject subject = Subject.of(Subject.Type.PARTITION);
         return states.keySet().stream().flatMap(number -> {
