@@ -80,7 +80,7 @@ public final class LaneJudge {
         for (Bar bar : bars) {
             if (bar.state.equals("leader")) {
                 leading += bar.overlap(life.gone, back);
-            } else if (bar.state.startsWith("down") || bar.state.startsWith("unreachable")) {
+            } else if (Stream.of("down", "stopped", "unreachable").anyMatch(bar.state::startsWith)) {
                 long wrong = bar.overlap(life.launched, life.stopping);
                 boolean endsWithLaunch = bar.until < life.stopping && bar.until - life.launched <= LAUNCH_MS;
                 late += endsWithLaunch ? wrong : 0;
