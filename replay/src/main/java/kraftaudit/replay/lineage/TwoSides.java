@@ -107,12 +107,13 @@ final class TwoSides {
     }
 
     /** A log that began anew beside one that is still in use is the second one. Otherwise it is the one that ended first. */
-    private List<Integer> splitOff() {
+    private boolean laterSplitOff() {
         boolean beganAnew = parting.offset() == 0 && Parting.beginsAfter(later, earlier) || parting.resumedAt() == 0;
-        if (beganAnew && abandoned.stream().anyMatch(this::isCurrent)) {
-            return controllersFrom(0, later);
-        }
-        return controllersFrom(parting.offset(), earlier);
+        return beganAnew && abandoned.stream().anyMatch(this::isCurrent);
+    }
+
+    private List<Integer> splitOff() {
+        return laterSplitOff() ? controllersFrom(0, later) : controllersFrom(parting.offset(), earlier);
     }
 
     private static List<Integer> controllersFrom(long offset, Side side) {
@@ -156,8 +157,10 @@ final class TwoSides {
             long seen = parting.resumedTime();
             return new Interval(parting.fork().isPresent() ? seen : Math.min(seen, earlier.lastTime() + SECOND), seen);
         }
-        // A side that splits off begins with an election. Without that record, it is as old as its first one.
-        long began = Math.max(parting.firstOwn(earlier), parting.firstOwn(later));
+        // A side that splits off begins with an election. Without that record, the split begins when both have records.
+        boolean wasElected = kind == Break.Kind.SPLIT && !laterSplitOff() && parting.offset() > 0
+            && earlier.spans().anyMatch(span -> span.startOffset() == parting.offset() && span.leaderChange().isPresent());
+        long began = wasElected ? parting.firstOwn(earlier) : Math.max(parting.firstOwn(earlier), parting.firstOwn(later));
         return new Interval(began, basis == Break.Basis.EARLIER_COPIES ? Math.max(began, rejoined()) : Long.MAX_VALUE);
     }
 }

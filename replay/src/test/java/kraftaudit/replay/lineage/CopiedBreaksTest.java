@@ -135,6 +135,8 @@ class CopiedBreaksTest {
         D; controller 1 / noop 9 / wait 99; lead 2; controller 1 port 9 | 3 a cp=15:1; 12 b | CLONE CURRENT_COPIES
         # With a long fetch timeout, a follower waits for a slow sync. The leader then loses the write after it with its power.
         D / noop; wait 50; noop / wait 99; lead 3 by 1 3; noop | 2 a state=-1:2; 13 b | breaks=0
+        # Controller 3 led its own log from second 12 on, while the others were frozen.
+        S / static 3; wait 2; lead 3; noop 3 / wait 20; lead 1 epoch 3 by 1 2; noop | 3 a; 12 b | SPLIT nodes=3 12..
         # Controller 2 has only the common past, so it has not split off.
         D / noop 5 / lead 3; noop 9 | 1 a cp=15:1; 2; 3 b | SPLIT nodes=1
         # Controller 3 still wrote to its own log at second 13, so it rejoined after that.
