@@ -307,6 +307,15 @@ final class Machines implements AutoCloseable {
         return work.resolve(name);
     }
 
+    /** Takes a node back to a capture from before its last start. The text logs of that start would show a restore. */
+    void undoLastStart(int node, Path capture) throws Exception {
+        Path pid = Path.of(folder(node) + ".pid");
+        started.get(node).remove(Long.valueOf(Files.readString(pid).strip()));
+        Files.delete(pid);
+        Files.move(folder(node), work.resolve("undone-" + node));
+        run(node, "cp -Rp " + capture.resolve("node" + node) + " nodes/");
+    }
+
     @Override
     public void close() {
         try {

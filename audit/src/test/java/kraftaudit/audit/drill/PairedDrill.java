@@ -87,9 +87,7 @@ final class PairedDrill {
         Path before = machines.capture("before");
         Set<String> plain = startAndRead();
         for (int node : machines.layout().nodes()) {
-            // The text logs stay, because the drill counts a node's processes in them.
-            Files.move(machines.data(node), machines.work().resolve("after-plain-start-" + node));
-            machines.run(node, "cp -Rp before/node" + node + "/data nodes/node" + node + "/");
+            machines.undoLastStart(node, before);
         }
         Operator operator = new Operator(machines, clients, random, before, Scenario.Mishap.NONE);
         operator.nameStoppedNodes();
