@@ -60,7 +60,7 @@ public record LostWords(Nodes nodes, long named) {
             return Optional.empty();
         }
         return losses.stream().filter(loss -> loss.costsMessages() && loss.kind() == Loss.Kind.UNREPLICATED).findFirst()
-            .map(_ -> "Producers with acks=1 had been told that these writes succeeded. Those with acks=all had not.");
+            .map(_ -> "Any producers with acks=1 had been told that these writes succeeded. Those with acks=all had not.");
     }
 
     /** Such as {@code clicks-2, offsets 29 to 85}. */

@@ -145,7 +145,7 @@ public record UndoneChanges(List<QuorumChange> voters, Optional<List<Change>> ot
         }
         if (undone.others.isEmpty() && event.kind().isSuccession()) {
             List<String> gone = goneSince(event, any);
-            sentences.add(gone.isEmpty() ? "These files do not show which topics, ACLs or settings were affected."
+            sentences.add(gone.isEmpty() ? "The metadata logs do not show which topics, ACLs or settings were affected."
                 : "The earlier log ends with " + Names.some(gone.stream()) + ", which the later one does not have.");
         }
         return sentences;

@@ -81,7 +81,7 @@ class CausesTest {
         String incidents = Ran.run("incidents", input("dead-after-restore")).flat();
         assertHas(incidents, "node 1 was killed", "node 2 was killed", "the worst for 36 s", "events-0 248 to 327",
             "clicks-0 248 to 327");
-        assertFalse(incidents.contains("committed messages. Producers with acks=1"), incidents);
+        assertFalse(incidents.contains("committed messages. Any producers with acks=1"), incidents);
     }
 
     @Test
