@@ -77,7 +77,7 @@ public record ImpactWords(long filesEnd) {
         Set<Entity> said = incident.impact().stream().filter(TopicImpact::stoppedAllClients).map(TopicImpact::topic)
             .collect(Collectors.toSet());
         return all.stream().allMatch(topic -> said.contains(topic.topic())) ? Optional.empty()
-            : Optional.of("in all, " + topics(all));
+            : Optional.of((incident.perhapsFrozen().isEmpty() ? "in all, " : "for certain, ") + topics(all));
     }
 
     String clause(QuorumSpell spell) {

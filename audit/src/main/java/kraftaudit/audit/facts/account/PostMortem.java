@@ -146,6 +146,9 @@ public record PostMortem(String headline, String period, String cause, List<Stri
             questions.add("Whether clients went on using " + faults.nodes().brief(unaware) + ". A broker without contact to the "
                 + "quorum does not learn that it has been fenced, and keeps serving the clients that still reach it.");
         }
+        incident.perhapsFrozen().stream().limit(most).map(node -> faults.nodes().brief(List.of(node)))
+            .forEach(name -> questions.add("Whether clients could read from " + name + ". If it was frozen, the partitions "
+                + "that it led had no working leader."));
         if (!incident.unseen().isEmpty()) {
             questions.add("No text log of " + faults.nodes().brief(incident.unseen()) + " covers this time.");
         }

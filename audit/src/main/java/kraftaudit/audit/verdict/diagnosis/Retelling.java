@@ -69,7 +69,10 @@ record Retelling(IncidentAccount account, List<Group> groups, Optional<Blame> ca
             && group.delays().allMatch(tells::delay);
     }
 
-    /** It takes a cause that the rules name too, or a delay of the commits, for which they name none. */
+    /**
+     * It takes a cause that the rules name too. Where they name none, it takes a delay of the commits, or an outage of partitions
+     * that they ascribe to the same nodes.
+     */
     private static Optional<Retelling> of(IncidentAccount account, List<Group> told) {
         List<Fault> causes = Trigger.faults(account.triggers());
         List<Integer> culprits = causes.stream().flatMap(fault -> fault.nodes().stream()).distinct().sorted().toList();
@@ -81,7 +84,8 @@ record Retelling(IncidentAccount account, List<Group> groups, Optional<Blame> ca
         List<Group> taken = told.stream().filter(group -> !group.blame().kind().isShown()
                 || cause.filter(group.blame()::equals).isPresent())
             .sorted(Comparator.comparing(group -> !group.blame().kind().isShown())).toList();
-        boolean isAgreed = cause.isPresent() || taken.stream().flatMap(Group::delays).findAny().isPresent();
+        boolean isAgreed = cause.isPresent() || taken.stream().flatMap(Group::delays).findAny().isPresent()
+            || !account.impact().isEmpty() && taken.stream().anyMatch(group -> group.lead().nodes().equals(culprits));
         // A delay that nothing else went with is already told whole, with its longest wait.
         boolean saysMore = !account.triggers().isEmpty() || taken.size() > 1;
         return isAgreed && saysMore ? Optional.of(new Retelling(account, taken, cause)) : Optional.empty();

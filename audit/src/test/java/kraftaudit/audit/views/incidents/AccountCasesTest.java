@@ -201,6 +201,23 @@ class AccountCasesTest {
         assertTrue(screen.matches(pattern), screen);
     }
 
+    /** The quorum went on committing for 16 s after node 1 was killed, until node 3 froze. */
+    @Test
+    void withoutTheFrozenLeaderAnEarlierKillIsNotBlamedForTheQuorum() {
+        String copies = folder("killed-then-leader-frozen") + "/killed-then-leader-frozen";
+        String screen = Ran.run("audit", copies + "/node1.tar", copies + "/node2.tar").flat();
+        assertTrue(screen.matches("OVER [^.]*node 3 .*OVER At \\S+ 12:55:36Z, node 1 was killed, or lost power\\. 3 .*"),
+            screen);
+    }
+
+    /** Node 3 led orders-1, and its text log does not show that it was frozen. */
+    @Test
+    void aLeaderThatMayHaveBeenFrozenLeavesTheReadsOpen() {
+        String page = Ran.run("incidents", "--details", folder("killed-then-leader-frozen")).flat();
+        assertTrue(page.contains("for certain, partition orders-2 had no working leader for 7 s"), page);
+        assertTrue(page.contains("Whether clients could read from node 3."), page);
+    }
+
     @Test
     void routineHasTheReleasesOfAnUpgradeAndTheLengthOfARestart() {
         String upgrade = Ran.run("incidents", "--details", folder("healthy-upgrade-alarms")).flat();

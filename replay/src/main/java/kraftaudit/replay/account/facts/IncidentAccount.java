@@ -56,6 +56,14 @@ public record IncidentAccount(Span span, Interval time, List<Trigger> triggers, 
             .map(fault -> fault.nodes().getFirst()).distinct().sorted().toList();
     }
 
+    /** The brokers that held up writes, and may have been frozen. If they were, their partitions had no working leader. */
+    public List<Integer> perhapsFrozen() {
+        return partitions.stream().filter(spell -> spell.state() == PartitionSpell.State.WAITS && spell.isCertain())
+            .flatMap(spell -> spell.faults().stream())
+            .filter(fault -> !fault.isOfLink() && !fault.isDown() && fault.states().contains(NodeState.FROZEN))
+            .map(fault -> fault.nodes().getFirst()).distinct().sorted().toList();
+    }
+
     /** The times in which commits were late or absent. */
     public List<QuorumSpell> heldUp() {
         return quorum.stream().filter(QuorumSpell::holdsUpWrites).toList();
