@@ -121,19 +121,19 @@ class OutdatedNodesTest {
             "123 a in=day1; 3 a in=day2; 12 b in=day2", ""));
     }
 
-    /** The topic is at offset 11 of a tail that controller 3 has kept. */
+    /** The topic is at offset 10 of a tail that controller 3 has kept. That tail is too short to show a restore by itself. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        wait 100; lead 2; noop | orders | RESTORE TEXT_LOG fork=10 reached=12 holders=3
+        wait 100; lead 2; noop | orders | RESTORE TEXT_LOG fork=10 reached=11 holders=3
         wait 100; lead 2; noop | other  | breaks=0
-        wait 1; lead 2; noop   | orders | breaks=0
+        lead 2; noop           | orders | breaks=0
         wait 100; lead 2       | orders | breaks=0
         """)
     void aBrokerOnlyCreatesTheFolderOfACommittedTopic(String then, String topic, String expected) throws Exception {
         Path partition = Files.createDirectories(folder.resolve("node3/" + topic + "-0"));
         Files.writeString(partition.resolve("partition.metadata"),
             "version: 0\ntopic_id: " + new DirectoryId(7, topic.hashCode() & 0xffffL | 0x10000));
-        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "D / noop; topic orders; noop / " + then, "3 a; 2 b", ""));
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "D / topic orders; noop / " + then, "3 a; 2 b", ""));
     }
 
     /** The backup of offset 10 is restored at second 210, after a wipe at second 100. */
