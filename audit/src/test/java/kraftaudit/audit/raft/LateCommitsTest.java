@@ -17,6 +17,7 @@ import kraftaudit.replay.quorum.evidence.QuorumEvidence;
 import kraftaudit.replay.quorum.timing.Stalls;
 import kraftaudit.replay.quorum.watermark.Certainty;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Quorums of real Kafka that commit late or not at all. The expected values are those that their leaders reported live. */
+@Slow
 class LateCommitsTest {
     private static Path folder(String name) {
         return Captures.unpacked(Path.of("src/test/watermarks", name.split("/")[0] + ".tar.xz")).resolveSibling(name);

@@ -24,6 +24,7 @@ import kraftaudit.replay.account.facts.Fault;
 import kraftaudit.replay.account.facts.IncidentAccount;
 import kraftaudit.replay.account.facts.NodeState;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import tools.jackson.databind.JsonNode;
  * Incidents on real Kafka that release 0.8.0 told wrongly. The expected values are from the {@code truth.json} of each capture:
  * when the faults were played, and what a client saw. A name with {@code -2} is the same run with whole text logs.
  */
+@Slow
 class AccountCasesTest {
     private static String folder(String name) {
         return Captures.unpacked(Path.of("src/test/resources/account", name + ".tar.xz")).toString();

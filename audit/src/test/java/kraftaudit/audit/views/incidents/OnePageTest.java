@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An event has one page, with the same number in every format. The note of each capture says what happened. */
+@Slow
 class OnePageTest {
     private static final String REPLACEMENT = "../samples/voter-changes.tar.xz";
 
